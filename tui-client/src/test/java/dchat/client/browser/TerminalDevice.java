@@ -69,6 +69,8 @@ record TerminalDevice(String user, Tmux terminal) implements Device, AutoCloseab
               .filter(reply -> !reply.contains(Alertmanager.ALERT))
               .forEach(reply -> assertThat(pane).containsOnlyOnce(reply));
         });
+    // In tmux, only a key shows that somebody has read them.
+    terminal.press("Left");
   }
 
   /** Cuts the room off. An emoji has two columns, and also two UTF-16 units. */

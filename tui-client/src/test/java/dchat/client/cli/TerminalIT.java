@@ -263,6 +263,10 @@ class TerminalIT {
         eventually(TIMEOUT, () -> assertThat(output).content().contains("sam: hello"));
         say(writer, new Command.Say("news", "gus", talk, "good news"));
         eventually(TIMEOUT, () -> assertThat(output).content().contains("gus: good news"));
+        // The next line shows that the message has been seen.
+        chat.outputWriter().append("/unread\n").flush();
+        eventually(
+            TIMEOUT, () -> assertThat(output).content().containsPattern("(?s)good news.*unread"));
 
         // Process.destroy would also close the input, which ends the chat in the usual way.
         chat.toHandle().destroy();
@@ -273,7 +277,12 @@ class TerminalIT {
                 assertThat(reader.library().read(AttentionCalls.unread()).answer())
                     .hasValueSatisfying(
                         reply ->
-                            assertThat(Unread.of(reply.body()).entries().get(talk).unread())
+                            assertThat(
+                                    Unread.of(reply.body())
+                                        .entries()
+                                        .get(talk)
+                                        .unread()
+                                        .messageCount())
                                 .isZero()));
       } finally {
         chat.destroyForcibly();

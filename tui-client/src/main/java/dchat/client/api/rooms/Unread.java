@@ -36,25 +36,20 @@ public record Unread(
   /**
    * One conversation.
    *
-   * @param unread messages of others; for a room, it may be 1 however many there are
    * @param marker the messages after this index are unread
-   * @param mentions the unread items of Activity
    * @param level empty if the node doesn't know levels and mentions
    * @param conversationId see {@link Room}
    */
   public record Entry(
-      int unread,
+      UnreadSet unread,
       long marker,
-      int mentions,
-      OptionalLong firstMention,
       Optional<Level> level,
       boolean starred,
       boolean joined,
       OptionalLong conversationId) {
     /** A room that isn't listed. */
     public static final Entry UNJOINED =
-        new Entry(
-            0, 0, 0, OptionalLong.empty(), Optional.empty(), false, false, OptionalLong.empty());
+        new Entry(UnreadSet.EMPTY, 0, Optional.empty(), false, false, OptionalLong.empty());
   }
 
   /** Reads the answer of {@link AttentionCalls#unread}, or that part of a snapshot. */
@@ -80,10 +75,8 @@ public record Unread(
 
   private static Entry entry(JsonNode node) {
     return new Entry(
-        Math.max(0, node.path("unread").asInt()),
+        UnreadSet.of(node),
         node.path("marker").asLong(),
-        Math.max(0, node.path("mentions").asInt()),
-        Json.number(node, "firstMention"),
         Json.optional(node, "level").flatMap(Level::named),
         node.path("starred").asBoolean(),
         node.path("joined").asBoolean(true),

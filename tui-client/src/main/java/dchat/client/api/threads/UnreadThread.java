@@ -2,6 +2,7 @@ package dchat.client.api.threads;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.rooms.UnreadSet;
 import dchat.client.api.transport.Json;
 
 /**
@@ -9,18 +10,19 @@ import dchat.client.api.transport.Json;
  *
  * @param root the log index of its root
  * @param id the id of its root
- * @param unread the new replies of others
- * @param mentions the unread items of Activity that are only in this thread
+ * @param unread its mentions are those in replies that weren't also sent to the conversation
  */
-public record UnreadThread(
-    long root, String id, ConversationId conversation, int unread, int mentions) {
+public record UnreadThread(long root, String id, ConversationId conversation, UnreadSet unread) {
   /** Reads an element of {@code threads} in the answer of {@code /v1/unread}. */
   public static UnreadThread of(JsonNode node) {
     return new UnreadThread(
         node.path("root").asLong(),
         Json.text(node, "id"),
         Json.conversation(node),
-        Math.max(0, node.path("unread").asInt()),
-        Math.max(0, node.path("mentions").asInt()));
+        UnreadSet.of(node));
+  }
+
+  public UnreadThread in(ConversationId renamed) {
+    return new UnreadThread(root, id, renamed, unread);
   }
 }

@@ -3,7 +3,6 @@ package dchat.client.tui.model;
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
-import dchat.client.api.rooms.Unread;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,16 +172,6 @@ public record Conversation(
     return origin(known -> known.existedAt(room.createdAt()).identified(room.conversationId()))
         .about(new About(room.topic(), gone(), isArchived(), room.mayPost(), room.isPrivate()))
         .archived(room.archived());
-  }
-
-  /** Applies a node's counts; see {@link Reading#told}. */
-  Conversation told(Unread.Entry entry, long cursor, boolean afterGap, Reader reader) {
-    return origin(known -> known.identified(entry.conversationId()))
-        .subscription(Subscription.of(entry))
-        .main(
-            state ->
-                state.reading(
-                    state.reading().told(entry, cursor, afterGap, state.loaded(), reader)));
   }
 
   /** Stops using an id, because the name leads to another conversation now. */

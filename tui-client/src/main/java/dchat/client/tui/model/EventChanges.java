@@ -1,7 +1,6 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Unread;
 import dchat.client.api.threads.ThreadRoot;
@@ -34,7 +33,7 @@ public final class EventChanges {
     Chat changed =
         switch (event.type()) {
           case CHAT ->
-              said(RoomChanges.written(chat, id), event, reader)
+              said(RoomChanges.written(chat, id), event)
                   .change(
                       id,
                       room ->
@@ -72,47 +71,29 @@ public final class EventChanges {
 
   /** Counts a message that has just arrived, if it is somebody else's. */
   public static Conversation counted(Conversation room, ChatEvent event, Reader reader) {
-    return event.type() == ChatEvent.Type.CHAT
-            && !event.isTakenBack()
-            && !event.isOnlyInThread()
-            && !reader.is(event.user())
-            && room.gone().isEmpty()
-        ? room.main(
-            state ->
-                state.reading(
-                    state
-                        .reading()
-                        .counted(
-                            event.index(), reader.isCalledBy(Line.of(event)), room.isJoined())))
-        : room;
+    if (event.type() != ChatEvent.Type.CHAT
+        || event.isTakenBack()
+        || reader.is(event.user())
+        || room.gone().isPresent()) {
+      return room;
+    }
+    boolean isMention = reader.isCalledBy(Line.of(event));
+    boolean inRoom = !event.isOnlyInThread();
+    Conversation next =
+        inRoom
+            ? room.main(state -> state.arrived(event.index(), room.isJoined(), isMention))
+            : room;
+    return event.root().isEmpty()
+        ? next
+        : next.change(
+            Place.of(event), state -> state.arrived(event.index(), true, isMention && !inRoom));
   }
 
-  /**
-   * Counts an edit that mentions the reader at once, because a marker that passes the edit would
-   * mark the mention as read. The next counts have the message's index if it isn't loaded.
-   */
-  public static Conversation called(Conversation room, ChatEvent edit) {
-    boolean calls =
-        edit.type() == ChatEvent.Type.MESSAGE_EDIT
-            && edit.cause().filter(cause -> cause != Cause.THREAD).isPresent();
-    return calls && room.gone().isEmpty()
-        ? room.main(
-            state ->
-                state.reading(
-                    state
-                        .reading()
-                        .called(
-                            state.message(edit.id()).map(Line::index).orElse(Reading.SOMEWHERE))))
-        : room;
-  }
-
-  private static Chat said(Chat before, ChatEvent event, Reader reader) {
+  private static Chat said(Chat before, ChatEvent event) {
     Place place = Place.of(event);
     Chat chat =
         with(before, event.conversation(), Line.of(event))
-            .change(
-                place,
-                there -> place.isThread() ? ThreadChanges.replied(there, event, reader) : there);
+            .change(place, there -> place.isThread() ? there.with(Line.of(event), true) : there);
     if (event.isTakenBack()) {
       return chat;
     }

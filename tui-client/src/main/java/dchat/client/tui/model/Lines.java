@@ -240,7 +240,7 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
   }
 
   /** Returns the first line from the log. */
-  Optional<Line> first() {
+  public Optional<Line> first() {
     return all.stream().filter(line -> !line.isLocal()).findFirst();
   }
 

@@ -100,8 +100,6 @@ public record Listing(Chat chat, Settings settings) {
                 chat.has(one.conversation())
                     ? chat.find(Place.of(one.conversation(), one.id()))
                         .filter(PlaceState::isRead)
-                        // Unfollowing moves the marker past mentions that stay unread.
-                        .filter(read -> !isKept || one.mentions() == 0 || read.isWorthMarking())
                         .isEmpty()
                     : isKept)
         .toList();

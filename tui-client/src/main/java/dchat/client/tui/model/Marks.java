@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -140,7 +141,9 @@ public record Marks(
             .forEach(
                 (place, state) -> {
                   if (state.isWorthMarking()) {
-                    all.add(new Request.Marker(place, state.reading().seen(), room.permanentId()));
+                    all.add(
+                        new Request.Marker(
+                            place, state.reading().marker().own(), room.permanentId()));
                   }
                 });
       }
@@ -177,9 +180,10 @@ public record Marks(
             RoomChanges.presentName(model.chat(), sent.conversation(), marker.conversationId()));
     // The marker of a thread that is gone counts as moved, because a retry can't help.
     if (outcome instanceof Outcome.Done || isAnswered && place.isThread()) {
-      return afterMove(
-          model.marks(free).change(place, state -> state.marked(marker.index(), model.reader())),
-          place);
+      long at = outcome.answer().map(Reply::index).orElse(0L);
+      UnaryOperator<PlaceState> stored =
+          old -> old.reading(old.reading().stored(marker.index(), at));
+      return afterMove(model.marks(free).change(place, stored), place);
     }
     // The stream reports what has become of a room, but not that another account has a name now.
     boolean isOtherAccount =
@@ -196,17 +200,10 @@ public record Marks(
     if (!place.isThread() || model.chat().find(place).isEmpty()) {
       return model;
     }
-    // The marker may have read mentions, and the stream may report that only later.
-    Attention.Refresh now = model.chat().attention().refresh();
-    boolean hasMentions = model.chat().attention().threads().mentions(place) > 0;
-    boolean stale = now.stale() || model.hasOwnRooms() && hasMentions;
-    Model moved =
-        model.attention(
-            old -> old.refresh(new Attention.Refresh(stale, now.isAsking(), now.notBefore())));
     Model listed =
-        moved.chat().in(place).isRead()
-            ? moved.attention(old -> old.threads(old.threads().without(place)))
-            : moved;
+        model.chat().in(place).isRead()
+            ? model.attention(old -> old.threads(old.threads().without(place)))
+            : model;
     return model.chat().panes().showing(place).isPresent()
         ? listed
         : listed.change(place.conversation(), room -> ThreadChanges.tidied(room, place));

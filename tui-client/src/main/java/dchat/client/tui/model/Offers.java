@@ -90,7 +90,7 @@ final class Offers {
             });
     // A mention can be unread in a thread that the reader doesn't follow.
     model.listing().threads().stream()
-        .filter(thread -> thread.unread() == 0)
+        .filter(thread -> thread.unread().messageCount() == 0)
         .map(ThreadTarget::of)
         .filter(target -> !followed.containsKey(target.place()))
         .forEach(

@@ -5,6 +5,7 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
+import dchat.client.api.rooms.UnreadSet;
 import dchat.client.api.threads.ThreadPage;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ public final class PageChanges {
       Part part,
       Outcome<ThreadPage> outcome,
       List<ChatEvent> later,
-      Reader reader) {
+      Model model) {
     Outcome<PlaceState> page =
         outcome.map(
             answer ->
@@ -53,7 +54,7 @@ public final class PageChanges {
                     Lines.of(part, withRoot(answer)),
                     Optional.of(Line.of(answer.root())),
                     later,
-                    reader));
+                    model.reader()));
     Conversation next =
         room.change(
             place,
@@ -65,7 +66,7 @@ public final class PageChanges {
     return next.change(
             place,
             thread ->
-                (thread.isCounted() ? thread : counted(thread, root, answer.marker(), reader))
+                (thread.isCounted() ? thread : counted(thread, place, root, answer.marker(), model))
                     .root(Optional.of(root), true))
         .each(
             state ->
@@ -88,15 +89,30 @@ public final class PageChanges {
             replies.newer());
   }
 
-  /** A thread in which nothing is new to the reader opens at its end. */
-  private static PlaceState counted(PlaceState thread, Line root, long stored, Reader reader) {
-    long marker = Math.max(stored, root.index());
-    long seen = thread.isWorthMarking() ? Math.max(marker, thread.reading().seen()) : marker;
-    boolean hasNews =
-        root.details().is(MessageDetails.NEW_REPLIES) && root.summary().lastReply() > seen;
-    int unread =
-        hasNews ? Math.max(1, thread.loaded().ofOthersAfter(seen, reader.name()).size()) : 0;
-    return thread.reading(Reading.of(unread, seen, marker)).entered();
+  /**
+   * Starts a thread with the last report and the replies since. Without news, it opens at its end.
+   */
+  private static PlaceState counted(
+      PlaceState thread, Place place, Line root, long stored, Model model) {
+    UnreadThreads threads = model.chat().attention().threads();
+    UnreadSet unread = threads.in(place).orElse(UnreadSet.EMPTY);
+    long marker = unread.beforeFirst(Math.max(stored, root.index()));
+    long last = root.summary().lastReply();
+    boolean isReported =
+        root.details().is(MessageDetails.FOLLOWING)
+            && threads.covers(last)
+            && !model.chat().attention().refresh().isPending();
+    if (!isReported && root.details().is(MessageDetails.NEW_REPLIES)) {
+      unread = unread.withMessage(last);
+    }
+    Reading reading = thread.reading().reported(unread, marker, threads.cursor());
+    for (ChatEvent event : model.chat().recent().keptAfter(threads.cursor())) {
+      if (place.shows(event) && event.cause().isPresent()) {
+        boolean isMention = event.isOnlyInThread() && model.reader().isCalledBy(Line.of(event));
+        reading = reading.arrived(event.index(), true, isMention);
+      }
+    }
+    return thread.reading(reading, model.reader()).entered();
   }
 
   private static PlaceState replayed(

@@ -1,10 +1,12 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.UnreadSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What the reader has of one {@link Place}. The replies of a thread are loaded, scrolled and read
@@ -46,12 +48,10 @@ public record PlaceState(
       return next;
     }
     boolean leavesStub = !change.conversation().isDirect() || change.summary().isPresent();
-    return next.loaded(all -> leavesStub ? all : all.without(change.id()))
-        .reading(
-            message(change.id())
-                .filter(line -> !line.isTakenBack())
-                .map(line -> reading.without(line, loaded, reader))
-                .orElse(reading));
+    UnreadSet rest = reading.unread().without(message(change.id()).map(Line::index).orElse(0L));
+    return next.reading(reading.unread(rest))
+        .recounted(unread() > 0, reader)
+        .loaded(all -> leavesStub ? all : all.without(change.id()));
   }
 
   /** Changes the lines and the root. */
@@ -65,11 +65,15 @@ public record PlaceState(
   }
 
   public int unread() {
-    return reading.counts().unread();
+    return reading.unread().messageCount();
+  }
+
+  PlaceState unread(Stream<Long> messages) {
+    return reading(reading.unread(reading.unread().messages(messages)));
   }
 
   public int mentions() {
-    return reading.counts().mentions();
+    return reading.unread().mentionCount();
   }
 
   public OptionalLong newSince() {
@@ -83,9 +87,35 @@ public record PlaceState(
 
   /** Returns the first message of others that the reader hasn't seen, among the loaded ones. */
   public OptionalLong firstUnread(Reader reader) {
-    return loaded.ofOthersAfter(reading.seen(), reader.name()).stream()
-        .mapToLong(Line::index)
-        .min();
+    return unseen(reader).mapToLong(Line::index).min();
+  }
+
+  private Stream<Line> unseen(Reader reader) {
+    return loaded.ofOthersAfter(reading.seen(), reader.name()).stream();
+  }
+
+  /** Takes the unread messages from the loaded ones, if those reach from the marker to the end. */
+  private PlaceState recounted(boolean isNeeded, Reader reader) {
+    return isNeeded && loaded.live() && loaded.covers(reading.seen() + 1)
+        ? unread(unseen(reader).map(Line::index))
+        : this;
+  }
+
+  /** Changes the reading, and replaces an older node's number as soon as that is possible. */
+  PlaceState reading(Reading next, Reader reader) {
+    return reading(next).recounted(next.unread().unlisted().messages() > 0, reader);
+  }
+
+  /** Finds the mentions in the loaded messages if the nodes don't, as for guests. */
+  PlaceState withOwnMentions(Reader reader) {
+    if (reader.getsCauses() || unread() == 0) {
+      return this;
+    }
+    UnreadSet all = reading.unread();
+    for (Line line : unseen(reader).filter(reader::isCalledBy).toList()) {
+      all = all.withMention(line.index());
+    }
+    return reading(reading.unread(all));
   }
 
   /** Returns whether there are unread messages before this index, or may be. */
@@ -96,24 +126,32 @@ public record PlaceState(
         && (!loaded.covers(next) || firstUnread(reader).orElse(index) < index);
   }
 
+  PlaceState arrived(long index, boolean isUnread, boolean isMention) {
+    return reading(reading.arrived(index, isUnread, isMention));
+  }
+
   /** Records that the reader has seen everything up to an index. */
   public PlaceState seen(long index, Reader reader) {
-    return reading(reading.upTo(index, loaded, reader));
+    boolean passes = unread() > 0 || firstUnread(reader).orElse(Long.MAX_VALUE) <= index;
+    return reading(passes && index > reading.seen() ? reading.read(index) : reading, reader);
   }
 
   /** Marks everything up to an index as read. */
   public PlaceState cleared(long index) {
-    return reading(reading.cleared(index));
+    Reading rest = reading.unread(reading.unread().listed()).phase(Reading.Phase.READING);
+    return reading(reading.hasNews() ? rest.read(Math.max(index, reading.seen())) : rest);
   }
 
   /** Applies a read marker, which the reader may have moved on another device. */
   public PlaceState marked(long index, Reader reader) {
-    return reading(reading.marked(index, loaded, reader));
+    return reading(reading.passed(index).stored(index, 0), reader);
   }
 
   /** Makes the messages after {@code marker} unread again. */
   public PlaceState unreadAfter(long marker, Reader reader) {
-    return reading(reading.back(marker, loaded, reader));
+    Reading back = reading.back(marker).unread(reading.unread().withMessage(marker + 1));
+    PlaceState held = reading(back.phase(Reading.Phase.HELD)).recounted(true, reader);
+    return held.reading(held.reading.since(held.firstUnread(reader))).withOwnMentions(reader);
   }
 
   /**
@@ -127,7 +165,7 @@ public record PlaceState(
 
   /** Returns whether the reader has read this message on some device. */
   public boolean isMarked(long index) {
-    return index <= reading.position().marked();
+    return index <= reading.marker().stored();
   }
 
   public PlaceState phase(Reading.Phase next) {
@@ -136,17 +174,17 @@ public record PlaceState(
 
   /** Returns the state in which the screen goes to the first unread message, if there is one. */
   public PlaceState entered() {
-    return phase(reading.hasNews() ? Reading.Phase.OPENING : Reading.Phase.READING);
+    return phase(Reading.Phase.OPENING);
   }
 
   /** Returns whether the reader has seen everything, although the nodes may not know yet. */
   public boolean isRead() {
-    return isCounted && unread() == 0;
+    return isCounted && !reading.hasNews();
   }
 
   /** Returns whether the read marker should be moved. */
   boolean isWorthMarking() {
-    return reading.position().due();
+    return reading.marker().isDue();
   }
 
   /**

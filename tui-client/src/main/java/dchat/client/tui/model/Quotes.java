@@ -39,9 +39,14 @@ public record Quotes(Map<MessageLink, Quote> byLink) {
     }
   }
 
+  /** Returns whether a message may quote a link. This is much cheaper than a layout. */
+  public static boolean mayLink(Line line) {
+    return line.isSaid() && line.text().contains("#/message/");
+  }
+
   /** Returns the links that a message quotes. */
   public static List<MessageLink> linksIn(Line line) {
-    return !line.isSaid() || !line.text().contains("#/message/")
+    return !mayLink(line)
         ? List.of()
         : Paragraph.pieces(line.text(), KnownNames.NOTHING).stream()
             .flatMap(piece -> piece.url().flatMap(MessageLink::parse).stream())

@@ -57,9 +57,12 @@ public record RecentEvents(long since, long lastIndex, Optional<Entry> newest) {
 
   /** Returns the events after an index, oldest first, or empty if some of them are missing. */
   public Optional<List<ChatEvent>> after(long index) {
-    return index < since
-        ? Optional.empty()
-        : Optional.of(newestFirst().takeWhile(event -> event.index() > index).toList().reversed());
+    return index < since ? Optional.empty() : Optional.of(keptAfter(index));
+  }
+
+  /** Returns the events after an index as far as they are kept, oldest first. */
+  public List<ChatEvent> keptAfter(long index) {
+    return newestFirst().takeWhile(event -> event.index() > index).toList().reversed();
   }
 
   /** Returns the events that are kept, oldest first. */

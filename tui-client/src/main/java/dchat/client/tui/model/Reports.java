@@ -5,6 +5,7 @@ import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
+import dchat.client.api.rooms.UnreadSet;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Applies what a node reports about all conversations at once. */
 public final class Reports {
@@ -108,9 +110,7 @@ public final class Reports {
     chat.conversations().all().forEach(known -> all.put(known.id(), known));
     tell(all, unread, false, reader);
     UnreadThreads threads = UnreadThreads.of(unread);
-    all.replaceAll(
-        (id, now) ->
-            now.main(state -> state.loaded(lines -> ThreadChanges.told(lines, id, threads))));
+    all.replaceAll((id, now) -> ThreadChanges.reported(now, threads, reader));
     all.replaceAll(
         (id, now) ->
             chat.has(id) && !chat.isOpen(id) && now.isJoined() != chat.room(id).isJoined()
@@ -141,8 +141,27 @@ public final class Reports {
                       Optional.of(Unread.Entry.UNJOINED)
                           .filter(none -> isActiveRoom && reader.getsCauses()))
               .filter(entry -> known.gone().isEmpty())
-              .map(entry -> known.told(entry, unread.cursor(), afterGap, reader))
+              .map(entry -> reported(known, entry, unread.cursor(), afterGap, reader))
               .orElse(known);
         });
+  }
+
+  private static Conversation reported(
+      Conversation room, Unread.Entry entry, long cursor, boolean afterGap, Reader reader) {
+    PlaceState state = room.main();
+    UnreadSet unread = entry.joined() ? entry.unread() : entry.unread().messages(Stream.empty());
+    long marker = room.id().isDirect() ? unread.beforeFirst(entry.marker()) : entry.marker();
+    if (!reader.getsCauses()) {
+      // Version 0.3.0 gives the marker 0 for history that isn't unread, but it counts exactly.
+      OptionalLong first = state.loaded().firstOf(unread.messageCount(), reader.name());
+      marker = Math.max(marker, first.orElse(0) - 1);
+    }
+    // The stream may have missed that another device has moved the marker back.
+    boolean isBack = afterGap && unread.messageCount() > 0 && state.isMarked(marker + 1);
+    Reading known = isBack ? state.reading().back(marker) : state.reading();
+    Reading next = known.reported(unread, marker, cursor);
+    return room.origin(origin -> origin.identified(entry.conversationId()))
+        .subscription(Subscription.of(entry))
+        .main(old -> old.reading(next, reader).withOwnMentions(reader));
   }
 }

@@ -4,12 +4,14 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.rooms.UnreadSet;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.ThreadSummary;
 import dchat.client.api.threads.UnreadThread;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Applies events and counts to the threads of a conversation and to their roots. */
 public final class ThreadChanges {
@@ -44,14 +46,6 @@ public final class ThreadChanges {
         .flagged(MessageDetails.FOLLOWING, follows || root.details().is(MessageDetails.FOLLOWING));
   }
 
-  /** Adds a reply that has just arrived to its thread. */
-  static PlaceState replied(PlaceState thread, ChatEvent reply, Reader reader) {
-    PlaceState longer = thread.with(Line.of(reply), true);
-    return thread.isCounted() && !reply.isTakenBack() && !reader.is(reply.user())
-        ? longer.reading(longer.reading().counted(reply.index(), false, true))
-        : longer;
-  }
-
   /** Returns whether a root has replies that the reader hasn't seen. */
   public static boolean isNew(Conversation room, Line root) {
     return root.summary().replies() > 0
@@ -77,17 +71,42 @@ public final class ThreadChanges {
     return room.each(change).with(Place.of(room.id()), room.main());
   }
 
-  /** Records that the reader follows a thread, or has left it. */
+  /** Records that the reader follows a thread, or has left it and given up its replies. */
   public static Conversation following(Conversation room, String id, boolean follows) {
     return room.each(
-        state -> state.withMessage(id, line -> line.flagged(MessageDetails.FOLLOWING, follows)));
+            state -> state.withMessage(id, line -> line.flagged(MessageDetails.FOLLOWING, follows)))
+        .change(Place.of(room.id(), id), state -> follows ? state : state.unread(Stream.empty()));
+  }
+
+  /** Applies a node's report to the threads that have a state, and to all roots. */
+  static Conversation reported(Conversation room, UnreadThreads threads, Reader reader) {
+    Conversation next = room.main(state -> state.loaded(lines -> told(lines, room.id(), threads)));
+    for (Place place : room.places().keySet().stream().filter(Place::isThread).toList()) {
+      next = next.change(place, thread -> thread.reading(reported(thread, place, threads), reader));
+    }
+    return next;
+  }
+
+  /** Reports have only the mentions of a thread that the reader doesn't follow. */
+  private static Reading reported(PlaceState thread, Place place, UnreadThreads threads) {
+    Reading known = thread.reading();
+    if (threads.in(place).isEmpty()) {
+      return known;
+    }
+    UnreadSet set = threads.in(place).get();
+    long cursor = threads.cursor();
+    return set.messageCount() > 0
+            || thread.root().filter(root -> root.details().is(MessageDetails.FOLLOWING)).isPresent()
+        ? known.reported(set, set.beforeFirst(known.marker().stored()), cursor)
+        : known.reported(set.messages(known.unread().messages().stream()), known.seen(), cursor);
   }
 
   /** Applies a node's list of threads with unread replies to the roots that it is true for. */
   static Lines told(Lines lines, ConversationId room, UnreadThreads threads) {
     Set<String> ids =
         threads.all().stream()
-            .filter(thread -> thread.conversation().equals(room) && thread.unread() > 0)
+            .filter(
+                thread -> thread.conversation().equals(room) && thread.unread().messageCount() > 0)
             .map(UnreadThread::id)
             .collect(Collectors.toSet());
     return lines.each(
@@ -97,7 +116,7 @@ public final class ThreadChanges {
           }
           boolean isRead =
               line.details().is(MessageDetails.FOLLOWING)
-                  && line.summary().lastReply() <= threads.completeTo();
+                  && threads.covers(line.summary().lastReply());
           return isRead ? line.flagged(MessageDetails.NEW_REPLIES, false) : line;
         });
   }

@@ -48,16 +48,8 @@ public record Ui(
   }
 
   public Ui size(int columns, int rows) {
-    return new Ui(
-        new Size(columns, rows),
-        sidebars,
-        settings,
-        touched,
-        quitAsked,
-        rang,
-        awaited,
-        isOwner,
-        gaze);
+    Size next = new Size(columns, rows);
+    return new Ui(next, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, gaze);
   }
 
   public Ui sidebars(Sidebars next) {

@@ -2,9 +2,11 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.rooms.Unread;
+import dchat.client.api.rooms.UnreadSet;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.UnreadThread;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -14,11 +16,12 @@ import java.util.stream.Stream;
  * @param isKept whether the nodes keep that; for guests, these are the mentions since the start
  * @param all the latest reply first
  * @param activity the unread items of Activity that no conversation counts
- * @param completeTo the log index up to which the list has every followed thread with unread
- *     replies, outside archived rooms; 0 if unknown
+ * @param cursor the log index of the node's report
+ * @param isComplete whether the report lists all of them, outside archived rooms
  */
-public record UnreadThreads(boolean isKept, List<UnreadThread> all, int activity, long completeTo) {
-  static final UnreadThreads NONE = new UnreadThreads(false, List.of(), 0, 0);
+public record UnreadThreads(
+    boolean isKept, List<UnreadThread> all, int activity, long cursor, boolean isComplete) {
+  static final UnreadThreads NONE = new UnreadThreads(false, List.of(), 0, 0, false);
 
   /** A node lists at most this many threads with unread replies. */
   private static final int MAX_THREADS = 100;
@@ -29,56 +32,47 @@ public record UnreadThreads(boolean isKept, List<UnreadThread> all, int activity
   }
 
   static UnreadThreads of(Unread unread) {
-    int elsewhere = unread.entries().values().stream().mapToInt(Unread.Entry::mentions).sum();
+    int elsewhere =
+        unread.entries().values().stream().mapToInt(one -> one.unread().mentionCount()).sum();
     boolean isComplete = unread.activity().isPresent() && unread.threads().size() < MAX_THREADS;
     return new UnreadThreads(
         unread.activity().isPresent(),
         unread.threads(),
         (int) Math.max(0, unread.activity().orElse(0) - elsewhere),
-        isComplete ? unread.cursor() : 0);
+        unread.cursor(),
+        isComplete);
   }
 
   /** Adds a reply that mentions a guest. */
   public UnreadThreads mentioned(ConversationId conversation, ThreadRoot root) {
     Stream<UnreadThread> others = without(Place.of(conversation, root.id())).all.stream();
-    UnreadThread first = new UnreadThread(root.index(), root.id(), conversation, 0, 1);
-    return new UnreadThreads(
-        isKept,
-        Stream.concat(Stream.of(first), others).limit(MAX_THREADS).toList(),
-        activity,
-        completeTo);
+    UnreadThread first = new UnreadThread(root.index(), root.id(), conversation, UnreadSet.EMPTY);
+    return with(Stream.concat(Stream.of(first), others).limit(MAX_THREADS));
   }
 
-  /** Returns the number of unread items of Activity that are only in this thread. */
-  public int mentions(Place thread) {
+  /** Returns what is unread in a thread, if the report tells. */
+  Optional<UnreadSet> in(Place thread) {
     return all.stream()
         .filter(one -> ThreadTarget.of(one).place().equals(thread))
-        .mapToInt(UnreadThread::mentions)
-        .sum();
+        .map(UnreadThread::unread)
+        .findFirst()
+        .or(() -> Optional.of(UnreadSet.EMPTY).filter(none -> isComplete));
+  }
+
+  /** Returns whether the report would list a followed thread if this reply were unread. */
+  boolean covers(long reply) {
+    return isComplete && reply <= cursor;
   }
 
   UnreadThreads renamed(UnaryOperator<ConversationId> rename) {
-    return new UnreadThreads(
-        isKept,
-        all.stream()
-            .map(
-                one ->
-                    new UnreadThread(
-                        one.root(),
-                        one.id(),
-                        rename.apply(one.conversation()),
-                        one.unread(),
-                        one.mentions()))
-            .toList(),
-        activity,
-        completeTo);
+    return with(all.stream().map(one -> one.in(rename.apply(one.conversation()))));
   }
 
   UnreadThreads without(Place read) {
-    return new UnreadThreads(
-        isKept,
-        all.stream().filter(one -> !ThreadTarget.of(one).place().equals(read)).toList(),
-        activity,
-        completeTo);
+    return with(all.stream().filter(one -> !ThreadTarget.of(one).place().equals(read)));
+  }
+
+  private UnreadThreads with(Stream<UnreadThread> next) {
+    return new UnreadThreads(isKept, next.toList(), activity, cursor, isComplete);
   }
 }

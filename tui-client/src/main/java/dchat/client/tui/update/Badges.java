@@ -54,47 +54,21 @@ final class Badges {
 
   /** Handles an event, which has been applied to {@code model} already. */
   static Model onEvent(Model before, Model model, ChatEvent event) {
-    Attention.Refresh now = model.chat().attention().refresh();
-    boolean hasThreads = !model.chat().attention().threads().all().isEmpty();
+    boolean hasCause = event.cause().isPresent();
     return switch (event.type()) {
       case CHAT ->
-          refresh(
-              guestMentioned(model, event),
-              now.stale()
-                  || model.hasOwnRooms()
-                      && event.root().isPresent()
-                      && (event.cause().isPresent() || model.reader().is(event.user())),
-              now.isAsking(),
-              now.notBefore());
-      case MESSAGE_EDIT ->
-          event.cause().isPresent()
-                  || hasThreads
-                  || hasNews(before, event.conversation())
-                  || now.isAsking()
-              ? stale(called(before, model, event))
-              : model;
-      case MESSAGE_DELETE ->
-          hasThreads
-                  || model.chat().attention().threads().activity() > 0
-                  || now.isAsking()
-                  || hasNews(before, event.conversation())
+          event.root().isPresent() && (hasCause || model.reader().is(event.user()))
+              ? stale(model)
+              : guestMentioned(model, event);
+      case MESSAGE_EDIT, MESSAGE_DELETE ->
+          hasCause
+                  || mayChange(before, event.conversation())
+                  || !model.chat().attention().threads().all().isEmpty()
               ? stale(model)
               : model;
       case ROOM_ADD, ROOM_CHANGE, ROOM_DELETE -> stale(model);
       case ROOM_TOPIC, MESSAGE_CHANGE, REACTION_ADD, REACTION_DELETE -> model;
     };
-  }
-
-  private static Model called(Model before, Model model, ChatEvent edit) {
-    ConversationId id = edit.conversation();
-    boolean wasCalled =
-        before
-            .chat()
-            .find(Place.of(id))
-            .flatMap(state -> state.message(edit.id()))
-            .filter(before.reader()::isCalledBy)
-            .isPresent();
-    return wasCalled ? model : model.change(id, room -> EventChanges.called(room, edit));
   }
 
   /** The nodes count nothing for guests, so their mentions in threads are listed here. */
@@ -118,33 +92,15 @@ final class Badges {
           model.change(Place.of(id), room -> room.unreadAfter(read.marker(), model.reader())));
     }
     Model marked = model.change(Place.of(id), room -> room.marked(read.marker(), model.reader()));
-    boolean isAsking = model.chat().attention().refresh().isAsking();
-    return isAsking
-            || hasNews(model, id)
-            || model.chat().attention().threads().activity() > 0
-            || mayLeaveMention(model, read)
-        ? stale(marked)
-        : marked;
+    return mayChange(model, id) ? stale(marked) : marked;
   }
 
-  /** A marker doesn't read a mention that a later edit has added. */
-  private static boolean mayLeaveMention(Model model, StreamEvent.Read read) {
-    return model
-        .chat()
-        .recent()
-        .after(read.marker())
-        .map(
-            later ->
-                later.stream()
-                    .anyMatch(
-                        event ->
-                            event.type() == ChatEvent.Type.MESSAGE_EDIT
-                                && event.cause().isPresent()))
-        .orElse(true);
-  }
-
-  private static boolean hasNews(Model model, ConversationId id) {
-    return model.chat().has(id) && model.chat().room(id).main().reading().hasNews();
+  /** Returns whether a marker, an edit or a deletion may change something that the sets lack. */
+  private static boolean mayChange(Model model, ConversationId id) {
+    Attention attention = model.chat().attention();
+    return attention.refresh().isAsking()
+        || attention.threads().activity() > 0
+        || model.chat().has(id) && model.chat().room(id).main().reading().hasNews();
   }
 
   /** Asks for the counts if that is due. */
@@ -181,22 +137,20 @@ final class Badges {
     }
     long cursor = answer.get().cursor();
     if (later.stream()
-        .anyMatch(event -> event.index() > cursor && event.renamedFrom().isPresent())) {
-      // The answer and the events before the rename have names that may mean other rooms now.
+        .anyMatch(
+            event ->
+                event.index() > cursor
+                    && (event.renamedFrom().isPresent()
+                        || event.type() == ChatEvent.Type.ROOM_ADD))) {
+      // The answer lacks a room, or has names that may mean other rooms now.
       return Step.of(refresh(model, true, false, now.notBefore()));
     }
     Chat chat = Reports.unread(model.chat(), answer.get(), model.reader());
     for (ChatEvent event : later) {
-      // A direct conversation that began after the answer has kept its counts.
-      boolean wasReplaced =
-          !event.conversation().isDirect()
-              || answer.get().entries().containsKey(event.conversation());
-      if (event.index() > cursor && wasReplaced) {
+      if (event.index() > cursor) {
         chat =
             chat.change(
-                event.conversation(),
-                room ->
-                    EventChanges.called(EventChanges.counted(room, event, model.reader()), event));
+                event.conversation(), room -> EventChanges.counted(room, event, model.reader()));
       }
     }
     Step step =

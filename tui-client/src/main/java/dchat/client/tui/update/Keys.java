@@ -13,7 +13,6 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
-import dchat.client.tui.model.Reading;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
@@ -373,8 +372,7 @@ public final class Keys {
 
   /** Returns to the newest messages, and gives up the unread ones before them. */
   private static Model skipToNow(Model model) {
-    return toNow(model)
-        .changeShown(room -> room.unread() > 0 ? room.phase(Reading.Phase.SKIPPING) : room);
+    return toNow(ReadingPosition.skip(model));
   }
 
   /** Returns to the newest messages. A reader who posts there gives up the unread ones above. */

@@ -34,6 +34,7 @@ final class QuoteLookup {
       return Step.of(model);
     }
     return model.visible().stream()
+        .filter(pane -> model.chat().in(pane.place()).lines().stream().anyMatch(Quotes::mayLink))
         .map(pane -> Viewport.of(timeline, model.focus(pane.place())).shown().reversed())
         .flatMap(lines -> lines.stream().flatMap(line -> Quotes.linksIn(line).stream()))
         .distinct()

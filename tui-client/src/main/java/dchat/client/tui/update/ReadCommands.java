@@ -32,7 +32,8 @@ final class ReadCommands {
       ThreadTarget target = ThreadTarget.of(thread);
       if (!target.place().equals(model.chat().place())) {
         return ThreadPanes.open(model, target, picker);
-      } else if (!model.chat().shown().isRead() && model.chat().shown().mentions() == 0) {
+      } else if (!model.chat().shown().isRead()
+          && model.chat().shown().reading().unread().unlisted().mentions() == 0) {
         return Step.of(more(model));
       }
     }

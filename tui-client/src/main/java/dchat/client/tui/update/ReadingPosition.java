@@ -1,13 +1,17 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.messages.Cause;
+import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.rooms.UnreadSet.Mention;
+import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Gaze;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Lines;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Place;
@@ -17,9 +21,11 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.Viewport;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -45,36 +51,47 @@ final class ReadingPosition {
     }
     // An edit may have added a mention to a message that was checked already.
     looking = looking.attention(old -> old.checked(Set.of()));
-    ConversationId id = model.chat().current();
-    // A push notification is about to be sent for a message that has waited.
-    return update(model, looking)
-        .then(
-            m ->
-                Step.of(
-                    m.listing().badge(id) < model.listing().badge(id)
-                        ? m.marks(m.marks().hurried())
-                        : m));
+    Step step = update(model, looking);
+    // Otherwise the marker would be too late to prevent a push notification.
+    boolean isUrgent = step.model().listing().badges() < model.listing().badges();
+    return step.then(m -> Step.of(isUrgent ? m.marks(m.marks().hurried()) : m));
   }
 
   /** Follows a change of the model, in each pane on the screen. */
   Step update(Model before, Model after) {
     Step step = Step.of(after);
-
     for (Pane pane : after.visible()) {
       Place place = pane.place();
-      if (after.chat().in(place).isCounted()) {
+      long upTo = Seen.upTo(after, place);
+      if (isCounted(after, place)) {
         step =
             step.then(m -> Step.of(open(m.focus(place))))
-                .then(
-                    m ->
-                        isSame(before, m)
-                            ? Step.of(m)
-                            : Step.of(scrolling.settle(m))
-                                .then(settled -> look(settled, Seen.upTo(after, place))))
+                .then(m -> isSame(before, m) ? Step.of(m) : look(scrolling.settle(m), upTo))
                 .then(m -> Step.of(m.focus(after.chat().place())));
       }
     }
     return step;
+  }
+
+  /** Returns whether it is known what is unread. A room may appear before its first report. */
+  private static boolean isCounted(Model model, Place place) {
+    Conversation room = model.chat().room(place.conversation());
+    boolean isReported =
+        model.hasOwnRooms() && !room.id().isDirect() && !room.isArchived() && room.gone().isEmpty();
+    return model.chat().in(place).isCounted()
+        && !(isReported && room.main().reading().cursor() == Line.LOCAL);
+  }
+
+  /** Returns the edits that may have added a mention, which only the next report will tell. */
+  private static LongStream unreportedEdits(Model model) {
+    Chat chat = model.chat();
+    if (!chat.attention().refresh().isPending()) {
+      return LongStream.empty();
+    }
+    return chat.recent().keptAfter(chat.attention().threads().cursor()).stream()
+        .filter(event -> event.type() == ChatEvent.Type.MESSAGE_EDIT)
+        .filter(edit -> edit.cause().filter(cause -> cause != Cause.THREAD).isPresent())
+        .mapToLong(ChatEvent::index);
   }
 
   private static boolean isSame(Model before, Model after) {
@@ -97,7 +114,8 @@ final class ReadingPosition {
   private Model open(Model model) {
     PlaceState room = model.chat().shown();
     Reading.Phase phase = room.reading().phase();
-    if (phase != Reading.Phase.OPENING && phase != Reading.Phase.LOADING) {
+    if (phase != Reading.Phase.OPENING && phase != Reading.Phase.LOADING
+        || unreportedEdits(model).findAny().isPresent()) {
       return model;
     }
     if (!isWatched
@@ -106,7 +124,7 @@ final class ReadingPosition {
         || !room.reading().hasNews()) {
       return model.changeShown(r -> r.phase(Reading.Phase.READING));
     }
-    if (room.loaded().isJumping() || room.reading().awaitsMention()) {
+    if (room.loaded().isJumping()) {
       return model;
     }
     long start = room.reading().start();
@@ -130,168 +148,110 @@ final class ReadingPosition {
     return model.changeShown(r -> r.reading(r.reading().since(first)));
   }
 
-  /**
-   * Records that a thread has an unread mention before its marker, as unfollowing or an edit can
-   * leave one. Any move of the marker would read it. Nodes only report the number of mentions, so
-   * the record stays until all of them are read. Outdated counts may include a mention that has
-   * been read, so they only delay the marker.
-   */
-  private static Model withOlderMention(Model model) {
-    if (!model.chat().place().isThread() || !model.hasOwnRooms()) {
-      return model;
-    }
-    if (mentions(model) == 0) {
-      return model.changeShown(r -> r.reading(r.reading().olderMention(OptionalLong.empty())));
-    }
-    OptionalLong root = model.chat().shown().root().stream().mapToLong(Line::index).findAny();
-    return hasUnknownMention(model) && !model.chat().attention().refresh().isPending()
-        ? model.changeShown(r -> r.reading(r.reading().olderMention(root)))
-        : model;
-  }
-
-  /** Returns whether the counts have more mentions in a thread than its unread replies explain. */
-  private static boolean hasUnknownMention(Model model) {
-    PlaceState thread = model.chat().shown();
-    Set<Long> checked = model.chat().attention().checked();
-    long known =
-        thread.lines().stream()
-            .filter(line -> line.isOnlyInThread() && model.reader().isCalledBy(line))
-            .filter(line -> !thread.isMarked(line.index()) || checked.contains(line.index()))
-            .count();
-    boolean isComplete =
-        thread.loaded().live() && thread.loaded().covers(thread.reading().seen() + 1);
-    return isComplete && mentions(model) > known;
-  }
-
-  private Step look(Model before, long upTo) {
-    Model model = withOlderMention(before);
+  private Step look(Model model, long upTo) {
     PlaceState room = model.chat().shown();
-    Reading reading = room.reading();
-    boolean skips = reading.phase() == Reading.Phase.SKIPPING;
     boolean hasMore =
-        reading.hasNews()
-            || mentions(model) > 0
-            || room.loaded().last().filter(line -> line.index() > reading.seen()).isPresent();
+        room.unread() > 0
+            || mentions(model).findAny().isPresent()
+            || room.firstUnread(model.reader()).isPresent();
     boolean isLoaded =
         !room.loaded().isJumping() && (room.loaded().last().isPresent() || !room.loaded().older());
-    if (!(skips || reading.phase() == Reading.Phase.READING && hasMore)
+    if (room.reading().phase() != Reading.Phase.READING
+        || !hasMore
         || !isLoaded
         || upTo == Line.LOCAL) {
       return Step.of(model);
     }
     List<Line> shown = Seen.messages(timeline, model, model.chat().place());
     Step step = readMentions(model, shown, upTo);
-    if (shown.isEmpty()) {
+    // Another device may have joined a visited room, and then it has uncounted messages.
+    if (shown.isEmpty()
+        || room.hasUnreadBefore(shown.getFirst().index(), model.reader())
+        || !model.chat().place().isThread() && model.chat().currentRoom().isVisited()) {
       return step;
     }
-    long top = shown.getFirst().index();
-    if (!skips && room.hasUnreadBefore(top, model.reader())) {
-      return step;
+    long end = Math.min(shown.getLast().index(), limit(model, shown.getFirst().index()));
+    boolean waited = model.pane().anchor().isPresent() || room.unread() > 1;
+    Model read = step.model().changeShown(r -> r.seen(end, model.reader()));
+    return new Step(waited ? read.marks(read.marks().hurried()) : read, step.commands());
+  }
+
+  /** Gives up the unread messages of the pane, up to the first mention. */
+  static Model skip(Model model) {
+    if (model.chat().shown().unread() == 0 || !isCounted(model, model.chat().place())) {
+      return model;
     }
-    // The marker would take along a mention that the reader has jumped over.
-    long mention = firstMention(model);
-    long end = mention < top ? mention - 1 : shown.getLast().index();
-    boolean waited =
-        skips && room.unread() > 0 || model.pane().anchor().isPresent() || room.unread() > 1;
-    return step.then(
-        m ->
-            Step.of(
-                m.changeShown(r -> r.seen(end, m.reader()).phase(Reading.Phase.READING))
-                    .marks(waited ? m.marks().hurried() : m.marks())));
+    long end = Math.min(Seen.upTo(model, model.chat().place()), limit(model, Long.MAX_VALUE));
+    return model
+        .changeShown(r -> r.seen(end, model.reader()).phase(Reading.Phase.READING))
+        .marks(model.marks().hurried());
+  }
+
+  /** Returns how far the marker can move without reading a mention above {@code top}. */
+  private static long limit(Model model, long top) {
+    LongStream above = mentions(model).filter(one -> one.message() < top).mapToLong(Mention::index);
+    return LongStream.concat(above, unreportedEdits(model)).min().orElse(Long.MAX_VALUE) - 1;
   }
 
   /**
-   * Returns an index before which the pane has no unread mention. Nodes report none for threads.
+   * Returns the mentions that the pane's marker may read. A conversation has those of the replies
+   * that were also sent to it.
    */
-  private static long firstMention(Model model) {
-    PlaceState room = model.chat().shown();
-    long next = room.reading().seen() + 1;
-    if (!model.chat().place().isThread() || room.mentions() > 0) {
-      return room.reading().firstMention().orElse(Long.MAX_VALUE);
-    }
-    if (model.hasOwnRooms() && hasUnknownMention(model)) {
-      return room.root().map(Line::index).orElse(next);
-    }
-    boolean mayBeCalled =
-        mentions(model) + model.chat().currentRoom().main().mentions() > 0
-            || model.chat().attention().refresh().isPending();
-    return !mayBeCalled
-        ? Long.MAX_VALUE
-        : !room.loaded().covers(next)
-            ? next
-            : room.loaded().ofOthersAfter(next - 1, model.me()).stream()
-                .filter(model.reader()::isCalledBy)
-                .mapToLong(Line::index)
-                .min()
-                .orElse(Long.MAX_VALUE);
+  private static Stream<Mention> mentions(Model model) {
+    PlaceState here = model.chat().shown();
+    PlaceState room = model.chat().currentRoom().main();
+    Stream<Mention> shared =
+        model.hasOwnRooms() && here.root().isPresent()
+            ? room.reading().unread().allMentions()
+            : Stream.empty();
+    return Stream.concat(
+        here.reading().unread().allMentions(),
+        shared.filter(one -> mayBeReply(one.message(), here, room)));
   }
 
-  /** Returns the number of unread items of Activity in the pane's conversation or thread. */
-  private static int mentions(Model model) {
-    Place place = model.chat().place();
-    return place.isThread()
-        ? model.chat().attention().threads().mentions(place)
-        : model.chat().shown().mentions();
+  private static boolean mayBeReply(long index, PlaceState thread, PlaceState room) {
+    return index > thread.root().orElseThrow().index()
+        && (thread.loaded().has(index) || !thread.loaded().covers(index))
+        && room.lines().stream().noneMatch(line -> line.index() == index && line.root().isEmpty());
   }
 
   /** Marks the items of Activity that are on the screen as read, wherever the marker is. */
   private static Step readMentions(Model model, List<Line> shown, long upTo) {
-    PlaceState room = model.chat().shown();
-    if (!model.hasOwnRooms() || mentions(model) == 0) {
+    Lines loaded = model.chat().shown().loaded();
+    if (!model.hasOwnRooms()
+        || mentions(model).findAny().isEmpty()
+        || shown.isEmpty() && loaded.last().isPresent()) {
       return Step.of(model);
     }
     // Being added to a room is an item, but may have no line. It lies between two lines, or beyond.
-    List<Line> all = room.lines().stream().filter(line -> !line.isLocal()).toList();
-    if (shown.isEmpty() && !all.isEmpty()) {
-      return Step.of(model);
-    }
     boolean atStart =
-        !room.loaded().older() && (all.isEmpty() || shown.getFirst() == all.getFirst());
-    boolean atEnd = room.loaded().live() && (all.isEmpty() || shown.getLast() == all.getLast());
+        shown.isEmpty() || !loaded.older() && shown.getFirst() == loaded.first().get();
+    boolean atEnd = shown.isEmpty() || loaded.live() && shown.getLast() == loaded.last().get();
     long from = atStart ? 0 : shown.getFirst().index();
     long to = atEnd ? upTo : shown.getLast().index();
-    Set<Long> items =
-        LongStream.concat(
-                shown.stream().filter(model.reader()::isCalledBy).mapToLong(Line::index),
-                room.reading().firstMention().stream()
-                    .filter(index -> from <= index && index <= to))
-            .boxed()
+    Set<Long> messages =
+        Stream.concat(
+                shown.stream().filter(model.reader()::isCalledBy).map(Line::index),
+                mentions(model).map(Mention::message).filter(index -> from <= index && index <= to))
             .collect(Collectors.toSet());
-    Range range =
-        new Range(
-            model.chat().place(),
-            from,
-            to,
-            shown.stream().map(Line::index).collect(Collectors.toSet()),
-            upTo);
-    return model.chat().attention().checked().containsAll(items)
-        ? Step.of(model)
-        : Step.of(
-            model.attention(
-                old ->
-                    old.checked(
-                        Stream.concat(old.checked().stream(), items.stream())
-                            .collect(Collectors.toSet()))),
-            findItems(model, range, OptionalLong.empty()));
+    Set<Long> checked = new HashSet<>(model.chat().attention().checked());
+    Set<Long> lines = shown.stream().map(Line::index).collect(Collectors.toSet());
+    Predicate<Activity.Item> isSeen =
+        item ->
+            item.index() <= upTo
+                && item.cause() != Cause.REMINDER
+                && (item.cause() == Cause.ADDED ? messages : lines)
+                    .contains(item.message().index());
+    return checked.addAll(messages)
+        ? Step.of(
+            model.attention(old -> old.checked(Set.copyOf(checked))),
+            findItems(model, isSeen, from, OptionalLong.empty()))
+        : Step.of(model);
   }
 
-  /**
-   * The messages of a pane between two log indexes, including these.
-   *
-   * @param known the reader hasn't seen the edits after this index
-   */
-  private record Range(Place place, long from, long to, Set<Long> shown, long known) {
-    boolean contains(Activity.Item item) {
-      long index = item.message().index();
-      return item.cause() != Cause.REMINDER
-          && place.shows(item.message())
-          && item.index() <= known
-          && (item.cause() == Cause.ADDED ? from <= index && index <= to : shown.contains(index));
-    }
-  }
-
-  /** An item has to be looked up, because one that an edit has caused has the index of the edit. */
-  private static Cmd findItems(Model model, Range range, OptionalLong before) {
+  /** Looks up the items, because the unread sets of older nodes and long lists don't name them. */
+  private static Cmd findItems(
+      Model model, Predicate<Activity.Item> isSeen, long from, OptionalLong before) {
     return Cmd.Query.of(
         model,
         AttentionCalls.activity(true, before),
@@ -302,11 +262,9 @@ final class ReadingPosition {
                   .map(reply -> Activity.of(reply.body(), m.me().orElse("")))
                   .orElse(Activity.EMPTY);
           List<Cmd> next = new ArrayList<>();
-          page.items().stream()
-              .filter(item -> range.contains(item))
-              .forEach(item -> next.add(markRead(m, item)));
-          if (page.more() && page.items().getLast().index() > range.from()) {
-            next.add(findItems(m, range, OptionalLong.of(page.items().getLast().index())));
+          page.items().stream().filter(isSeen).forEach(item -> next.add(markRead(m, item)));
+          if (page.more() && page.items().getLast().index() > from) {
+            next.add(findItems(m, isSeen, from, OptionalLong.of(page.items().getLast().index())));
           }
           return new Step(outcome instanceof Outcome.Done ? m : Badges.stale(m), next);
         });

@@ -155,7 +155,7 @@ final class Scrolling {
                       asking,
                       part,
                       outcome,
-                      room -> PageChanges.replies(room, place, part, outcome, later, m.reader())));
+                      room -> PageChanges.replies(room, place, part, outcome, later, m)));
             }));
   }
 

@@ -186,16 +186,9 @@ final class ThreadPanes {
                                 + " the thread: "
                                 + failed.detail())
                         : Badges.stale(
-                            (follows ? m : left(m, thread, outcome))
-                                .change(
+                            m.change(
                                     thread.conversation(),
                                     room -> ThreadChanges.following(room, root, follows))
                                 .note(done)))));
-  }
-
-  /** Leaving a thread moves its marker to the index of that command. */
-  private static Model left(Model model, Place thread, Outcome<Reply> outcome) {
-    long index = outcome.answer().map(Reply::index).orElse(0L);
-    return model.change(thread, state -> state.marked(index, model.reader()));
   }
 }

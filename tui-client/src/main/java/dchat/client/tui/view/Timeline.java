@@ -63,7 +63,7 @@ public final class Timeline {
     // checkstyle-ignore EqualsHashCode: the record's equals fits; hashing a whole line is slow
     @Override
     public int hashCode() {
-      return Long.hashCode(line.index()) * 31 + width;
+      return (Long.hashCode(line.index()) + line.at().hashCode()) * 31 + width;
     }
   }
 
@@ -134,7 +134,7 @@ public final class Timeline {
    * Returns the rows of one line. They are cached, because each event lays out the screen again.
    */
   public List<Row> rows(Model model, Line line, int width) {
-    if (!line.isSaid() || line.text().contains("#")) {
+    if (line.isSaid() && line.text().contains("#")) {
       return layOut(model, line, width);
     }
     if (cache.size() >= MAX_CACHED) {

@@ -12,6 +12,7 @@ import dchat.client.api.messages.Mentions;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.Part;
 import dchat.client.api.rooms.Unread;
+import dchat.client.api.rooms.UnreadSet;
 import dchat.client.api.transport.Json;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
@@ -131,7 +132,12 @@ class ThreadsApiTest {
                 {"activity":5,"threads":[{"root":7,"id":"r","user":"bob","unread":2,"mentions":1}]}
                 """));
     assertThat(unread.threads())
-        .containsExactly(new UnreadThread(7, "r", ConversationId.direct("bob"), 2, 1));
+        .containsExactly(
+            new UnreadThread(
+                7,
+                "r",
+                ConversationId.direct("bob"),
+                new UnreadSet(List.of(), List.of(), new UnreadSet.Unlisted(2, 1, 0))));
     assertThat(unread.activity()).hasValue(5);
     assertThat(Unread.of(tree("{}")).activity()).isEmpty();
   }

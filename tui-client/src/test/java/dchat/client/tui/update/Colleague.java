@@ -155,9 +155,7 @@ final class Colleague {
       case 1, 2, 3 -> post(where, thread, Optional.empty());
       case 4 -> post(where, earlier.thread(), Optional.of(id));
       case 5, 6 -> {
-        // A thread's marker reads all its earlier items, so a client can't protect a mention that
-        // an edit adds to a reply.
-        String text = text(id, earlier.thread().isEmpty() && random.nextInt(3) == 0);
+        String text = text(id, random.nextInt(3) == 0);
         if (ingredients.contains(Ingredient.EDITS)) {
           note(
               text,

@@ -68,7 +68,7 @@ record Errands(Simulation simulation, RandomUser user) {
     enter((id.isDirect() ? "/dm " : "/room ") + id.name());
     if (simulation.count(
         Situation.OPENED_AT_UNREAD,
-        !news.isEmpty() && news.getFirst() <= old.firstMention().orElse(Long.MAX_VALUE))) {
+        !news.isEmpty() && news.getFirst() <= old.unread().firstMention().orElse(Long.MAX_VALUE))) {
       boolean isCutOff =
           model().chat().shown().firstUnread(model().reader()).orElse(0) == news.getFirst()
               && isFirstUnreadCutOff();
@@ -115,12 +115,14 @@ record Errands(Simulation simulation, RandomUser user) {
     }
     assertThat(simulation.counts().threads())
         .as("3: a thread opens at its first unread reply")
-        .noneMatch(one -> one.equals(thread) && one.mentions() == 0 && !isFirstUnreadCutOff());
+        .noneMatch(
+            one ->
+                one.equals(thread) && one.unread().mentionCount() == 0 && !isFirstUnreadCutOff());
     if (model().pane().draft().isEmpty() && simulation.random.nextInt(3) == 0) {
       enter("/unfollow");
       assertThat(simulation.counts().threads())
           .as("an unfollowed thread isn't unread")
-          .noneMatch(one -> one.id().equals(thread.id()) && one.mentions() == 0);
+          .noneMatch(one -> one.id().equals(thread.id()) && one.unread().mentionCount() == 0);
     }
   }
 
@@ -137,7 +139,7 @@ record Errands(Simulation simulation, RandomUser user) {
 
   private void stayAway() {
     ConversationId id = model().chat().current();
-    if (!counts(id).joined() || counts(id).unread() > 0) {
+    if (!counts(id).joined() || counts(id).unread().messageCount() > 0) {
       return;
     }
     simulation.focus(false);
@@ -161,12 +163,12 @@ record Errands(Simulation simulation, RandomUser user) {
     simulation.count(Situation.ALL_READ, all);
     assertThat(all ? model().chat().ids() : List.of(model().chat().current()))
         .as("3: /read leaves nothing unread")
-        .allMatch(id -> !counts(id).joined() || counts(id).unread() == 0);
+        .allMatch(id -> !counts(id).joined() || counts(id).unread().messageCount() == 0);
   }
 
   private void markUnread() {
     ConversationId id = model().chat().current();
-    if (!counts(id).joined() || counts(id).unread() > 0) {
+    if (!counts(id).joined() || counts(id).unread().messageCount() > 0) {
       return;
     }
     Optional<Line> chosen = user.select(line -> line.user().equals(simulation.colleague.name));

@@ -219,7 +219,7 @@ final class Invariants {
         .forEach(
             (id, entry) -> {
               if (entry.joined()
-                  && entry.unread() > 0
+                  && entry.unread().messageCount() > 0
                   && c.model.chat().has(id)
                   && c.model.chat().room(id).gone().isEmpty()) {
                 assertThat(c.model.chat().room(id).main().lines())

@@ -5,13 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
 import dchat.client.api.events.StreamEvent;
-import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
-import dchat.client.api.rooms.Activity;
-import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Attention;
@@ -31,7 +27,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -78,9 +73,7 @@ final class ReadingCheck {
                 || key.name() == Key.Name.ENTER
                     && before.pane().editor().text().startsWith("w")
                     && before.pane().anchor().isEmpty());
-    if (skips
-        || before.chat().currentRoom().places().values().stream()
-            .anyMatch(place -> place.reading().phase() == Reading.Phase.SKIPPING)) {
+    if (skips) {
       skipped = Math.max(skipped, c.model.chat().lastIndex());
     }
     if (msg instanceof Msg.Streamed(StreamEvent.Happened(ChatEvent event))
@@ -138,7 +131,7 @@ final class ReadingCheck {
         .as("2: what message %d adds to unread messages and mentions", message.index())
         .isEqualTo(
             List.of(
-                isNews && before.room(id).isJoined() ? 1 : 0,
+                isNews && before.room(id).isJoined() && old.unread() < 100 ? 1 : 0,
                 isNews && BellCheck.isMention(message.cause()) ? 1 : 0));
   }
 
@@ -169,9 +162,9 @@ final class ReadingCheck {
 
   private Set<News> unread() {
     Set<News> all = new LinkedHashSet<>();
-    Reply reply = simulation.read(AttentionCalls.activity(true, OptionalLong.empty()));
-    Activity.of(reply.body(), simulation.session.name()).items().stream()
-        .filter(item -> item.cause() == Cause.MENTION)
+    simulation
+        .cluster
+        .unreadMentions(simulation.session.name())
         .forEach(
             item ->
                 all.add(new News(item.message().id(), item.message().index(), item.index(), true)));
@@ -180,6 +173,10 @@ final class ReadingCheck {
         .unreadMessages()
         .forEach((index, id) -> all.add(new News(id, index, 0, false)));
     return all;
+  }
+
+  boolean wasSeenInThread(Line reply) {
+    return reply.isOnlyInThread() && wasSeen(new News(reply.id(), reply.index(), 0, false));
   }
 
   private boolean wasSeen(News news) {

@@ -212,10 +212,11 @@ class ReadingTest {
         Unread.Entry entry = truth.entries().getOrDefault(id, Unread.Entry.UNJOINED);
         assertThat(one.badge(id.key()))
             .as("seed %d, %s", seed, id)
-            .isEqualTo(id.isDirect() ? entry.unread() : entry.mentions());
+            .isEqualTo(
+                id.isDirect() ? entry.unread().messageCount() : entry.unread().mentionCount());
         assertThat(one.c.model.chat().room(id).main().unread() > 0)
             .as("seed %d, %s is bold", seed, id)
-            .isEqualTo(entry.joined() && entry.unread() > 0);
+            .isEqualTo(entry.joined() && entry.unread().messageCount() > 0);
       }
     }
   }
@@ -310,7 +311,7 @@ class ReadingTest {
     c.stream(
         new StreamEvent.Happened(
             new ChatEvent(71, ChatEvent.Type.CHAT, "bob", "later", OPS, "m71", c.model.now())));
-    assertThat(c.model.chat().room(OPS).main().reading().seen()).isEqualTo(seen);
+    assertThat(Marks.unsent(c.model)).map(Request.Marker::index).containsExactly(seen);
   }
 
   @Test

@@ -115,7 +115,7 @@ class RemindersTest {
   void an_unread_reminder_stops_counting_when_its_message_is_deleted() {
     Account node = new Account(100, 24, "ops").connect();
     node.c.model =
-        node.c.model.attention(old -> old.threads(new UnreadThreads(true, List.of(), 1, 0)));
+        node.c.model.attention(old -> old.threads(new UnreadThreads(true, List.of(), 1, 0, false)));
     node.c.stream(
         new StreamEvent.Happened(
             new ChatEvent(

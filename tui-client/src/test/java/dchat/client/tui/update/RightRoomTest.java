@@ -11,6 +11,7 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
+import dchat.client.api.rooms.UnreadSet;
 import dchat.client.fake.Examples;
 import dchat.client.tui.files.OutboxJson;
 import dchat.client.tui.input.Key;
@@ -158,8 +159,7 @@ class RightRoomTest {
   void a_new_account_with_the_name_of_a_deleted_one_can_be_reached_after_one_refusal() {
     // Nodes keep listing the conversation with the deleted account.
     var entry =
-        new Unread.Entry(
-            0, 0, 0, OptionalLong.empty(), Optional.empty(), false, true, OptionalLong.of(3));
+        new Unread.Entry(UnreadSet.EMPTY, 0, Optional.empty(), false, true, OptionalLong.of(3));
     var counts = new Unread(0, Map.of(ConversationId.direct("bob"), entry), Optional.empty());
     var snapshot = new StreamEvent.Snapshot(0, List.of(), List.of(), Optional.of(counts));
     c.stream(snapshot).enter("/dm bob").enter("a secret").answered("id-1", CHANGED);

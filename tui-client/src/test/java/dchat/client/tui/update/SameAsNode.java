@@ -106,10 +106,10 @@ record SameAsNode(Simulation simulation) {
   private void checkCounts(Model model, ConversationId id, Unread.Entry entry) {
     Listing listing = model.listing();
     Conversation room = model.chat().room(id);
-    int unread = entry.joined() ? entry.unread() : 0;
+    int unread = entry.joined() ? entry.unread().messageCount() : 0;
     boolean isMuted =
         entry.level().filter(Set.of(Level.MUTED, Level.NOTHING)::contains).isPresent();
-    int badge = Math.max(entry.mentions(), id.isDirect() && !isMuted ? unread : 0);
+    int badge = Math.max(entry.unread().mentionCount(), id.isDirect() && !isMuted ? unread : 0);
     simulation.count(Situation.BADGE, badge > 0);
     simulation.count(isMuted ? Situation.MUTED_ROOM : Situation.UNREAD_ROOM, unread > 0);
     assertThat(List.of(listing.badge(id), listing.isUnread(id), room.main().unread() > 0))
@@ -123,7 +123,7 @@ record SameAsNode(Simulation simulation) {
         .isEqualTo(List.of(entry.joined(), entry.level().orElse(Level.MENTIONS), entry.starred()));
     assertThat(room.main().reading().firstMention())
         .as("2: the first mention in %s", id)
-        .isEqualTo(entry.firstMention());
+        .isEqualTo(entry.unread().firstMention());
     if (badge > 0 || entry.joined() && !model.ui().settings().closed().contains(id)) {
       assertThat(listing.ids()).as("2: the list").contains(id);
     }
@@ -148,31 +148,29 @@ record SameAsNode(Simulation simulation) {
         .toList();
   }
 
-  /** A root shows whether its thread has new replies. Nodes know that only for followed ones. */
+  /**
+   * A followed thread looks new if it has unread replies. An edit that mentions the user makes them
+   * follow without any event for the root, which stays new for earlier replies that they haven't
+   * seen.
+   */
   private void checkRoots(Conversation room, List<Line> stored) {
     for (Line root : stored) {
-      // After the reader's first reply, earlier ones may stay new until the next counts.
-      boolean isCounted = root.summary().lastReply() <= simulation.countedTo();
-      if (root.summary().replies() > 0
-          && isCounted
-          && !hasOnlyOlderMentions(root)
-          && root.details().is(MessageDetails.FOLLOWING)) {
-        room.main()
-            .message(root.id())
-            .ifPresent(
-                line ->
-                    assertThat(ThreadChanges.isNew(room, line))
-                        .as("2: new replies to %s", root.id())
-                        .isEqualTo(root.details().is(MessageDetails.NEW_REPLIES)));
+      if (root.summary().replies() > 0 && root.details().is(MessageDetails.FOLLOWING)) {
+        room.main().message(root.id()).ifPresent(line -> checkRoot(room, line, root));
       }
     }
   }
 
-  /** The counts report a mention before the marker like a new reply, so a root may look new. */
-  private boolean hasOnlyOlderMentions(Line root) {
-    return !root.details().is(MessageDetails.NEW_REPLIES)
-        && simulation.counts().threads().stream()
-            .anyMatch(thread -> thread.id().equals(root.id()) && thread.mentions() > 0);
+  private void checkRoot(Conversation room, Line shown, Line stored) {
+    boolean isNew = ThreadChanges.isNew(room, shown);
+    boolean hasUnread = stored.details().is(MessageDetails.NEW_REPLIES);
+    if (isNew && !hasUnread && !shown.details().is(MessageDetails.FOLLOWING)) {
+      assertThat(stored(Place.of(room.id(), stored.id()), 0, Long.MAX_VALUE).orElseThrow())
+          .as("2: unseen replies to %s", stored.id())
+          .anyMatch(line -> line.root().isPresent() && !simulation.reading.wasSeenInThread(line));
+    } else {
+      assertThat(isNew).as("2: new replies to %s", stored.id()).isEqualTo(hasUnread);
+    }
   }
 
   /** Nothing is missing or outdated between the first and the last message that are loaded. */

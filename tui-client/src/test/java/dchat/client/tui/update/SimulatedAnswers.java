@@ -121,11 +121,26 @@ record SimulatedAnswers(SimulatedNode node) {
         .orElseGet(() -> SimulatedNode.rejected("unknown-message"));
   }
 
-  private ChatEvent stored(Post post) {
+  /** Parsing dominates the cost of a seed, so a message is parsed again only if it may differ. */
+  ChatEvent stored(Post post) {
+    List<Object> state =
+        List.of(
+            post.conv.id,
+            post.changed,
+            post.cause,
+            post.version,
+            post.isFollowed,
+            looksNew(post),
+            post.root.map(root -> Math.max(root.changed, root.version)),
+            post.say.replyTo().map(node.posts::get).map(quoted -> quoted.changed));
+    return post.parsed.computeIfAbsent(state, any -> parse(post));
+  }
+
+  private ChatEvent parse(Post post) {
     return parsed(
         json(post)
             .put("following", post.isFollowed && post.version > 0)
-            .put("newReplies", newReplies(post) > 0));
+            .put("newReplies", looksNew(post)));
   }
 
   private ChatEvent parsed(ObjectNode json) {
@@ -182,10 +197,37 @@ record SimulatedAnswers(SimulatedNode node) {
         .put("threadVersion", root.version);
   }
 
+  private boolean looksNew(Post root) {
+    if (root.replies.isEmpty()) {
+      return false;
+    }
+    Post last = root.replies.getLast();
+    return root.isFollowed
+        ? newReplies(root) > 0
+        : last.index > root.marker && !last.say.user().equals(node.reader);
+  }
+
   private static long newReplies(Post root) {
-    return root.replies.stream()
-        .filter(reply -> reply.index > root.marker && reply.reachesFollower)
-        .count();
+    return root.replies.stream().filter(reply -> isNew(root, reply)).count();
+  }
+
+  private static boolean isNew(Post root, Post reply) {
+    return reply.index > root.marker && reply.reachesFollower;
+  }
+
+  /** Adds the newest unread messages and the oldest unread items to an entry. */
+  private static ObjectNode list(ObjectNode entry, List<Post> unread, int max, List<Post> items) {
+    unread.stream()
+        .skip(Math.max(0, unread.size() - max))
+        .forEach(post -> entry.withArray("unreadIndexes").add(post.index));
+    for (Post post : items.subList(0, Math.min(100, items.size()))) {
+      entry
+          .withArray("mentionItems")
+          .addObject()
+          .put("index", post.item)
+          .put("messageIndex", post.index);
+    }
+    return entry;
   }
 
   private Stream<Post> followed() {
@@ -220,8 +262,13 @@ record SimulatedAnswers(SimulatedNode node) {
       long mentions =
           root.replies.stream().filter(reply -> reply.isUnreadItem() && !reply.isInRoom()).count();
       if (newReplies(root) > 0 || mentions > 0) {
-        body.withArray("threads")
-            .addObject()
+        list(
+                body.withArray("threads").addObject(),
+                root.replies.stream().filter(reply -> isNew(root, reply)).toList(),
+                100,
+                root.replies.stream()
+                    .filter(reply -> reply.isUnreadItem() && !reply.isInRoom())
+                    .toList())
             .put("root", root.index)
             .put("id", root.say.id())
             .put(root.conv.id.isDirect() ? "user" : "room", root.conv.id.name())
@@ -263,6 +310,7 @@ record SimulatedAnswers(SimulatedNode node) {
               .put("unread", isDirect ? unread.size() : Math.min(1, unread.size()))
               .put("marker", isDirect ? conv.marker : Math.max(conv.marker, read))
               .put("mentions", items.size());
+      list(entry, unread, isDirect ? 100 : 1, items);
       items.stream().limit(1).forEach(first -> entry.put("firstMention", first.index));
     }
   }

@@ -5,10 +5,12 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.messages.Audience;
+import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SearchResults;
+import dchat.client.api.rooms.Activity;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
@@ -122,5 +124,14 @@ final class SimulatedCluster implements SimulationCluster {
     while (node.index() < Math.min(index, log.size())) {
       node.apply(log.get((int) node.index()));
     }
+  }
+
+  @Override
+  public List<Activity.Item> unreadMentions(String reader) {
+    SimulatedAnswers leader = new SimulatedAnswers(nodes.getFirst());
+    return leader.node().posts.values().stream()
+        .filter(post -> post.isUnreadItem() && "mention".equals(post.cause))
+        .map(post -> new Activity.Item(post.item, Cause.MENTION, false, leader.stored(post)))
+        .toList();
   }
 }

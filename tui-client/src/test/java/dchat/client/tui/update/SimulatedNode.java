@@ -6,6 +6,7 @@ import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
+import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.threads.ThreadRef;
 import dchat.client.api.transport.Json;
@@ -70,6 +71,8 @@ final class SimulatedNode {
   static final class Post {
     final Map<String, Set<String>> reactions = new TreeMap<>();
     final List<Post> replies = new ArrayList<>();
+    final Map<List<Object>, ChatEvent> parsed = new HashMap<>();
+    long changed;
     long index;
     Conv conv;
     Command.Say say;
@@ -399,6 +402,11 @@ final class SimulatedNode {
     post.isEdited = !post.text.isEmpty();
     resolve(post);
     if (post.isEdited) {
+      for (Post root :
+          post.root.filter(root -> !root.isFollowed && post.item == index).stream().toList()) {
+        root.isFollowed = true;
+        root.marker = index - 1;
+      }
       log(post, event("message_edit", user));
       return hadItem && post.item == 0 && !post.conv.isJoined ? preferences() : done();
     }
@@ -488,6 +496,7 @@ final class SimulatedNode {
   }
 
   private Outcome<Reply> log(Post post, ObjectNode fields) {
+    post.changed = index;
     entries.add(
         new Entry(index, post.conv, Optional.of(post), fields.put("room", post.conv.id.key())));
     return done();

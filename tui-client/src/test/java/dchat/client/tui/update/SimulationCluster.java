@@ -5,7 +5,10 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.Command;
+import dchat.client.api.rooms.Activity;
+import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.tui.model.Request;
 import java.time.Instant;
 import java.util.List;
@@ -56,4 +59,15 @@ interface SimulationCluster {
 
   /** Lets a node apply the log up to an index, or up to its end. */
   void catchUp(int node, long index);
+
+  /** Returns the reader's unread mentions. */
+  default List<Activity.Item> unreadMentions(String reader) {
+    Reply reply =
+        ask(0, new Request.Api<>(AttentionCalls.activity(true, OptionalLong.empty())))
+            .answer()
+            .orElseThrow();
+    return Activity.of(reply.body(), reader).items().stream()
+        .filter(item -> item.cause() == Cause.MENTION)
+        .toList();
+  }
 }

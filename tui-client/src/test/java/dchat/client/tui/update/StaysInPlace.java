@@ -155,6 +155,9 @@ record StaysInPlace(View view, Model before, Model after) {
   /** Returns the rows of the screen in which the texts of messages begin, by their ids. */
   private Map<String, Integer> rows(Model model, List<Line> lines) {
     Frame frame = view.draw(model);
+    Map<String, String> starts = new HashMap<>();
+    lines.forEach(
+        line -> starts.put(line.id(), line.text().substring(0, line.text().indexOf('.') + 1)));
     Map<String, Integer> rows = new HashMap<>();
     // The notices that cover the last rows may quote a message.
     Viewport port = Viewport.of(view.timeline(), model);
@@ -168,7 +171,7 @@ record StaysInPlace(View view, Model before, Model after) {
       for (Line line : lines) {
         if (line.isSaid()
             && !line.isTakenBack()
-            && text.contains(line.text().split("(?<=\\.)")[0])
+            && text.contains(starts.get(line.id()))
             && !text.contains(": ")) {
           rows.putIfAbsent(line.id(), row);
         }

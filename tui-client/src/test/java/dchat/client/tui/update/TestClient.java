@@ -16,6 +16,8 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
+import dchat.client.api.rooms.UnreadSet;
+import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
@@ -146,10 +148,8 @@ public final class TestClient {
             entries.put(
                 id,
                 new Unread.Entry(
-                    count,
+                    UnreadSet.of(Json.object().put("unread", count)),
                     0,
-                    0,
-                    OptionalLong.empty(),
                     Optional.empty(),
                     false,
                     true,

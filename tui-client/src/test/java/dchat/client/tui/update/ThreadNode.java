@@ -48,6 +48,9 @@ final class ThreadNode {
   final Set<String> followed = new HashSet<>();
   final Map<String, ThreadSummary.State> states = new HashMap<>();
 
+  /** Whether the counts name what is unread, which those of version 0.6.0 don't. */
+  boolean listsIndexes;
+
   /** Whether the answers with counts wait for {@link #releaseCounts}. */
   boolean delaysCounts;
 
@@ -364,7 +367,7 @@ final class ThreadNode {
           .put("level", "mentions");
     }
     followed.stream()
-        .filter(root -> unread(root) > 0)
+        .filter(root -> unread(root) > 0 || mentions.getOrDefault(root, 0) > 0)
         .forEach(
             root ->
                 body.withArray("threads")
@@ -374,7 +377,27 @@ final class ThreadNode {
                     .put("room", message(root).say().conversation().name())
                     .put("mentions", mentions.getOrDefault(root, 0))
                     .put("unread", unread(root)));
+    if (listsIndexes) {
+      body.path("threads").forEach(thread -> listIndexes((ObjectNode) thread));
+    }
     return body.put("activity", body.path("threads").size());
+  }
+
+  private void listIndexes(ObjectNode thread) {
+    String root = thread.path("id").asText();
+    for (Message reply : living(root)) {
+      if (reply.index() > markers.getOrDefault(root, 0L) && !"ann".equals(reply.say().user())) {
+        thread.withArray("unreadIndexes").add(reply.index());
+        if (reply.say().text().contains("@ann")) {
+          thread
+              .withArray("mentionItems")
+              .addObject()
+              .put("index", reply.index())
+              .put("messageIndex", reply.index());
+        }
+      }
+    }
+    thread.put("mentions", thread.path("mentionItems").size());
   }
 
   private JsonNode list() {

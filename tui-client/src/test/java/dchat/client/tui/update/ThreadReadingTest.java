@@ -24,7 +24,6 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.ThreadChanges;
-import dchat.client.tui.model.UnreadThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -364,10 +363,10 @@ class ThreadReadingTest {
     node.reply(root, "@ann look");
     // Unfollowing moves the marker, but reads no mention.
     node.markers.put(root, node.event(replies(60).getLast()).index());
-    node.connect().press(THREAD).post("ops", "news");
-    var thread = new UnreadThread(node.event(root).index(), root, ConversationId.GENERAL, 1, 1);
-    c.model = c.model.attention(old -> old.threads(new UnreadThreads(true, List.of(thread), 1, 0)));
-    assertThat(c.model.listing().threads()).containsExactly(thread);
+    node.connect().press(THREAD);
+    listMentions(1);
+    node.post("ops", "news");
+    assertThat(c.model.listing().threads()).map(UnreadThread::id).containsExactly(root);
     c.press(Key.Name.F4);
     assertThat(c.model.chat().current()).isEqualTo(ConversationId.room("ops"));
   }
@@ -410,13 +409,12 @@ class ThreadReadingTest {
     node.reply(root, "@ann look");
     replies(60);
     final long last = node.event(node.reply(root, "@ann again")).index();
-    node.mentions.put(root, 2);
+    node.listsIndexes = true;
     node.delaysCounts = true;
     node.connect().press(THREAD);
     assertThat(c.screen()).contains("@ann look").doesNotContain("@ann again");
 
     // The delayed counts still include the first mention, which the marker has passed.
-    node.mentions.put(root, 1);
     node.releaseCounts();
     for (int page = 0; page < 8; page++) {
       node.press(Key.Name.PAGE_DOWN);
@@ -469,6 +467,7 @@ class ThreadReadingTest {
 
   @Test
   void end_does_not_give_up_a_mention_in_a_thread() {
+    node.listsIndexes = true;
     node.followed.add(root);
     replies(40);
     long mention = node.event(node.reply(root, "@ann look")).index();
