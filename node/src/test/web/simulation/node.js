@@ -139,7 +139,9 @@ export class SimulatedNode {
 
   markUnread({ index, where, root }) {
     const marker = index - 1;
-    for (const item of where.items) if (item.message?.index >= index && item.message.root === root) item.read = false;
+    for (const item of where.items)
+      if (item.message?.index >= index && (isInRoom(item.message) ? !root : item.message.root === root))
+        item.read = false;
     if (root) {
       for (const reply of root.replies) reply.followed ||= reply.index >= index && isNews(reply);
       return this.prefer(root, { following: true, marker });

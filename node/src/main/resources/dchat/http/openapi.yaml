@@ -2654,6 +2654,7 @@ paths:
       summary: "Mark one item as read, without moving a read marker"
       security: [{session: []}]
       parameters:
+        - {name: threads, in: query, schema: {type: boolean, default: true}, description: "false skips an item with the cause `thread`, which stands for all unread replies. An edit can turn a mention into such an item"}
         - {$ref: "#/components/parameters/prefer"}
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:

@@ -93,7 +93,6 @@ export class Copier {
     const token = this.world.model().me?.token;
     if (token !== this.token) this.enter(token);
     this.isChanged ||= events.some(isLogged) || type === 'unread' || type === 'rooms' || Boolean(change?.data);
-    if (type === 'unread') this.invalidateUnjoined();
     if (type === 'events') {
       if (Date.now() - this.heardAt > LONG_ABSENCE) this.backAt = Date.now();
       this.heardAt = Date.now();
@@ -106,13 +105,6 @@ export class Copier {
     if (!snapshot) return;
     this.hasSnapshot = false;
     this.restored.then(() => token && token === this.token && this.begin(snapshot.data));
-  }
-
-  /** The stream leaves out these rooms, and the reader may join one again before the next save drops its part. */
-  invalidateUnjoined() {
-    const { chats } = this.world.model();
-    for (const [key, part] of this.parts)
-      if (chats[key]?.joined === false) this.parts.set(key, { ...part, isStale: true });
   }
 
   /** @param {Parameters<typeof carried>[2]} snapshot */
@@ -138,6 +130,7 @@ export class Copier {
     if (this.isChanged && Math.abs(now - this.savedAt) >= SAVE_EVERY) this.save();
     if (this.isReading || Math.abs(now - this.restsSince) < REST) return;
     if (model.link.phase === 'offline' || model.link.phase === 'electing') return;
+    // The stream leaves out a room until the reader joins it again.
     const isCurrent = (/** @type {Chat} */ { key, joinIndex }) =>
       this.parts.get(key)?.isStale === false && this.parts.get(key)?.joinIndex === joinIndex;
     const readAt = (/** @type {Chat} */ { key }) => this.parts.get(key)?.readAt ?? 0;

@@ -49,12 +49,8 @@ export function countedHere(model, chat, marker) {
 /** @param {Line} line */
 const itemOf = ({ index }) => ({ index, messageIndex: index });
 
-/** @param {Chat} chat @param {number} index @returns {Chat} */
-export const readUpTo = (chat, index) => ({
-  ...chat,
-  ...unreadAfter(chat, index),
-  marker: Math.max(index, chat.marker),
-});
+/** @param {Chat} chat @param {number} to @returns {Chat} */
+export const readUpTo = (chat, to) => ({ ...chat, ...unreadAfter(chat, to), marker: Math.max(to, chat.marker) });
 
 /** Applies a live or replayed event to the sets. @param {Model} model @param {Chat} chat @param {StreamEvent} event @returns {[Chat, Command[]]} */
 function applied(model, chat, event) {
@@ -63,7 +59,7 @@ function applied(model, chat, event) {
   if (isArrival(event)) return [added(model, chat, asLine(event.data)), []];
   if (isRevision(event)) return revised(model, chat, event.data);
   if (event.type !== 'read') return [chat, []];
-  if (back) return [unreadAgain(model, chat, marker), [RECOUNT]];
+  if (back) return [chat, [RECOUNT]];
   const next = { ...readUpTo(chat, marker), seenTo: marker < chat.seenTo ? chat.seenTo : 0 };
   return [next, chat.lacksIndexes || !next.mentionItems.every(isOriginal) ? [RECOUNT] : []];
 }
@@ -91,13 +87,6 @@ function revised(model, chat, { message, text }) {
   const hasItems = chat.mentions + model.threadActivity + model.unreadThreads.length > 0;
   const asks = hasItems || (deleted !== 0 && chat.unread >= (isKnown ? MAX_UNREAD : 1));
   return [{ ...chat, ...unreadSets(indexes, items) }, asks ? [{ do: 'unread' }] : []];
-}
-
-/** @param {Model} model @param {Chat} chat @param {number} marker @returns {Chat} */
-function unreadAgain(model, chat, marker) {
-  const { unread, unreadIndexes, mentionItems } = countedHere(model, chat, marker);
-  const sets = unreadSets(unread ? unreadIndexes : [marker + 1], mentionItems);
-  return { ...chat, ...sets, marker, seenTo: 0, newAfter: marker };
 }
 
 /** Applies an answer of /v1/unread, and the `pending` markers that it lacks. @param {Model} model @param {any} answer @returns {Result} */
@@ -175,7 +164,7 @@ function withEntry(model, chat, entry, pending) {
     ...unreadSets(joined === false ? [] : unreadIndexes, model.personal || !unread ? mentionItems : chat.mentionItems),
     ...(chat.kind === 'direct' && { conversationId: chat.conversationId ?? id }),
     ...(!chat.saving && { joined, starred, level }),
-    joinIndex: joined ? joinIndex : undefined,
+    joinIndex: joined ? Math.max(joinIndex, chat.joinIndex ?? model.countedAt) : undefined,
     lacksIndexes: unread > 0 && !entry.unreadIndexes,
     marker,
     seenTo,
@@ -203,19 +192,16 @@ export function withChange(model, data, event) {
   const [chat, commands] = applied(model, model.chats[key], event);
   const activityAt = data.cause || event.type.endsWith('delete') ? data.index : model.activityAt;
   const next = withChat({ ...model, activityAt }, key, chat);
-  if (data.back) return [withHeld(next, key), commands];
+  if (data.back) return [withMarkerBack(next, key, data.marker), [RECOUNT]];
   if (!data.cause || data.cause === 'thread') return [next, commands];
   // Only the node knows whether the message has reached the reader before this edit.
   const edit = { ...data, id: data.message, user: data.from ?? data.user, member: true };
   return [withChat(next, key, { edit }), [{ do: 'unread' }]];
 }
 
-/** Makes messages unread again. @param {Model} model @param {Key} key @param {number} marker */
-export const withMarkerBack = (model, key, marker) =>
-  withHeld(withChat(model, key, unreadAgain(model, chatOf(model, key), marker)), key);
-
-/** Keeps the panes that show a conversation from reading it again at once. @param {Model} model @param {Key} key @returns {Model} */
-function withHeld(model, key) {
-  const held = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: true, noted: null }), model);
-  return { ...held, marks: { ...held.marks, [key]: chatOf(model, key).marker } };
+/** Makes messages unread again. A pane that shows them must not read them at once. @param {Model} model @param {Key} key @param {number} marker */
+export function withMarkerBack(model, key, marker) {
+  const next = withChat(model, key, { ...countedHere(model, chatOf(model, key), marker), seenTo: 0, newAfter: marker });
+  const held = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: true, noted: null }), next);
+  return { ...held, marks: { ...held.marks, [key]: marker } };
 }

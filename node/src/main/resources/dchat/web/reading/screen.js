@@ -30,7 +30,7 @@ export function withStart(model, id, onlyMentions = false) {
 
 /** Puts the line "New" above what is unread now. @param {Model} model @param {Key} key */
 export const withNewLine = (model, key) =>
-  model.chats[key]?.unread ? withChat(model, key, { newAfter: model.chats[key].marker }) : model;
+  model.chats[key]?.unread ? withChat(model, key, { newAfter: model.chats[key].marker, awaitsPaint: false }) : model;
 
 /** Returns the index around which messages have to be loaded before a conversation can open. @param {Model} model @param {Key} key */
 export function missingStart(model, key) {

@@ -38,16 +38,11 @@ export function withLocalSaved(result) {
     const level = chat.level === 'nothing' ? chat.level : 'muted';
     if (model.muted[key]) next = saved(next, key, { level }, api.setLevel(key, level), 'muted');
     if (!model.closed[key] || chat.kind !== 'room' || key === GENERAL) continue;
+    const left = { joined: false, starred: false, ...unreadSets([], chat.mentionItems) };
     // Leaving a private room would end the access to it, which hiding it never did.
     next = chat.private
       ? saved(next, key, { level }, api.setLevel(key, level), 'closed')
-      : saved(
-          next,
-          key,
-          { joined: false, starred: false, ...unreadSets([], chat.mentionItems) },
-          api.setJoined(chat.name, false),
-          'closed',
-        );
+      : saved(next, key, left, api.setJoined(chat.name, false), 'closed');
   }
   return next;
 }

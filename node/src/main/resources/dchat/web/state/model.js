@@ -28,8 +28,9 @@
  * @prop {boolean} [newReplies]
  * @prop {import('../files/files.js').SharedFile[]} [files]
  *
+ * @import { Unread } from '../reading/unread.js'
  * @import { Conversation, Key } from './conversation.js'
- * @typedef {Conversation & ChatState & import('../reading/unread.js').Unread} Chat
+ * @typedef {Conversation & ChatState & Unread} Chat
  *
  * @typedef {object} ChatState    what the page knows about a conversation
  * @prop {string} topic
@@ -42,7 +43,7 @@
  * @prop {number} seenTo          this page's marker until a node confirms it, otherwise 0
  * @prop {boolean} [lacksIndexes] an older node has sent only the number of unread messages
  * @prop {boolean} [awaitsPaint]  the unread messages arrived while the reader was watching
- * @prop {number} [joinIndex]     where the reader last joined
+ * @prop {number} [joinIndex]     since when the reader is known to be in the room
  * @prop {Line} [edit]            notifies if the next counts show that it has added a mention
  * @prop {boolean} [added]       the room has appeared, and the next counts may bring earlier mentions or unread messages
  * @prop {boolean} [joined]
@@ -261,7 +262,7 @@ export function reloaded(model, key) {
 /** @param {Model} model @param {Key} key @returns {Chat} */
 export const chatOf = (model, key) => model.chats[key] ?? newChat(key);
 
-/** @param {Model} model @param {Key} key @param {Partial<Chat>} change @returns {Model} */
+/** @param {Model} model @param {Key} key @param {Partial<ChatState & Unread>} change @returns {Model} */
 export const withChat = (model, key, change) => ({
   ...model,
   chats: { ...model.chats, [key]: { ...chatOf(model, key), ...change } },

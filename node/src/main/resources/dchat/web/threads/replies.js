@@ -22,16 +22,7 @@ export function viewOf(model, thread) {
   const { id, root, older, live, loading, marker, newAfter, atEnd, jump, start, screen, held } = thread;
   const { chat: key } = model.panes[MAIN];
   const lines = root && !older ? [root, ...thread.lines] : thread.lines;
-  const own = {
-    lines,
-    older,
-    live,
-    loading,
-    marker,
-    newAfter,
-    copied: thread.copied,
-    typing: thread.typing ?? {},
-  };
+  const own = { lines, older, live, loading, marker, newAfter, copied: thread.copied, typing: thread.typing ?? {} };
   const chat = { ...chatOf(model, key), ...NOTHING_UNREAD, ...own };
   const isIncomplete = root && (summaryOf(model, root).lastReply ?? 0) > marker && !(live && covers(chat, marker));
   const unread = lines.filter((line) => line.index > marker && counts(model, line)).length || (isIncomplete ? 1 : 0);
