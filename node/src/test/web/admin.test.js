@@ -11,7 +11,7 @@ import { localOutcome } from './api/client.js';
 import { requests } from './page/requests.js';
 import { hashOf, routeOf } from './page/route.js';
 import { MEMBER, after, opened, wordsIn } from './sample.js';
-import { isPageSeen } from './state/model.js';
+import { isLooking } from './state/model.js';
 
 const example = (name) => JSON.parse(readFileSync(`${process.env.EXAMPLES}/answers/${name}.json`, 'utf8'));
 const answering = (data) => async () => (data ? localOutcome(200, data) : localOutcome(0));
@@ -27,8 +27,8 @@ test('each page has a URL, and none of them is that of a room', () => {
 test('a page outlasts signing in, hides the conversation, and closes when one is opened', () => {
   const model = after({ ...opened(), admin: 'admin/audit' }, { type: 'become', me: MEMBER, id: 'x' });
   assert.equal(model.admin, 'admin/audit');
-  assert.equal(isPageSeen(model), false);
-  assert.equal(isPageSeen(after(model, { type: 'open', chat: '#general' })), true);
+  assert.equal(isLooking(model), false);
+  assert.equal(isLooking(after(model, { type: 'open', chat: '#general' })), true);
 });
 
 test('every key of the policy has words', () => {

@@ -77,3 +77,9 @@ test('a room is loaded again if it was left and joined between two counts', () =
   const [model, commands] = update(started(), counts({ joinIndex: 12 }, { cursor: 12 }));
   assert.deepEqual([general(model).lines, commands], [[], [{ do: 'open', chat: '#general' }]]);
 });
+
+test('a mention that an older node has counted is read when the reader scrolls to it', () => {
+  const model = started({ marker: 7, mentions: 1, firstMention: 2 });
+  const below = after(model, shown(5, 7, { started: model.panes.main.start }));
+  assert.deepEqual(update(below, shown(2, 7))[1], [{ do: 'read-items', chat: '#general', messages: [2] }]);
+});

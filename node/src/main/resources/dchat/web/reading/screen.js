@@ -66,7 +66,8 @@ export function shownItems(model, chat, { screen, noted }) {
   const messages = shown.map(({ index }) => index);
   const items = chat.mentionItems
     .filter(({ index, messageIndex }) => !messageIndex || (index <= model.cursor && messages.includes(messageIndex)))
-    .flatMap(({ index, isPlaceholder }) => (isPlaceholder ? [index, ...messages] : index))
+    // A placeholder may stand for any shown message, also after another edit.
+    .flatMap(({ index, isPlaceholder }) => (isPlaceholder ? [-index, -model.activityAt, ...messages] : index))
     .filter((index) => !noted?.includes(index));
   return items.length ? [[...(noted ?? []), ...new Set(items)], { do: 'read-items', chat: chat.key, messages }] : [];
 }
