@@ -4,7 +4,7 @@ import { indicators } from './notifications/indicators.js';
 import { notifier } from './notifications/notify.js';
 import { isAttended, watchAttention, withAttention } from './page/attention.js';
 import { PeoplePanel } from './page/panels.js';
-import { MEMBER, after, opened, wordsIn } from './sample.js';
+import { MEMBER, after, line, opened, receive, shown, wordsIn } from './sample.js';
 import { isLooking } from './state/model.js';
 
 const settle = () => new Promise(setImmediate);
@@ -73,9 +73,22 @@ test('messages that arrive together notify once for each conversation', async (t
   ['@bob', '@carl', '@bob'].forEach((chat, index) => notify({ chat, index }));
   await page.runTimers();
   assert.deepEqual(page.toWorker, [
-    { news: { chat: '@bob', index: 2 }, isLooking: false },
-    { news: { chat: '@carl', index: 1 }, isLooking: false },
+    { news: { chat: '@bob', index: 2 } },
+    { news: { chat: '@carl', index: 1 } },
   ]);
+});
+
+test('a reader is notified of everything but the messages on the screen', async (t) => {
+  const page = loaded(t);
+  const notify = notifier(page.current, () => {});
+  page.fire('keydown');
+  for (const message of [line(3, { room: 'ops' }), line(4), line(5)]) {
+    const [model, commands] = receive(page.model, ['chat', { ...message, text: '@ann', cause: 'mention' }]);
+    page.model = after(model, shown(1, 4));
+    notify(commands.find((command) => command.do === 'notify'));
+    await page.runTimers();
+  }
+  assert.deepEqual(page.toWorker.map(({ news }) => news.index), [3, 5]);
 });
 
 test('a page tries once more to close a notification, because Safari may have refused', async (t) => {

@@ -119,28 +119,15 @@ test('a repetition makes no sound, and leaves a newer message on the screen', as
   assert.equal(phone.shown.get('@ann').body, 'text of m2');
 });
 
-test('while the chat is being read, a tab shows nothing and a push makes no sound', async () => {
-  const laptop = browser();
-  laptop.pages.push({ focused: true, postMessage() {} });
-  const send = laptop.start();
-  for (const id of ['m1', 'm2']) await send('message', { data: { news: news(id), isLooking: true }, source: laptop.pages[0] });
-  assert.equal(laptop.shown.size, 0);
-  await send('push', pushed('m1'));
-  await send('push', pushed('m2', { index: 8 }));
-  assert.equal(laptop.shown.get('@ann').body, 'text of m2');
-  laptop.pages.length = 0;
-  await send('push', pushed('m1'));
-  assert.deepEqual(laptop.heard, []);
-});
-
-test('a focused tab that nobody looks at notifies, whichever tab reports the message first', async () => {
+test('the focused tab decides for the others, and never silences a push', async () => {
   const laptop = browser();
   laptop.pages.push({ id: 'behind', postMessage() {} }, { id: 'front', focused: true, postMessage() {} });
   const send = laptop.start();
-  for (const [id, isLooking] of [['m1', true], ['m2', false]])
-    for (const source of laptop.pages) await send('message', { data: { news: news(id), isLooking: isLooking && source.focused }, source });
-  await send('push', pushed('m3'));
-  assert.deepEqual(laptop.heard, ['ann: text of m2', 'ann: text of m3']);
+  await send('message', { data: { news: news('m1') }, source: laptop.pages[0] });
+  assert.equal(laptop.shown.size, 0);
+  for (const source of laptop.pages) await send('message', { data: { news: news('m2') }, source });
+  await send('push', pushed('m1'));
+  assert.deepEqual(laptop.heard, ['ann: text of m2', 'ann: text of m1']);
 });
 
 /** Returns the worker's answer to a page that starts or becomes visible. */

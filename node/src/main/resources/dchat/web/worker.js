@@ -58,7 +58,7 @@ async function fetchPage(request) {
 
 /** A message of which nobody knows yet: from an open tab, or from the nodes if there is none. */
 addEventListener('message', (event) => {
-  if (event.data.news) event.waitUntil(notify(event.data.news, { id: event.source?.id, isLooking: event.data.isLooking }));
+  if (event.data.news) event.waitUntil(notify(event.data.news, event.source ?? {}));
   if (event.data.list) event.waitUntil(inTurn(() => list(event.source, event.data.isRetry)));
   if (event.data.opened) event.waitUntil(inTurn(async () => (await caches.open(SHOWN)).delete('/tap')));
   if (event.data.close) event.waitUntil(inTurn(() => closeRead(event.data.close)));
@@ -119,18 +119,18 @@ async function raiseBadge({ chat, cause = 'thread', index }) {
 /** A push has no `tab`. */
 async function show({ chat, user, reminder, text = reminder ? 'A saved message' : 'New message', id, index, thread, cause }, tab) {
   const pages = await clients.matchAll({ type: 'window' });
-  // The focused tab gets the message too, and only it knows whether anybody is looking.
+  // The focused tab gets the message too, and only it knows whether anybody has seen it.
   const focused = pages.filter((page) => page.focused);
   if (tab && focused.length && !focused.some((page) => page.id === tab.id)) return;
   const fresh = await isNew(reminder ? `${reminder} ${id}` : `${chat} ${id}`);
   if (!tab && fresh && !reminder) await raiseBadge({ chat, cause, index }).catch(() => {});
-  if (tab && (!fresh || tab.isLooking)) return;
+  if (tab && !fresh) return;
   // Each thread and each reminder has a notification apart from its conversation's, because it is read apart.
   const tag = reminder || thread ? `${chat} ${reminder ?? thread}` : chat;
   const place = chat.startsWith('#') || chat.includes(',') ? ` in ${chat}` : '';
   // A repetition must not replace a newer message, so it shows the present notification again.
   const earlier = fresh && REPLACES ? [] : await newestFirst({ tag });
-  const [shown] = fresh ? [] : earlier.filter((one) => indexOf(one) >= index);
+  const [shown] = fresh ? [] : earlier;
   const { title, body, data } = shown ?? {
     title: (reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
     body: text.slice(0, 200),

@@ -2,10 +2,11 @@
 /** Notifications about messages that nobody sees. Phones allow only a service worker to show them. */
 
 import { isSilent } from './push.js';
-import { tellWorker, track } from './shown.js';
+import { isObsolete, tellWorker, track } from './shown.js';
 import { noteInput } from '../page/attention.js';
 import { conversationOf, isGroup } from '../state/conversation.js';
 import { isLooking } from '../state/model.js';
+import { openThread, panesOn } from '../state/panes.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** After a laptop has slept, many messages arrive at once. */
@@ -21,13 +22,13 @@ const tagOf = ({ chat, thread, reminder }) => (reminder || thread ? `${chat} ${r
 
 /** Returns a function that notifies of the latest message in a conversation or a thread. @param {() => import('../state/model.js').Model} model @param {Open} open */
 export function notifier(model, open) {
-  /** @type {Map<string, [News, boolean]>} */ const latest = new Map();
+  /** @type {Map<string, News>} */ const latest = new Map();
   navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && tapped(data.open, { ...data.line, thread: data.thread }));
   return (/** @type {News} */ news) => {
     if (!('Notification' in window) || Notification.permission !== 'granted' || isSilent()) return;
     const tag = tagOf(news);
-    if (!latest.has(tag)) setTimeout(() => show(.../** @type {[News, boolean]} */ (latest.get(tag))), TOGETHER);
-    latest.set(tag, [news, isLooking(model(), news.thread)]);
+    if (!latest.has(tag)) setTimeout(() => show(/** @type {News} */ (latest.get(tag))), TOGETHER);
+    latest.set(tag, news);
   };
 
   /** The input comes last, so that it doesn't count for the conversation that was open before. @type {Open} */
@@ -37,15 +38,24 @@ export function notifier(model, open) {
     noteInput();
   }
 
-  /** @param {News} news @param {boolean} wasLooking when it arrived */
-  async function show(news, wasLooking) {
+  /** @param {News} news */
+  async function show(news) {
     latest.delete(tagOf(news));
     const worker = (await navigator.serviceWorker?.getRegistration())?.active;
-    const looks = wasLooking || isLooking(model(), news.thread);
+    if (isSeen(model(), news)) return;
     // The worker knows whether another tab has the focus, and what this browser has shown already.
-    if (worker) worker.postMessage({ news, isLooking: looks });
-    else if (!looks) showAlone(news, tapped);
+    if (worker) worker.postMessage({ news });
+    else showAlone(news, tapped);
   }
+}
+
+/** A message on the screen stays unread below skipped ones. A reminder has a banner. @param {import('../state/model.js').Model} model @param {News} news */
+function isSeen(model, news) {
+  const { chat, index, thread, reminder } = news;
+  if (reminder) return isLooking(model);
+  const pane = thread ? openThread(model) : panesOn(model, chat)[0];
+  const isShown = pane?.screen && (!thread || pane.id === thread) && pane.screen.from <= index && index <= pane.screen.to;
+  return (isShown && isLooking(model, thread)) || isObsolete(model, { tag: '', chat, thread, line: news });
 }
 
 /** @param {News} news @param {Open} open */

@@ -13,7 +13,7 @@ import { api } from '../api/calls.js';
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function PeoplePanel({ model, actions }) {
   const { connected, spoke } = model.people;
-  const idle = new Set(model.people.idle?.filter((name) => name !== model.me?.name));
+  const idle = new Set(model.people.idle?.filter((name) => name !== model.me?.name && !spoke.some(({ user, member }) => member && user === name)));
   const here = connected.filter((name) => !idle.has(name));
   const row = (name) => h('li', { key: name }, person(name, true, model, actions));
   const others = spoke.filter(({ user, member }) => !member || !connected.includes(user));

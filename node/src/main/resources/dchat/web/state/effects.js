@@ -193,7 +193,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     notify: notifier(model, (chat, line) => {
       if (model().dialog?.kind === 'picture') set({ dialog: null });
       const panel = model().panelCovers ? null : model().panel;
-      dispatch(line.thread || !model().started ? { type: 'link', index: line.index } : { type: 'open', chat, line, panel });
+      dispatch(line.thread || !(model().started || model().copiedAt) ? { type: 'link', index: line.index } : { type: 'open', chat, line, panel });
     }),
   };
 

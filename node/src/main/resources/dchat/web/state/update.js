@@ -99,7 +99,7 @@ const HANDLERS = {
 
   'message-found'(model, { index, message, reason }) {
     if (index !== model.linked) return model;
-    if (message) return update(model, { type: 'open', chat: keyIn(message, model.me?.name), line: message, panel: model.narrow ? null : model.panel });
+    if (message) return update(model, { type: 'open', chat: keyIn(message, model.me?.name), line: message, panel: model.panelCovers ? null : model.panel });
     if (reason || model.me?.token) return { ...model, linked: 0, notice: reason || 'That message was deleted, or you can’t read its conversation.' };
     // The link is followed again after signing in.
     return { ...model, dialog: model.dialog ?? { kind: 'sign-in' }, notice: 'Sign in to read that message. It may also have been deleted.' };
