@@ -125,6 +125,8 @@ record BrowserDevice(String user, Page page) implements Device {
 
   @Override
   public void showsReplies(List<String> replies) {
+    // On a slow machine, the last input may be too long ago for anything to be read.
+    page.keyboard().press("Shift");
     eventually(
         TIMEOUT, () -> assertThat(firstLines(THREAD + "[data-id]:not(.root)")).isEqualTo(replies));
     assertThat(page.locator(".outgoing")).hasCount(0);
