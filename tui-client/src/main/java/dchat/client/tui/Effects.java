@@ -71,7 +71,7 @@ final class Effects implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final ExecutorService queries = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicBoolean polling = new AtomicBoolean();
-  private final AtomicBoolean used = new AtomicBoolean(true);
+  private final AtomicBoolean used = new AtomicBoolean();
   private long nextReportNanos = System.nanoTime();
   private final Map<String, Thread> sending = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Void> passwordChange = CompletableFuture.completedFuture(null);

@@ -118,6 +118,34 @@ class EffectsTest {
   }
 
   @Test
+  void use_is_reported_after_a_key_but_not_after_every_one() throws Exception {
+    cluster.node(0).respond("/v1/users/active", "{}");
+    client.join(client.chats().ask(cluster.urls().getFirst()));
+    client.use(Optional.of(new Session("ann", "token", client.chat())));
+    try (Effects effects = new Effects(session(), posted::add)) {
+      assertThat(reportsAfterPolling(effects)).isZero();
+      for (String key : List.of("a", "b")) {
+        effects.apply(update, TestClient.live(80, 24).model, new Msg.Pressed(Key.ofChar(key)));
+        assertThat(reportsAfterPolling(effects)).isOne();
+      }
+    }
+  }
+
+  /** Waits for three results, so that one poll has both begun and ended. */
+  private long reportsAfterPolling(Effects effects) {
+    posted.clear();
+    eventually(
+        Duration.ofSeconds(20),
+        () -> {
+          effects.run(new Cmd.Poll());
+          assertThat(posted).filteredOn(Msg.Polled.class::isInstance).hasSizeGreaterThan(2);
+        });
+    return cluster.node(0).requests().stream()
+        .filter(sent -> sent.method().equals("POST") && sent.path().equals("/v1/users/active"))
+        .count();
+  }
+
+  @Test
   void a_message_can_be_withdrawn_before_sending_has_begun() {
     cluster.holdElection();
     try (Effects effects = new Effects(session(), posted::add)) {

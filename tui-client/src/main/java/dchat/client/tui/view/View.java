@@ -187,7 +187,12 @@ public final class View {
       boolean recent = person.here();
       String label =
           person.guest() ? person.label() : model.chat().displayNames().brief(person.user());
-      String ago = person.ago().filter(d -> !recent).map(d -> " " + d.toMinutes() + "m").orElse("");
+      String ago =
+          person
+              .ago()
+              .filter(d -> !recent)
+              .map(d -> " " + d.toMinutes() + "m")
+              .orElse(person.isIdle() ? " idle" : "");
       int row = layout.top() + 1 + i;
       String name = Grapheme.fit(own ? "you" : label, layout.peopleWidth() - 4 - ago.length());
       int end = canvas.put(row, column, (recent ? "* " : ". "), recent ? Tone.GOOD : Tone.QUIET);
