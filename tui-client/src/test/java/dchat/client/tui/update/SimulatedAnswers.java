@@ -274,7 +274,8 @@ record SimulatedAnswers(SimulatedNode node) {
             .put(root.conv.id.isDirect() ? "user" : "room", root.conv.id.name())
             .put("unread", Math.max(mentions, newReplies(root)))
             .put("mentions", mentions);
-        activity += newReplies(root) > 0 && root.replies.getLast().item == 0 ? 1 : 0;
+        // The newest reply of others is an item, unless it is one already.
+activity += root.replies.reversed().stream().filter(reply -> isNew(root, reply)).limit(1).filter(reply -> reply.item == 0).count();
       }
     }
     return body.put(
