@@ -116,6 +116,9 @@ public final class ScreenChat {
     if (isFrameDue()) {
       draw(device);
     }
+    if (!dirty && Update.awaitsFrame(model)) {
+      apply(new Msg.Drawn(), device, effects);
+    }
   }
 
   private boolean isFrameDue() {

@@ -45,7 +45,7 @@ public record UnreadSet(List<Long> messages, List<Mention> mentions, Unlisted un
   }
 
   public int messageCount() {
-    return messages.size() + unlisted.messages;
+    return Math.min(MAX_MESSAGES, messages.size() + unlisted.messages);
   }
 
   public int mentionCount() {
@@ -105,6 +105,6 @@ public record UnreadSet(List<Long> messages, List<Mention> mentions, Unlisted un
     return new UnreadSet(
         messages.stream().filter(index -> index > marker).toList(),
         mentions.stream().filter(mention -> mention.index > marker).toList(),
-        new Unlisted(unlisted.messages, unlisted.mentions, Math.max(unlisted.from, marker + 1)));
+        unlisted);
   }
 }

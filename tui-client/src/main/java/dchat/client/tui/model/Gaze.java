@@ -6,7 +6,7 @@ import java.time.Instant;
  * The evidence that the user is looking at the screen.
  *
  * @param at when they last pressed a key or gave the window the focus, unless it has lost it since
- * @param index the last log index that had arrived by then
+ * @param index the last log index that had arrived by then, or has been drawn with the focus since
  * @param hasFocus whether the terminal has reported the focus, and can be trusted to report its
  *     loss
  */

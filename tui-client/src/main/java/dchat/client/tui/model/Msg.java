@@ -30,6 +30,9 @@ public sealed interface Msg {
   /** Text was pasted. */
   record Pasted(String text) implements Msg {}
 
+  /** A window with the focus has drawn new events. Those that have scrolled by stay unread. */
+  record Drawn() implements Msg {}
+
   /**
    * The window has got or lost the keyboard.
    *

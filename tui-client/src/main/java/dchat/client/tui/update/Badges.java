@@ -55,17 +55,17 @@ final class Badges {
   /** Handles an event, which has been applied to {@code model} already. */
   static Model onEvent(Model before, Model model, ChatEvent event) {
     boolean hasCause = event.cause().isPresent();
+    Attention attention = model.chat().attention();
+    boolean isUnsure = attention.refresh().isAsking() || !attention.threads().all().isEmpty();
     return switch (event.type()) {
       case CHAT ->
           event.root().isPresent() && (hasCause || model.reader().is(event.user()))
               ? stale(model)
               : guestMentioned(model, event);
-      case MESSAGE_EDIT, MESSAGE_DELETE ->
-          hasCause
-                  || mayChange(before, event.conversation())
-                  || !model.chat().attention().threads().all().isEmpty()
-              ? stale(model)
-              : model;
+      case MESSAGE_EDIT ->
+          hasCause || before.listing().mentions() > 0 || isUnsure ? stale(model) : model;
+      case MESSAGE_DELETE ->
+          mayChange(before, event.conversation()) || isUnsure ? stale(model) : model;
       case ROOM_ADD, ROOM_CHANGE, ROOM_DELETE -> stale(model);
       case ROOM_TOPIC, MESSAGE_CHANGE, REACTION_ADD, REACTION_DELETE -> model;
     };
@@ -95,7 +95,7 @@ final class Badges {
     return mayChange(model, id) ? stale(marked) : marked;
   }
 
-  /** Returns whether a marker, an edit or a deletion may change something that the sets lack. */
+  /** Returns whether a marker or a deletion may change something that the sets lack. */
   private static boolean mayChange(Model model, ConversationId id) {
     Attention attention = model.chat().attention();
     return attention.refresh().isAsking()

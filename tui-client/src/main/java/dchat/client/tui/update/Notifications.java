@@ -129,17 +129,9 @@ final class Notifications {
         : Step.of(model, new Cmd.Bell(), notification(model, "reminder: ", message));
   }
 
-  /**
-   * Limits the bell to one a second, and notifications to one a second for each conversation.
-   * Messages that are meant for the reader have a limit for each sender, so that nobody hides
-   * another's.
-   */
+  /** Limits the bell to one a second, and notifications to one for each sender and conversation. */
   private static Step ring(Model model, ChatEvent event) {
-    boolean isPersonal =
-        event.conversation().isDirect()
-            || event.cause().isPresent()
-            || model.reader().isCalledBy(Line.of(event));
-    String source = event.conversation().key() + "/" + (isPersonal ? event.user() : "");
+    String source = event.conversation().key() + "/" + event.user();
     Map<String, Instant> rang = new HashMap<>(model.ui().rang());
     rang.values().removeIf(at -> !at.plus(BETWEEN_RINGS).isAfter(model.now()));
     if (rang.putIfAbsent(source, model.now()) != null) {

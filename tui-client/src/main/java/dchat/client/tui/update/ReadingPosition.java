@@ -173,6 +173,11 @@ final class ReadingPosition {
     long end = Math.min(shown.getLast().index(), limit(model, shown.getFirst().index()));
     boolean waited = model.pane().anchor().isPresent() || room.unread() > 1;
     Model read = step.model().changeShown(r -> r.seen(end, model.reader()));
+    // Only the older replies can show that a mention in the conversation isn't one of them.
+    if (room.root().isPresent()
+        && mentions(model).anyMatch(one -> one.message() < room.loaded().first().get().index())) {
+      read = Keys.wantOlder(read);
+    }
     return new Step(waited ? read.marks(read.marks().hurried()) : read, step.commands());
   }
 
@@ -229,10 +234,13 @@ final class ReadingPosition {
     boolean atEnd = shown.isEmpty() || loaded.live() && shown.getLast() == loaded.last().get();
     long from = atStart ? 0 : shown.getFirst().index();
     long to = atEnd ? upTo : shown.getLast().index();
-    Set<Long> messages =
+    Set<Long> items =
         Stream.concat(
                 shown.stream().filter(model.reader()::isCalledBy).map(Line::index),
-                mentions(model).map(Mention::message).filter(index -> from <= index && index <= to))
+                mentions(model)
+                    .filter(
+                        one -> from <= one.message() && one.message() <= to && one.index() <= upTo)
+                    .map(Mention::index))
             .collect(Collectors.toSet());
     Set<Long> checked = new HashSet<>(model.chat().attention().checked());
     Set<Long> lines = shown.stream().map(Line::index).collect(Collectors.toSet());
@@ -240,9 +248,10 @@ final class ReadingPosition {
         item ->
             item.index() <= upTo
                 && item.cause() != Cause.REMINDER
-                && (item.cause() == Cause.ADDED ? messages : lines)
-                    .contains(item.message().index());
-    return checked.addAll(messages)
+                // Such an item stands for all unread replies of its thread.
+                && item.cause() != Cause.THREAD
+                && (item.cause() == Cause.ADDED ? items : lines).contains(item.message().index());
+    return checked.addAll(items)
         ? Step.of(
             model.attention(old -> old.checked(Set.copyOf(checked))),
             findItems(model, isSeen, from, OptionalLong.empty()))

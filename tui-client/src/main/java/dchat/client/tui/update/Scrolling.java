@@ -20,6 +20,7 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.Viewport;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
@@ -53,13 +54,25 @@ final class Scrolling {
     return Keys.wantOlder(Viewport.of(timeline, model).atStart().anchored());
   }
 
-  /** Changes the size of the screen. A chosen message that was in sight stays so. */
+  /** Changes the size of the screen. Each pane keeps its chosen message, or its topmost ones. */
   Model resize(Model model, int columns, int rows) {
-    boolean isInSight =
-        Viewport.of(timeline, model).shown().stream()
-            .anyMatch(line -> model.pane().chosen().equals(OptionalLong.of(line.index())));
     Model resized = model.ui(model.ui().size(columns, rows));
-    return isInSight ? picker.seek(resized) : resized;
+    for (Pane pane : model.chat().panes().all()) {
+      List<Line> shown = Viewport.of(timeline, model.focus(pane.place())).shown();
+      resized = resized.inPaneOf(pane.place(), m -> shown.isEmpty() ? m : keepInSight(m, shown));
+    }
+    return resized;
+  }
+
+  private Model keepInSight(Model model, List<Line> shown) {
+    if (shown.stream().anyMatch(line -> line.index() == model.pane().chosen().orElse(Line.LOCAL))) {
+      return picker.seek(model);
+    }
+    Viewport port = Viewport.of(timeline, model);
+    return model.pane().anchor().isEmpty()
+            || shown.stream().limit(2).anyMatch(port.shown()::contains)
+        ? model
+        : port.startingAt(shown.getFirst().index()).anchored();
   }
 
   /**

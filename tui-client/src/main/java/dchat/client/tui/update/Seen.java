@@ -19,13 +19,22 @@ final class Seen {
 
   private Seen() {}
 
+  /** Returns the state after the next frame. */
+  static Model drawn(Model model) {
+    Gaze gaze = model.ui().gaze();
+    long last = model.chat().lastIndex();
+    return gaze.hasFocus() && gaze.index() != last
+        ? model.ui(model.ui().gaze(new Gaze(gaze.at(), last, true)))
+        : model;
+  }
+
   /** Returns the last log index that the user can have seen in a place, or {@link Line#LOCAL}. */
   static long upTo(Model model, Place place) {
     Gaze gaze = model.ui().gaze();
     boolean isPresent = gaze.at().plus(TIMEOUT).isAfter(model.now());
     // A page can be ahead of the stream, but its messages aren't counted yet.
     return isPresent && model.isVisible(place) && View.showsPanes(model)
-        ? Math.min(model.chat().lastIndex(), gaze.hasFocus() ? Long.MAX_VALUE : gaze.index())
+        ? Math.min(model.chat().lastIndex(), gaze.index())
         : Line.LOCAL;
   }
 

@@ -104,6 +104,7 @@ public final class Update {
       case Msg.Pasted(String text) -> keys.paste(model, text);
       case Msg.Focused(boolean here, boolean isReliable) ->
           here ? position.attend(model, isReliable) : Step.of(model.ui(model.ui().gaze(Gaze.AWAY)));
+      case Msg.Drawn() -> Step.of(Seen.drawn(model));
       case Msg.Resized(int columns, int rows) -> Step.of(scrolling.resize(model, columns, rows));
       case Msg.Tick(Instant now) -> onTick(model, now);
       case Msg.Streamed(StreamEvent event) -> onStream(model, event);
@@ -131,6 +132,11 @@ public final class Update {
           Step.of(bad ? model.error(text).link(model.link().notStarted()) : model.note(text));
       case Msg.Closed() -> Step.of(model, new Cmd.Quit());
     };
+  }
+
+  /** Returns whether {@link Msg.Drawn} has to follow the next frame. */
+  public static boolean awaitsFrame(Model model) {
+    return Seen.drawn(model) != model;
   }
 
   /** Returns how soon the next tick is needed: rarely for the clock, often during an election. */

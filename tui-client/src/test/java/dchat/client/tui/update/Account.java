@@ -117,6 +117,11 @@ final class Account {
 
   /** Bob adds ann to a private room. The event has no cause, but there is an item of Activity. */
   Account addedTo(String room) {
+    return add(room).settle();
+  }
+
+  /** Does the same, but answers no request yet. */
+  Account add(String room) {
     post(room, "", Optional.empty());
     rooms.add(room);
     joined.add(room);
@@ -132,7 +137,7 @@ final class Account {
                 "room " + index,
                 c.model.now(),
                 ChatEvent.Standing.MEMBER)));
-    return settle();
+    return this;
   }
 
   /** Connects the client. The snapshot has no messages, as if many had come since. */

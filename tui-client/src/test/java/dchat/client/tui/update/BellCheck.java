@@ -95,10 +95,8 @@ final class BellCheck {
     }
   }
 
-  /** There is only one sender, whose mentions are limited apart from their other messages. */
   private static List<Object> source(ChatEvent event) {
-    return List.of(
-        event.conversation(), event.conversation().isDirect() || event.cause().isPresent());
+    return List.of(event.conversation(), event.user());
   }
 
   private static boolean isEdit(ChatEvent event) {

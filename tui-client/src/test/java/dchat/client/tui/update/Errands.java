@@ -117,7 +117,9 @@ record Errands(Simulation simulation, RandomUser user) {
         .as("3: a thread opens at its first unread reply")
         .noneMatch(
             one ->
-                one.equals(thread) && one.unread().mentionCount() == 0 && !isFirstUnreadCutOff());
+                one.equals(thread)
+                    && !simulation.reading.waitsForMention(model().chat().shown())
+                    && !isFirstUnreadCutOff());
     if (model().pane().draft().isEmpty() && simulation.random.nextInt(3) == 0) {
       enter("/unfollow");
       assertThat(simulation.counts().threads())

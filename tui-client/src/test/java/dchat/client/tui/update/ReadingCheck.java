@@ -27,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -42,10 +43,11 @@ final class ReadingCheck {
   /** The latest version of each message in the screens that were laid out. */
   private final Map<String, Long> seen = new HashMap<>();
 
-  private long givenUp;
+  /** How far the user has marked each place as read. */
+  private final Map<String, Long> givenUp = new HashMap<>();
 
   /** Up to here, the user may have skipped messages on purpose, but no mentions. */
-  private long skipped;
+  private final Map<String, Long> skipped = new HashMap<>();
 
   /**
    * @param since the log index of the text that has to be seen
@@ -74,7 +76,7 @@ final class ReadingCheck {
                     && before.pane().editor().text().startsWith("w")
                     && before.pane().anchor().isEmpty());
     if (skips) {
-      skipped = Math.max(skipped, c.model.chat().lastIndex());
+      note(skipped, before.chat());
     }
     if (msg instanceof Msg.Streamed(StreamEvent.Happened(ChatEvent event))
         && event.type() == ChatEvent.Type.CHAT) {
@@ -137,7 +139,16 @@ final class ReadingCheck {
 
   /** Notes that the user is about to mark a conversation as read. */
   void markedAsRead() {
-    givenUp = Math.max(givenUp, c.model.chat().lastIndex());
+    note(givenUp, c.model.chat());
+  }
+
+  private static void note(Map<String, Long> limits, Chat chat) {
+    limits.merge(key(chat.place(), chat.currentRoom().permanentId()), chat.lastIndex(), Math::max);
+  }
+
+  /** Rooms change their names. */
+  private static String key(Place place, OptionalLong id) {
+    return place.thread().orElse(place.conversation().isDirect() ? place.key() : id.toString());
   }
 
   /** Sends a request, and checks the messages that it marks as read. */
@@ -151,8 +162,13 @@ final class ReadingCheck {
     Set<News> passed = unread();
     Outcome<T> response = send.get();
     passed.removeAll(unread());
+    String place =
+        request instanceof Request.Marker marker
+            ? key(marker.place(), marker.conversationId())
+            : "";
     for (News news : passed) {
-      if (news.index() > givenUp && (news.isMention() || news.index() > skipped)) {
+      if (news.index() > givenUp.getOrDefault(place, 0L)
+          && (news.isMention() || news.index() > skipped.getOrDefault(place, 0L))) {
         simulation.count(news.isMention() ? Situation.MENTION_READ : Situation.MESSAGE_READ, true);
         assertThat(wasSeen(news)).as("3: %s was on the screen before %s", news, request).isTrue();
       }
@@ -205,6 +221,14 @@ final class ReadingCheck {
     return Viewport.of(c.view.timeline(), model.focus(place)).shown();
   }
 
+  /** A marker must not pass an unread mention, also in a reply that was sent to the room, too. */
+  boolean waitsForMention(PlaceState state) {
+    return state.mentions() > 0
+        || simulation.counts().entries().values().stream()
+            .flatMap(entry -> entry.unread().mentions().stream())
+            .anyMatch(mention -> state.loaded().has(mention.message()));
+  }
+
   /** Neither a mention nor the first unread message stays unread while the user looks at it. */
   void checkAtRest() {
     Chat chat = c.model.chat();
@@ -231,7 +255,7 @@ final class ReadingCheck {
                       && shown.contains(news.index()));
       PlaceState state = chat.in(pane.place());
       if (state.unread() > 0
-          && state.mentions() == 0
+          && !waitsForMention(state)
           && state.loaded().covers(state.reading().seen() + 1)) {
         assertThat(shown)
             .as("3: the screen is read")

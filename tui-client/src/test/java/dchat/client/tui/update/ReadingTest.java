@@ -17,6 +17,7 @@ import dchat.client.api.rooms.Unread;
 import dchat.client.api.transport.Json;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Msg;
@@ -402,5 +403,46 @@ class ReadingTest {
 
     script.enter("/join general").enter("/read");
     assertThat(script.markers).containsEntry("general", mention);
+  }
+
+  @Test
+  void a_room_that_is_opened_before_its_counts_arrive_skips_nothing() {
+    ann.connect().c.stream(new StreamEvent.PreferencesChanged());
+    Reply without = new Reply(ann.unread(), false);
+    ann.add("plans").chatter("plans", 60);
+    c.answer(new Request.Api<>(AttentionCalls.unread()), new Outcome.Done<>(without));
+    ann.enter("/room plans");
+    assertThat(c.screen()).contains("line 1.");
+    assertThat(ann.enter("/1").c.statusLine()).contains("#plans");
+  }
+
+  @Test
+  void a_reply_in_the_room_does_not_read_the_rest_of_its_thread() {
+    ann.post("ops", "also sent to the room", Optional.of(Cause.THREAD));
+    long mention = ann.mention("ops", "@ann look");
+    ann.connect().enter("/room ops");
+    assertThat(ann.changes).containsOnly("PUT /v1/activity/" + mention + "/read");
+  }
+
+  @Test
+  void a_narrower_window_keeps_the_top_although_a_notice_covers_the_selected_message() {
+    IntStream.rangeClosed(1, 90)
+        .forEach(
+            i -> ann.post("ann", "ops", "line " + i + "." + " word".repeat(16), Optional.empty()));
+    c.send(new Msg.Resized(160, 24));
+    ann.connect().enter("/room ops").press(Key.Name.PAGE_UP);
+    c.press(Key.control('x')).send(new Msg.Told("one\ntwo\nthree", false));
+    String top = c.screen().replaceFirst("(?s).*?(line \\d+\\.).*", "$1");
+    assertThat(c.send(new Msg.Resized(60, 24)).screen()).contains(top);
+  }
+
+  @Test
+  void an_own_reply_is_not_shown_without_its_quote() {
+    ann.chatter("ops", 1).connect().enter("/room ops");
+    c.press(Key.control('x')).type("r").enter("agreed");
+    c.model = c.model.change(OPS, Conversation::reloaded);
+    c.answered("id-1", Examples.committed(50, false));
+    // A page doesn't replace a line that is there already.
+    assertThat(c.texts("ops")).doesNotContain("agreed");
   }
 }

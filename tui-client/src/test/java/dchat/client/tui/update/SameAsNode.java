@@ -167,7 +167,11 @@ record SameAsNode(Simulation simulation) {
     if (isNew && !hasUnread && !shown.details().is(MessageDetails.FOLLOWING)) {
       assertThat(stored(Place.of(room.id(), stored.id()), 0, Long.MAX_VALUE).orElseThrow())
           .as("2: unseen replies to %s", stored.id())
-          .anyMatch(line -> line.root().isPresent() && !simulation.reading.wasSeenInThread(line));
+          .anyMatch(
+              line ->
+                  line.root().isPresent()
+                      && line.user().equals(simulation.colleague.name)
+                      && !simulation.reading.wasSeenInThread(line));
     } else {
       assertThat(isNew).as("2: new replies to %s", stored.id()).isEqualTo(hasUnread);
     }

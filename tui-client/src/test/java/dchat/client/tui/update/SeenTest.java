@@ -110,4 +110,14 @@ class SeenTest {
         .containsExactly("lunch?", "production is down", "@ann pizza?", "@ann help");
     assertThat(ann.bells()).isOne();
   }
+
+  @Test
+  void a_mention_that_scrolls_by_between_two_frames_stays_unread() {
+    ann.chatter("ops", 1).connect().enter("/room ops");
+    c.send(new Msg.Focused(true)).drawsAtOnce = false;
+    ann.mention("ops", "@ann look");
+    ann.chatter("ops", 40).c.send(new Msg.Drawn());
+    assertThat(ann.settle().badge("ops")).isOne();
+    assertThat(c.screen()).contains("unread above");
+  }
 }

@@ -275,7 +275,12 @@ record SimulatedAnswers(SimulatedNode node) {
             .put("unread", Math.max(mentions, newReplies(root)))
             .put("mentions", mentions);
         // The newest reply of others is an item, unless it is one already.
-activity += root.replies.reversed().stream().filter(reply -> isNew(root, reply)).limit(1).filter(reply -> reply.item == 0).count();
+        activity +=
+            root.replies.reversed().stream()
+                .filter(reply -> isNew(root, reply))
+                .limit(1)
+                .filter(reply -> reply.item == 0)
+                .count();
       }
     }
     return body.put(
@@ -308,10 +313,12 @@ activity += root.replies.reversed().stream().filter(reply -> isNew(root, reply))
               .put("joined", conv.isJoined)
               .put("level", conv.level)
               .put("starred", conv.isStarred)
-              .put("unread", isDirect ? unread.size() : Math.min(1, unread.size()))
+              .put("unread", Math.min(isDirect ? 100 : 1, unread.size()))
               .put("marker", isDirect ? conv.marker : Math.max(conv.marker, read))
               .put("mentions", items.size());
-      list(entry, unread, isDirect ? 100 : 1, items);
+      if (!node.isOld) {
+        list(entry, unread, isDirect ? 100 : 1, items);
+      }
       items.stream().limit(1).forEach(first -> entry.put("firstMention", first.index));
     }
   }

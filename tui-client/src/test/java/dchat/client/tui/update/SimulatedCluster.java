@@ -31,8 +31,15 @@ final class SimulatedCluster implements SimulationCluster {
 
   private Instant now = TestClient.START;
 
-  SimulatedCluster(String reader, boolean hasQuietHours) {
+  SimulatedCluster(String reader, boolean hasQuietHours, boolean isOld) {
     nodes = Stream.generate(() -> new SimulatedNode(reader, hasQuietHours)).limit(NODES).toList();
+    nodes.forEach(node -> node.isOld = isOld);
+  }
+
+  /** Older nodes count a thread's mentions as new replies, and don't say where they are. */
+  @Override
+  public boolean supports(Ingredient ingredient) {
+    return ingredient != Ingredient.THREADS || !nodes.getFirst().isOld;
   }
 
   private Outcome<Reply> commit(Function<SimulatedNode, Outcome<Reply>> entry) {

@@ -35,6 +35,10 @@ import java.util.stream.Stream;
 final class SimulatedNode {
   final String reader;
   final boolean hasQuietHours;
+
+  /** Whether it sends only numbers for what is unread, like version 0.6.0. */
+  boolean isOld;
+
   final List<Instant> times = new ArrayList<>(List.of(TestClient.START));
   Optional<String> pausedUntil = Optional.empty();
   final List<Conv> conversations = new ArrayList<>();

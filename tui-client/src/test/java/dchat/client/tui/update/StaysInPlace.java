@@ -18,10 +18,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /** Checks that one step of a {@link Simulation} doesn't move the message that is being read. */
 record StaysInPlace(View view, Model before, Model after) {
+  private static final Pattern AFTER_DOT = Pattern.compile("(?<=\\.)");
+
   void check(Msg msg) {
     if (Simulation.isCovered(before) || Simulation.isCovered(after) || msg instanceof Msg.Tick) {
       return;
@@ -46,9 +48,7 @@ record StaysInPlace(View view, Model before, Model after) {
       return;
     }
     if (msg instanceof Msg.Resized) {
-      assertThat(rows(after, shown).keySet())
-          .as("4: a resize keeps the message that is being read")
-          .containsAnyElementsOf(reading(before, shown));
+      checkResize(shown);
     } else if (isFull(before, shown)
         && isUnchanged(shown)
         && Layout.of(before).equals(Layout.of(after))
@@ -61,6 +61,32 @@ record StaysInPlace(View view, Model before, Model after) {
                       .as("4: %s stays in its row", id)
                       .isEqualTo(was.getOrDefault(id, row)));
     }
+  }
+
+  private void checkResize(List<Line> shown) {
+    Viewport port = Viewport.of(view.timeline(), after);
+    if (shown.stream().anyMatch(line -> line.index() == chosen(before))) {
+      assertThat(port.chosen()).as("4: a resize keeps the selected message").isPresent();
+    } else {
+      // The end of a long message may be cut off.
+      List<Line> top = shown.subList(0, 2);
+      assertThat(top)
+          .as("4: a resize keeps the message that is being read")
+          .anyMatch(
+              line ->
+                  port.shown().contains(line)
+                      || rows(after, top).containsKey(line.id())
+                      || startsInPane(port, line));
+    }
+  }
+
+  /** Notices may cover that row until the next key. */
+  private boolean startsInPane(Viewport port, Line line) {
+    return port.model()
+        .pane()
+        .anchor()
+        .filter(at -> at.index() == line.index() && at.row() >= 0 && at.row() < port.height())
+        .isPresent();
   }
 
   private void checkKey(Key key) {
@@ -125,15 +151,6 @@ record StaysInPlace(View view, Model before, Model after) {
             .isPresent();
   }
 
-  /** Returns the ids of the topmost messages, and that of the selected one. */
-  private static List<String> reading(Model model, List<Line> shown) {
-    return Stream.concat(
-            shown.stream().filter(Line::isSaid).filter(line -> !line.isTakenBack()).limit(2),
-            shown.stream().filter(line -> line.index() == chosen(model)))
-        .map(Line::id)
-        .toList();
-  }
-
   /** Only a message that begins above the screen may have changed. */
   private boolean isUnchanged(List<Line> shown) {
     PlaceState old = before.chat().shown();
@@ -156,8 +173,7 @@ record StaysInPlace(View view, Model before, Model after) {
   private Map<String, Integer> rows(Model model, List<Line> lines) {
     Frame frame = view.draw(model);
     Map<String, String> starts = new HashMap<>();
-    lines.forEach(
-        line -> starts.put(line.id(), line.text().substring(0, line.text().indexOf('.') + 1)));
+    lines.forEach(line -> starts.put(line.id(), AFTER_DOT.split(line.text(), 2)[0]));
     Map<String, Integer> rows = new HashMap<>();
     // The notices that cover the last rows may quote a message.
     Viewport port = Viewport.of(view.timeline(), model);

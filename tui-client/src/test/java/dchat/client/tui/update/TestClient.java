@@ -56,6 +56,7 @@ public final class TestClient {
 
   public final View view = new View(ZoneOffset.UTC);
   final List<Cmd> commands = new ArrayList<>();
+  boolean drawsAtOnce = true;
   private Update update;
   private int ids;
   private long index;
@@ -165,7 +166,7 @@ public final class TestClient {
     Step step = update.apply(model, msg);
     model = step.model();
     commands.addAll(step.commands());
-    return this;
+    return drawsAtOnce && Update.awaitsFrame(model) ? send(new Msg.Drawn()) : this;
   }
 
   public TestClient stream(StreamEvent event) {

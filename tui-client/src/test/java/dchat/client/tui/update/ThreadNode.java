@@ -51,6 +51,9 @@ final class ThreadNode {
   /** Whether the counts name what is unread, which those of version 0.6.0 don't. */
   boolean listsIndexes;
 
+  /** The replies whose mentions are unread although the marker is beyond them. */
+  final Set<Long> olderMentions = new HashSet<>();
+
   /** Whether the answers with counts wait for {@link #releaseCounts}. */
   boolean delaysCounts;
 
@@ -376,7 +379,7 @@ final class ThreadNode {
                     .put("id", root)
                     .put("room", message(root).say().conversation().name())
                     .put("mentions", mentions.getOrDefault(root, 0))
-                    .put("unread", unread(root)));
+                    .put("unread", Math.max(unread(root), olderMentions.size())));
     if (listsIndexes) {
       body.path("threads").forEach(thread -> listIndexes((ObjectNode) thread));
     }
@@ -385,6 +388,9 @@ final class ThreadNode {
 
   private void listIndexes(ObjectNode thread) {
     String root = thread.path("id").asText();
+    for (long reply : olderMentions) {
+      thread.withArray("mentionItems").addObject().put("index", reply).put("messageIndex", reply);
+    }
     for (Message reply : living(root)) {
       if (reply.index() > markers.getOrDefault(root, 0L) && !"ann".equals(reply.say().user())) {
         thread.withArray("unreadIndexes").add(reply.index());

@@ -475,4 +475,28 @@ class ThreadReadingTest {
     node.connect().press(THREAD).c.stream(new StreamEvent.PreferencesChanged()).press(Key.Name.END);
     assertThat(c.model.chat().shown().reading().seen()).isEqualTo(mention - 1);
   }
+
+  @Test
+  void a_thread_opens_at_its_first_unread_reply_and_not_among_the_own_ones() {
+    node.listsIndexes = true;
+    for (int i = 0; i < 150; i++) {
+      node.commit(
+          new Command.Say("own" + i, "ann", ConversationId.GENERAL, "mine")
+              .in(Optional.of(new ThreadRef(root, false))));
+    }
+    replies(40);
+    assertThat(node.connect().press(THREAD).c.screen())
+        .containsPattern("new since.*\\n.*reply 1\\.");
+  }
+
+  @Test
+  void an_older_mention_does_not_make_a_thread_new_and_the_thread_opens_there() {
+    node.listsIndexes = true;
+    node.olderMentions.add(node.event(node.reply(root, "@ann look")).index());
+    node.markers.put(root, node.event(replies(60).getLast()).index());
+    node.connect();
+    listMentions(1);
+    assertThat(c.screen()).contains("F2 threads 1!", "61 replies, last");
+    assertThat(node.press(Key.Name.F4).c.screen()).contains("@ann look");
+  }
 }
