@@ -22,10 +22,10 @@ function page(stored = new Map()) {
 
 const settled = () => new Promise(setImmediate);
 
-test('two markers become one that has seen only what both have', () => {
+test('a marker from scrolling does not cancel a request to read the mentions of edits', () => {
   const { markers, requests } = page();
   markers.add(READ, TOKEN);
-  markers.add({ ...READ, index: 25, seen: 30 }, TOKEN);
+  markers.add({ ...READ, index: 25, seen: 0 }, TOKEN);
   markers.send();
   assert.deepEqual(
     requests.map(({ body }) => body),

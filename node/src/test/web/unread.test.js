@@ -46,8 +46,12 @@ test('a deleted mention loses its badge at once, also if events repeat or older 
 });
 
 test('deleting the newest unread message does not hide the older ones', () => {
-  const result = receive(started({ unread: 1, unreadIndexes: [7] }), deletion(10, 'm7'), ['chat', line(11)]);
-  assert.deepEqual([general(result[0]).marker, asks(result)], [2, true]);
+  const outcome = (marker) => {
+    const result = receive(started({ marker, unread: 1, unreadIndexes: [7] }), deletion(10, 'm7'));
+    return [general(result[0]).unreadIndexes, asks(result)];
+  };
+  assert.deepEqual(outcome(2), [[5], false]);
+  assert.deepEqual(outcome(0), [[7], true]);
 });
 
 test('a message that arrives before the reader is neither read nor bold until it is painted', () => {

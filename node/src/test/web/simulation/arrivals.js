@@ -9,7 +9,7 @@ import { chatIn } from '../state/lines.js';
 import { chatOf, isLooking } from '../state/model.js';
 import { MAIN } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';
-import { READER, breaksThrough } from './node.js';
+import { MAX_UNREAD, READER, breaksThrough } from './node.js';
 
 const notified = (commands) => commands.filter((command) => command.do === 'notify').map(({ index }) => index);
 
@@ -49,8 +49,13 @@ function checkMessage(referee, before, after, message, notifications) {
   if (index <= before.countedAt) return;
   const adds = [isOpen || old.joined !== false, isMention].map((is) => (is && isNews && isInRoom ? 1 : 0));
   assert.deepEqual(
-    [Number(now.unreadIndexes.includes(index)), now.mentions - old.mentions],
-    adds,
+    [now.unreadIndexes, now.mentions - old.mentions],
+    [
+      adds[0]
+        ? [...old.unreadIndexes, ...(old.unreadIndexes.includes(index) ? [] : [index])].slice(-MAX_UNREAD)
+        : old.unreadIndexes,
+      adds[1],
+    ],
     `wrong count: after ${index}`,
   );
 }

@@ -14,7 +14,7 @@ const CHANGES = 150;
 /** The fields that the invariants depend on. */
 const FIELDS = `activity alsoInRoom cause conversationId deleted dms emoji firstMention formerNames from index items
   lastReply marker mentions message messages name quote reactions 👍 🎉 read renamedFrom replies replyTo room rooms root
-  text thread threads to type unread user level pinned unreadIndexes mentionItems messageIndex`.split(/\s+/);
+  text thread threads to type unread user level pinned unreadIndexes mentionItems messageIndex joinIndex`.split(/\s+/);
 
 const [url, seed, tokens] = process.argv.slice(2);
 const dice = new Dice(Number(seed));

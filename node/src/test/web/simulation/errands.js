@@ -47,7 +47,9 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle }
     );
     await perform({ type: 'open', chat: keyOf(root.where), thread: root.id });
     assert.ok(
-      earlier.length && node.listsIndexes ? earlier.some(({ read }) => read) : root.marker >= first.index,
+      earlier.length && node.listsIndexes
+        ? earlier.sort((a, b) => a.message.index - b.message.index)[0].read
+        : root.marker >= first.index,
       'wrong start: not at the first unread reply',
     );
   }

@@ -222,7 +222,8 @@ export class SimulatedNode {
     if (!cause || (cause === 'mention' && before !== cause))
       where.items = where.items.filter((item) => item.message !== message);
     if (cause && !where.items.some((item) => item.message === message))
-      where.items.push({ index: this.index, message });
+      where.items.push({ index: this.index, message, texts: [] });
+    where.items.find((item) => item.message === message)?.texts.push(message.text);
   }
 
   change(type, message, user, data) {
@@ -389,7 +390,7 @@ export class SimulatedNode {
       .sort((a, b) => (a.messageIndex ?? a.index) - (b.messageIndex ?? b.index));
     return {
       unreadIndexes: messages.length ? messages.map(({ index }) => index) : undefined,
-      mentionItems: items.length ? mentionItems : undefined,
+      mentionItems: items.length ? mentionItems.slice(0, MAX_UNREAD) : undefined,
     };
   }
 

@@ -16,6 +16,8 @@ export class Referee {
   words = new Map();
   /** Indexes of the messages that were on the screen. */
   shown = new Set();
+  /** The texts that they had then, each after its index. */
+  shownTexts = new Set();
   /** Indexes of the items of Activity that were clicked. */
   opened = new Set();
   /** Up to which index the reader has marked each conversation as read. */
@@ -60,9 +62,14 @@ export class Referee {
     return word;
   }
 
+  saw({ index, text }) {
+    this.shown.add(index);
+    this.shownTexts.add(`${index} ${text}`);
+  }
+
   /** Activity shows the text of an item. */
   clicked({ index, message, cause }) {
-    if (cause !== 'thread') this.shown.add(message.index);
+    if (cause !== 'thread') this.saw(message);
     this.opened.add(index);
   }
 
@@ -86,10 +93,13 @@ export class Referee {
     const { path } = request;
     const effect = effectOf(request);
     if (effect) return (result) => this.check(() => this.deliveries.checkRequest(effect, result));
-    if (this.readsAll || path.endsWith('/follow')) return () => {};
+    if (this.readsAll) return () => {};
     const { conversations: all } = this.node;
     const unread = all.flatMap(({ items }) => items.filter(({ read, message }) => !read && message));
-    const replies = this.node.threads().flatMap(this.node.unreadIn);
+    const replies = this.node
+      .threads()
+      .filter(({ id }) => !path.endsWith(`/${id}/follow`))
+      .flatMap(this.node.unreadIn);
     const reminders = this.node.reminded().filter(({ read }) => !read);
     const news = all.filter(({ joined }) => joined).flatMap(this.node.news);
     const isExcused = ({ index, where }) => this.shown.has(index) || index <= this.dismissedTo.get(where);
@@ -97,6 +107,12 @@ export class Referee {
       for (const { index, read } of reminders)
         this.check(() => assert.ok(!read || this.opened.has(index), `read unseen: reminder ${index} by ${path}`));
       const passed = unread.filter(({ read }) => read);
+      for (const { index, message, texts } of passed) {
+        const wasShown = texts.some((text) => this.shownTexts.has(`${message.index} ${text}`));
+        this.check(() =>
+          assert.ok(wasShown || index <= this.dismissedTo.get(message.where), `read unseen: mention ${index}`),
+        );
+      }
       const skipped = replies.filter(({ index, root }) => index <= root.marker);
       const read = news.filter(({ index, where }) => index <= where.marker && !(index <= this.skippedTo.get(where)));
       this.count('mention read', passed.length);

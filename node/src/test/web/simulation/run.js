@@ -38,7 +38,7 @@ async function simulate(seed, trace) {
   let page;
   referee.isVisible = () => page.isVisible;
 
-  const onShown = ({ index }) => referee.shown.add(index);
+  const onShown = (line) => referee.saw(line);
 
   function onUpdate(message, commands, before, after) {
     trace(message, commands);

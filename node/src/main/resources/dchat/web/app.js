@@ -265,7 +265,6 @@ function dispatch(message, handlers) {
     push.follow(before, model);
     indicate();
     connection.widen();
-    // A marker that waits would also pass a mention that an edit adds after the reader has left.
     if (Object.values(before.panes).some(({ id, chat }) => model.panes[id]?.chat !== chat)) world.markers.send();
     if (model.preferencesAt > before.preferencesAt) load(api.saved());
     if (isTimeToOffer(before, model)) model = { ...model, offersNotifications: true };

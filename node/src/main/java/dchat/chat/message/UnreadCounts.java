@@ -124,7 +124,7 @@ public final class UnreadCounts {
             Subscriptions.level(":me"),
             read,
             indexes,
-            ActivityHistory.UNREAD_BY_CONVERSATION,
+            ActivityHistory.unreadByConversation(!"NULL".equals(indexes)),
             Visibility.ALL_KNOWN + condition);
   }
 

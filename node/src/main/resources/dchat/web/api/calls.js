@@ -2,7 +2,7 @@
 /**
  * All calls of the API that this client makes. client.js sends them.
  *
- * @typedef {{method: string, path: string, body?: unknown}} Call
+ * @typedef {{method: string, path: string, body?: unknown, optional?: string}} Call   older nodes refuse the optional query
  * @import { Key } from '../state/conversation.js'
  */
 
@@ -48,7 +48,7 @@ export const api = {
   markAllRead: (index) => put('/v1/read-markers', { index }),
   activity: (parameters) => get(`/v1/activity${query({ limit: 50, ...parameters })}`),
   threads: (parameters) => get(`/v1/threads${query({ limit: 50, ...parameters })}`),
-  readActivity: (index) => put(path`/v1/activity/${index}/read?threads=false`),
+  readActivity: (index) => ({ ...put(path`/v1/activity/${index}/read`), optional: '?threads=false' }),
   message: (index) => get(path`/v1/messages/${index}`),
   pause: (until) => put('/v1/accounts/me/pause', { until }),
   endPause: () => remove('/v1/accounts/me/pause'),

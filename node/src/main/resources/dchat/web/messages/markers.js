@@ -69,7 +69,7 @@ export class Markers {
     this.token = token;
     const key = keyOf({ chat, thread, conversationId });
     const earlier = this.waiting.get(key) ?? { index, seen };
-    this.waiting.set(key, { chat, thread, conversationId, index: Math.max(index, earlier.index), seen: Math.min(seen, earlier.seen) });
+    this.waiting.set(key, { chat, thread, conversationId, index: Math.max(index, earlier.index), seen: Math.max(seen, earlier.seen) });
     const at = Date.now() + (calm ? LATER + SPREAD * Math.random() : SOON);
     if (at > this.due) return;
     clearTimeout(this.timer);

@@ -43,7 +43,7 @@ export function countedHere(model, chat, marker) {
   const lines = chat.lines.filter((line) => line.index > marker && counts(model, line));
   const indexes = lines.map(({ index }) => index);
   const items = model.personal ? chat.mentionItems : lines.filter((line) => reaches(model, line)).map(itemOf);
-  return { marker, ...unreadSets(indexes, items) };
+  return { marker, ...unreadSets(indexes.slice(-MAX_UNREAD), items) };
 }
 
 /** @param {Line} line */
@@ -68,7 +68,8 @@ function applied(model, chat, event) {
 function added(model, chat, line) {
   const { index } = line;
   if (!isInRoom(line) || !counts(model, line) || index <= chat.marker) return chat;
-  const indexes = isFollowed(model, chat) ? [...chat.unreadIndexes.filter((one) => one !== index), index] : [];
+  const isNew = isFollowed(model, chat) && !chat.unreadIndexes.includes(index);
+  const indexes = isNew ? [...chat.unreadIndexes, index] : chat.unreadIndexes;
   const items = chat.mentionItems.filter((item) => item.index !== index);
   const sets = unreadSets(indexes.slice(-MAX_UNREAD), reaches(model, line) ? [...items, itemOf(line)] : items);
   return { ...chat, ...sets, marker: chat.unread ? chat.marker : index - 1 };
@@ -77,16 +78,14 @@ function added(model, chat, line) {
 /** Applies an edit or a deletion. @param {Model} model @param {Chat} chat @param {any} event @returns {[Chat, Command[]]} */
 function revised(model, chat, { message, text }) {
   const line = chat.lines.find(({ id }) => id === message);
-  if (!model.me?.token) return [line && chat.unread ? { ...chat, ...countedHere(model, chat, chat.marker) } : chat, []];
-  const deleted = text === undefined ? line?.index : 0;
-  // Older messages may be unread below the lowest index, so that one stays until a node has answered.
-  const isKnown =
-    deleted !== undefined && !chat.lacksIndexes && (deleted !== chat.unreadIndexes[0] || deleted === chat.marker + 1);
-  const indexes = chat.unreadIndexes.filter((index) => index !== deleted || !isKnown);
-  const items = chat.mentionItems.filter((item) => !deleted || item.messageIndex !== deleted);
-  const hasItems = chat.mentions + model.threadActivity + model.unreadThreads.length > 0;
-  const asks = hasItems || (deleted !== 0 && chat.unread >= (isKnown ? MAX_UNREAD : 1));
-  return [{ ...chat, ...unreadSets(indexes, items) }, asks ? [{ do: 'unread' }] : []];
+  const { marker, unread, unreadIndexes } = chat;
+  const isDeleted = text === undefined;
+  const isLoaded = model.me?.token ? chat.live && covers(chat, marker) : line;
+  const others = chat.mentionItems.filter((item) => !(isDeleted && line && item.messageIndex === line.index));
+  const next = { ...chat, ...unreadSets(unreadIndexes, others) };
+  // Older messages may be unread below the lowest index, so the set can't simply lose one.
+  const asks = (isDeleted && unread && !isLoaded) || chat.mentions + model.threadActivity + model.unreadThreads.length;
+  return [unread && isLoaded ? { ...next, ...countedHere(model, next, marker) } : next, asks ? [{ do: 'unread' }] : []];
 }
 
 /** Applies an answer of /v1/unread, and the `pending` markers that it lacks. @param {Model} model @param {any} answer @returns {Result} */
