@@ -72,10 +72,7 @@ test('messages that arrive together notify once for each conversation', async (t
   const notify = notifier(page.current, () => {});
   ['@bob', '@carl', '@bob'].forEach((chat, index) => notify({ chat, index }));
   await page.runTimers();
-  assert.deepEqual(page.toWorker, [
-    { news: { chat: '@bob', index: 2 } },
-    { news: { chat: '@carl', index: 1 } },
-  ]);
+  assert.deepEqual(page.toWorker, [{ news: { chat: '@bob', index: 2 } }, { news: { chat: '@carl', index: 1 } }]);
 });
 
 test('a reader is notified of everything but the messages on the screen', async (t) => {
@@ -88,7 +85,10 @@ test('a reader is notified of everything but the messages on the screen', async 
     notify(commands.find((command) => command.do === 'notify'));
     await page.runTimers();
   }
-  assert.deepEqual(page.toWorker.map(({ news }) => news.index), [3, 5]);
+  assert.deepEqual(
+    page.toWorker.map(({ news }) => news.index),
+    [3, 5],
+  );
 });
 
 test('a page tries once more to close a notification, because Safari may have refused', async (t) => {
