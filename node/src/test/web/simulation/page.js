@@ -118,7 +118,8 @@ export class Page {
     this.trace(message, commands, before, next);
     this.model = next;
     // A link that was slow to open closes what is in front.
-    this.isCovered &&= Boolean(next.dialog || next.admin || next.panel || next.drawer || next.obscured);
+    if (/^(open|thread|message-found)$/.test(message.type))
+      this.isCovered &&= Boolean(next.dialog || next.admin || next.panel || next.drawer || next.obscured);
     this.copy.follow(message);
     this.keeper.follow(before, next);
     this.connection?.widen();

@@ -117,6 +117,7 @@ class DatabasesAgreeTest {
       answers.add(chat.password(account));
       answers.add(profiles.groupsOf(account));
       answers.add(personal.unread(account));
+      answers.add(personal.unreadInJoined(account));
       answers.add(push.devicesOf(account));
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));
       answers.add(personal.arrival(chat, account, 20, 5));

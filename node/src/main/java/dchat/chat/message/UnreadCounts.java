@@ -66,7 +66,8 @@ public final class UnreadCounts {
 
   private static final String JOINED = Subscriptions.joined(":me");
 
-  private static final String COUNT = newest("count(*)", LATER, ":most");
+  private static final String COUNT =
+      "(SELECT count(*) FROM (%s LIMIT :most) AS unread)".formatted(news(LATER));
 
   private static final String ALL = select(COUNT, "NULL", "0", "");
 
@@ -75,27 +76,28 @@ public final class UnreadCounts {
   private static final String OWN =
       select(
           "0",
-          "CASE WHEN c.id < 0 THEN %s ELSE %s END".formatted(indexes(":most"), indexes("1")),
           """
-          CASE WHEN c.id < 0 AND NOT %s THEN 0 WHEN %s IS NOT NULL THEN %s - 1
+          CASE WHEN c.id < 0 THEN (SELECT string_agg(CAST(log_index AS TEXT), ',')
+              FROM (%1$s ORDER BY log_index DESC LIMIT :most) AS unread)
+            ELSE CAST((%1$s ORDER BY log_index DESC LIMIT 1) AS TEXT) END
+          """
+              .formatted(news(COLLAPSED_LATER)),
+          """
+          CASE WHEN c.id < 0 AND NOT %s THEN 0 WHEN EXISTS (%s) THEN %s - 1
             ELSE coalesce(%s, 0) END
           """
-              .formatted(BEGINS_WITH_IMPORT, indexes("1"), FIRST_UNREAD, LAST_MESSAGE),
+              .formatted(BEGINS_WITH_IMPORT, news(COLLAPSED_LATER), FIRST_UNREAD, LAST_MESSAGE),
           " AND (y.mentions > 0 OR " + JOINED + ")");
 
   private UnreadCounts() {}
 
-  private static String indexes(String most) {
-    return newest("string_agg(CAST(log_index AS TEXT), ',')", COLLAPSED_LATER, most);
-  }
-
-  private static String newest(String aggregate, String later, String most) {
+  private static String news(String later) {
     return """
-    (SELECT %s FROM (SELECT log_index
-      FROM (SELECT account, log_index FROM %s ORDER BY log_index DESC LIMIT :newest) AS chat_event
-      WHERE %s ORDER BY log_index DESC LIMIT %s) AS unread)
+    SELECT log_index
+    FROM (SELECT account, log_index FROM %s ORDER BY log_index DESC LIMIT :newest) AS chat_event
+    WHERE %s
     """
-        .formatted(aggregate, later, IS_NEWS, most);
+        .formatted(later, IS_NEWS);
   }
 
   /**
