@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readingEffects } from './reading/reading-effects.js';
 import { MEMBER, after, line, opened, receive, shown, snapshot } from './sample.js';
 import { calls, isBold } from './state/model.js';
 import { update } from './state/update.js';
@@ -86,4 +87,24 @@ test('a mention that an older node has counted is read when the reader scrolls t
   const model = started({ marker: 7, mentions: 1, firstMention: 2 });
   const below = after(model, shown(5, 7, { started: model.panes.main.start }));
   assert.deepEqual(update(below, shown(2, 7))[1], [{ do: 'read-items', chat: '#general', messages: [2] }]);
+});
+
+const REMOVED = ['room_delete', { index: 10, room: 'general' }];
+
+test('what a deleted room has shown does not count for the room that takes its name', () => {
+  const renamed = ['room_change', { index: 11, room: 'general', renamedFrom: 'ops' }];
+  assert.equal(receive(after(started(), shown(2, 7)), REMOVED, renamed)[0].panes.main.screen, null);
+});
+
+test('a room that the reader has lost gets no marker, which could arrive after being added again', () => {
+  const [model] = receive(started(), REMOVED);
+  const markers = new Set();
+  readingEffects({ model: () => model, markers })['mark-read']({ chat: '#general', index: 10 });
+  assert.equal(markers.size, 0);
+});
+
+test('after being added again, a thread opens at the marker that the node has', () => {
+  const read = { ...started(), threads: new Map([[1, { readTo: 7 }]]) };
+  const [model] = receive(read, REMOVED, ['room_add', { index: 11, id: 'room 11', room: 'general' }]);
+  assert.equal(markerIn(model, { root: line(1), marker: 2 }).marker, 2);
 });

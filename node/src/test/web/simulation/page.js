@@ -193,6 +193,8 @@ export class Page {
   paint() {
     for (let round = 0; round < 5 && this.painted !== this.model; round++) {
       this.painted = this.model;
+      // The thread's pane reports its layout.
+      if (openThread(this.model)?.covers && !this.model.narrow) this.views()[1].tell({ type: 'covers', covers: false });
       for (const view of this.views()) this.place(view);
       const indexes = this.links();
       if (indexes.length) this.dispatch({ type: 'links-shown', indexes });

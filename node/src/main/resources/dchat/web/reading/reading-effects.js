@@ -92,7 +92,8 @@ export function readingEffects(world, spread) {
 
     'mark-read'(read) {
       const { me, chats } = model();
-      if (me?.token) markers.add({ conversationId: chats[read.chat]?.conversationId, seen: 0, ...read }, me.token);
+      const { conversationId, gone } = chats[read.chat] ?? {};
+      if (me?.token && !gone) markers.add({ conversationId, seen: 0, ...read }, me.token);
     },
 
     'mark-unread': ({ chat, index }) =>

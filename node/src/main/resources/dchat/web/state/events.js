@@ -74,8 +74,8 @@ const HANDLERS = {
       const [found, commands] = /** @type {Result} */ (HANDLERS.room_add(named, { id: 'room ', room, conversationId }, event));
       return [found, [...earlier, ...commands]];
     }
-    // A page that is on its way has the former name.
-    const [current, loads] = renamedFrom && named.chats[key].loading ? reloaded(named, key) : [named, []];
+    // A page that is on its way has the former name, and a pane may still show a deleted room with the new one.
+    const [current, loads] = renamedFrom && (named.chats[key].loading || isOpen(model, key)) ? reloaded(named, key) : [named, []];
     // So has a marker. After this index, the name and what was read under it may belong to another room.
     const markers = renamedFrom ? unconfirmed(chatOf(current, key), index) : [];
     const next = archived === undefined ? current : withArchived(current, key, archived);

@@ -35,7 +35,8 @@ export function viewOf(model, thread) {
  * @param {Model} model @param {{root: Line, marker?: number, messages: Line[], more: boolean}} page the newest replies
  */
 export function markerIn(model, { root, marker = 0, messages, more }) {
-  const { readTo = 0 } = model.threads.get(root.index) ?? {};
+  // Nodes have refused markers while the reader was out of the room.
+  const readTo = chatOf(model, model.panes[MAIN].chat).added ? 0 : (model.threads.get(root.index)?.readTo ?? 0);
   // This page's marker may be ahead, unless another device has marked replies as unread.
   const listed = model.unreadThreads.find((one) => one.root === root.index);
   const read = listed ? Math.min(marker, (listed.firstMention || Infinity) - 1) : Math.max(marker, readTo);
