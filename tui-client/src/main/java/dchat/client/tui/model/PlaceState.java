@@ -144,7 +144,7 @@ public record PlaceState(
 
   /** Applies a read marker, which the reader may have moved on another device. */
   public PlaceState marked(long index, Reader reader) {
-    return reading(reading.passed(index).stored(index, 0), reader);
+    return reading(reading.passed(index).stored(index, index), reader);
   }
 
   /** Makes the messages after {@code marker} unread again. */

@@ -104,7 +104,7 @@ public record Reading(
     return passed(index).marker(new Marker(marker.stored, index, Marker.UNSENT));
   }
 
-  /** Records that the nodes have stored a marker, at a log index if that is known. */
+  /** Records that the nodes have stored a marker, at a log index or later. */
   Reading stored(long index, long at) {
     long ownAt = marker.isDue() && index >= marker.own ? at : Math.max(marker.ownAt, at);
     return marker(new Marker(Math.max(marker.stored, index), marker.own, ownAt));

@@ -30,18 +30,13 @@ final class TwoFactorPage {
             || form instanceof Form.Code code && code.challenge().setup().isPresent());
   }
 
-  /** Draws the page of this mode, and returns whether it has one. */
-  static boolean draw(Canvas canvas, Mode mode, Layout layout) {
+  /** Draws the page of a mode that has one. */
+  static void draw(Canvas canvas, Mode mode, Layout layout) {
     if (mode instanceof Mode.Asking(Form.SaveCodes page, var typed)) {
       drawRows(canvas, codes(page, layout.columns() - 2), layout, layout.columns());
-      return true;
+    } else if (mode instanceof Mode.Asking(Form.Code form, var typed)) {
+      drawSetup(canvas, form.challenge().setup().orElseThrow(), form.problem(), layout);
     }
-    if (mode instanceof Mode.Asking(Form.Code form, var typed)
-        && form.challenge().setup().isPresent()) {
-      drawSetup(canvas, form.challenge().setup().get(), form.problem(), layout);
-      return true;
-    }
-    return false;
   }
 
   private static void drawSetup(Canvas canvas, Setup setup, String problem, Layout layout) {

@@ -51,7 +51,8 @@ public final class View {
       canvas.put(0, 0, "needs " + Layout.leastSize(), Tone.WARNING);
       return canvas.frame();
     }
-    if (TwoFactorPage.draw(canvas, model.pane().mode(), layout)) {
+    if (TwoFactorPage.isShown(model.pane().mode())) {
+      TwoFactorPage.draw(canvas, model.pane().mode(), layout);
       InputLine.draw(canvas, model, layout);
       return canvas.frame();
     }

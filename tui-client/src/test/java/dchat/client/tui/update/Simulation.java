@@ -25,7 +25,6 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.update.SimulationCluster.Numbered;
-import dchat.client.tui.view.Layout;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +51,8 @@ import java.util.stream.Stream;
 final class Simulation {
   private static final int STEPS = 250;
   private static final boolean TRACE = Boolean.getBoolean("dchat.trace");
+  private static final Set<Class<?>> PAGES =
+      Set.of(Mode.Help.class, Mode.Choosing.class, Mode.Preview.class, Mode.ClusterView.class);
   private static final URI NODE = URI.create("http://127.0.0.1:9000");
 
   final Random random;
@@ -71,6 +73,7 @@ final class Simulation {
   private boolean hasFocus;
   private long countedTo;
 
+  private final Map<OutboxJson, OutboxJson> files = new HashMap<>();
   private final RandomUser user;
   private final List<Msg> responses = new ArrayList<>();
   private final Deque<Numbered> stream = new ArrayDeque<>();
@@ -124,7 +127,7 @@ final class Simulation {
 
   static boolean isCovered(Model model) {
     return model.ui().size().rows() <= 3
-        || model.pane().mode().isPage()
+        || PAGES.contains(model.pane().mode().getClass())
         || model.pane().mode() instanceof Mode.Asking(Form.SaveCodes page, var typed);
   }
 
@@ -416,7 +419,8 @@ final class Simulation {
             Optional.empty(),
             kept,
             c.model.unfinished().getOrDefault(session.name(), Map.of()));
-    OutboxJson read = OutboxJson.read(written.write()).orElseThrow();
+    OutboxJson read =
+        files.computeIfAbsent(written, any -> OutboxJson.read(written.write()).orElseThrow());
     assertThat(read).isEqualTo(written);
     disk =
         new Msg.Recalled(
