@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * @param messages the log indexes of the newest ones, ascending; older ones may be unread, too
  */
 public record UnreadSet(List<Long> messages, List<Mention> mentions, Unlisted unlisted) {
+  // checkstyle-ignore StaticMutableState: the record and its lists are immutable
   public static final UnreadSet EMPTY = new UnreadSet(List.of(), List.of(), new Unlisted(0, 0, 0));
 
   /** Nodes stop counting here. */

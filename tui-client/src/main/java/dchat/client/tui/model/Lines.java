@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -83,7 +84,10 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
       next++;
     }
     if (next < lines.size() && lines.get(next).index() == line.index()) {
-      lines.set(next, line);
+      // The reader's own message is first shown without its quote if that isn't loaded.
+      boolean lacksQuote =
+          lines.get(next).details().answered().isPresent() && line.details().answered().isEmpty();
+      lines.set(next, lacksQuote && !line.isTakenBack() ? lines.get(next) : line);
       return;
     }
     // What happened before this program began stands above its notices.
@@ -198,8 +202,8 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
   }
 
   private Lines with(Part part, Lines page) {
-    List<Line> longer =
-        with(page.all.stream().filter(line -> !has(line.index())).toList(), true).all;
+    Predicate<Line> isNews = line -> !has(line.index()) || line.details().answered().isPresent();
+    List<Line> longer = with(page.all.stream().filter(isNews).toList(), true).all;
     return switch (part) {
       case Part.After a -> new Lines(longer, older, page.live, Optional.empty()).trimmed(MOST);
       case Part.Around a -> new Lines(longer, page.older, page.live, Optional.empty());

@@ -202,9 +202,7 @@ public final class Outgoing {
             Sanitizer.text(say.shown()),
             say.id(),
             details(model, say));
-    // If the quoted message isn't loaded, only the stream or a page has the whole line.
-    boolean isWhole = line.details().answered().isPresent() == say.replyTo().isPresent();
-    Model shown = isWhole ? model.chat(EventChanges.own(model.chat(), conversation, line)) : model;
+    Model shown = model.chat(EventChanges.own(model.chat(), conversation, line));
     return conversation.isDirect() && !conversation.equals(model.chat().current())
         ? shown.note("to " + conversation.label() + ": " + start(say.shown()))
         : shown;

@@ -11,6 +11,7 @@ import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Mentions;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Unread;
@@ -30,6 +31,8 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where a conversation opens, and what counts as read. */
 class ReadingTest {
@@ -436,13 +439,22 @@ class ReadingTest {
     assertThat(c.send(new Msg.Resized(60, 24)).screen()).contains(top);
   }
 
-  @Test
-  void an_own_reply_is_not_shown_without_its_quote() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_own_reply_gets_its_quote_from_a_page(boolean isPageFirst) {
     ann.chatter("ops", 1).connect().enter("/room ops");
     c.press(Key.control('x')).type("r").enter("agreed");
     c.model = c.model.change(OPS, Conversation::reloaded);
-    c.answered("id-1", Examples.committed(50, false));
-    // A page doesn't replace a line that is there already.
-    assertThat(c.texts("ops")).doesNotContain("agreed");
+    c.pass(Duration.ZERO);
+    ObjectNode json = Json.object().put("type", "chat").put("index", 50).put("id", "id-1");
+    json.put("room", "ops").put("user", "ann").put("text", "agreed").put("replyTo", "m2");
+    json.putObject("quote").put("user", "bob").put("text", "line 1.");
+    MessagePage page = new MessagePage(Json.event(json, "ann").stream().toList(), true, false);
+    List<Runnable> answers =
+        List.of(
+            () -> c.answerLast(Request.Page.class, new Outcome.Done<>(page)),
+            () -> c.answered("id-1", Examples.committed(50, false)));
+    (isPageFirst ? answers : answers.reversed()).forEach(Runnable::run);
+    assertThat(c.screen()).contains("line 1.", "agreed");
   }
 }
