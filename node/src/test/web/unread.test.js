@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readingEffects } from './reading/reading-effects.js';
 import { MEMBER, after, line, opened, receive, shown, snapshot } from './sample.js';
-import { calls, isBold } from './state/model.js';
+import { calls, isBold, withChat } from './state/model.js';
 import { update } from './state/update.js';
 import { IN_THREAD, markerIn } from './threads/replies.js';
 
@@ -107,4 +107,16 @@ test('after being added again, a thread opens at the marker that the node has', 
   const read = { ...started(), threads: new Map([[1, { readTo: 7 }]]) };
   const [model] = receive(read, REMOVED, ['room_add', { index: 11, id: 'room 11', room: 'general' }]);
   assert.equal(markerIn(model, { root: line(1), marker: 2 }).marker, 2);
+});
+
+test('an edit above the screen stays unread, although the reader has scrolled past its message', () => {
+  const model = after(started({ marker: 7 }), shown(2, 5), shown(5, 7), counts({ marker: 7, ...EDITED }));
+  assert.deepEqual(update(model, shown(5, 7))[1], []);
+});
+
+test('a deletion is not counted among messages from before the reader joined', () => {
+  const left = withChat(after(started(), { type: 'open', chat: '#ops' }), '#general', { joined: false });
+  const [model] = receive(left, ['chat', line(10)], deletion(11, 'm5'));
+  const joined = counts({ marker: 9, unread: 1, unreadIndexes: [10] }, { cursor: 10 });
+  assert.deepEqual(general(after(model, joined)).unreadIndexes, [10]);
 });

@@ -193,7 +193,8 @@ export class Page {
   paint() {
     for (let round = 0; round < 5 && this.painted !== this.model; round++) {
       this.painted = this.model;
-      // The thread's pane reports its layout.
+      // The window is narrow only while the drawer is open, and the thread's pane reports its layout.
+      if (this.model.narrow && !this.isCovered) this.dispatch({ type: 'set', change: { narrow: false } });
       if (openThread(this.model)?.covers && !this.model.narrow) this.views()[1].tell({ type: 'covers', covers: false });
       for (const view of this.views()) this.place(view);
       const indexes = this.links();

@@ -131,18 +131,19 @@ export function withCounts(model, answer) {
       if (isNew) commands.push(...notification(next, counted, chat.edit, true));
       counted.edit = undefined;
     }
+    // The stream has left out this room for a while.
+    const wasLeft =
+      (counted.joined === false && chat.joined !== false) || entry.joinIndex > (chat.joinIndex ?? Infinity);
+    const isStale = model.started && (wasLeft || (chat.joined === false && counted.joined));
+    if (isStale && (wasLeft || !isOpen(model, chat.key))) counted = withoutLines(counted);
     for (const event of own) {
       const [after, more] = applied(next, counted, event);
       counted = after;
       commands.push(...more);
     }
     if (counted.unread && !chat.unread) counted.newAfter = counted.marker;
-    // The stream has left out this room for a while.
-    const wasLeft =
-      (counted.joined === false && chat.joined !== false) || entry.joinIndex > (chat.joinIndex ?? Infinity);
-    const isStale = model.started && (wasLeft || (chat.joined === false && counted.joined));
-    next.chats[chat.key] = isStale && !isOpen(model, chat.key) ? withoutLines(counted) : counted;
-    if (isStale && wasLeft && isOpen(model, chat.key) && (chat.lines.length || chat.loading)) {
+    next.chats[chat.key] = counted;
+    if (isStale && wasLeft && isOpen(model, chat.key) && (chat.lines.length || chat.loading || !chat.older)) {
       const [emptied, loads] = reloaded(next, chat.key);
       next = emptied;
       commands.push(...loads);

@@ -56,13 +56,12 @@ export function hasSkipped(model, chat, { screen }) {
 /**
  * Reads the items that a pane shows and no marker has read. Returns the pane's new `noted`, and the request.
  *
- * @param {Model} model @param {Chat} chat @param {Pick<Pane, 'screen' | 'noted'>} pane @returns {[number[], Command] | []}
+ * @param {Model} model @param {Chat} chat @param {Pick<Pane, 'screen' | 'top' | 'bottom' | 'noted'>} pane @returns {[number[], Command] | []}
  */
-export function shownItems(model, chat, { screen, noted }) {
+export function shownItems(model, chat, { screen, top = 0, bottom = 0, noted }) {
   if (!model.personal || !chat.mentions || !screen) return [];
-  const shown = chat.lines.filter(
-    (line) => line.index >= screen.from && line.index <= screen.to && reaches(model, line),
-  );
+  // A message that the reader has scrolled past may have been edited since.
+  const shown = chat.lines.filter((line) => line.index >= top && line.index <= bottom && reaches(model, line));
   const messages = shown.map(({ index }) => index);
   const items = chat.mentionItems
     .filter(({ index, messageIndex }) => !messageIndex || (index <= model.cursor && messages.includes(messageIndex)))
