@@ -61,7 +61,9 @@ class BrowserSeenIT {
     assertUnread("No, wait!");
 
     reader.mouse().move(600, 300);
-    reader.mouse().move(610, 310);
+    reader.waitForResponse(
+        report -> report.url().endsWith("/v1/users/active") && report.status() == 204,
+        () -> reader.mouse().move(610, 310));
     awaitRead();
     awaitNotifications("");
   }
