@@ -98,11 +98,12 @@ public final class PageChanges {
     UnreadSet unread = threads.in(place).orElse(UnreadSet.EMPTY);
     long marker = unread.beforeFirst(Math.max(stored, root.index()));
     long last = root.summary().lastReply();
-    boolean isReported =
+    // The stream may never bring the replies of other threads, and then they could not be read.
+    boolean isUncounted =
         root.details().is(MessageDetails.FOLLOWING)
-            && threads.covers(last)
-            && !model.chat().attention().refresh().isPending();
-    if (!isReported && root.details().is(MessageDetails.NEW_REPLIES)) {
+            ? !threads.covers(last) || model.chat().attention().refresh().isPending()
+            : last <= model.chat().lastIndex();
+    if (isUncounted && root.details().is(MessageDetails.NEW_REPLIES)) {
       unread = unread.withMessage(last);
     }
     Reading reading = thread.reading().reported(unread, marker, threads.cursor());

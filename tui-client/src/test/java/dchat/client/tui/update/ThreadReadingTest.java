@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.events.StreamEvent;
@@ -15,6 +16,7 @@ import dchat.client.api.threads.ThreadPage;
 import dchat.client.api.threads.ThreadRef;
 import dchat.client.api.threads.ThreadSummary;
 import dchat.client.api.threads.UnreadThread;
+import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
@@ -498,5 +500,22 @@ class ThreadReadingTest {
     listMentions(1);
     assertThat(c.screen()).contains("F2 threads 1!", "61 replies, last");
     assertThat(node.press(Key.Name.F4).c.screen()).contains("@ann look");
+  }
+
+  @Test
+  void replies_that_the_stream_has_left_out_do_not_stay_new_on_the_screen() {
+    node.connect();
+    Model before = c.model;
+    ChatEvent reply = node.event(node.reply(root, "before the visit"));
+    c.model = before;
+    ObjectNode json = Json.object().put("type", "chat").put("index", 2).put("id", root);
+    json.put("room", "general").put("user", "bob").put("text", "disk full?").put("replies", 1);
+    json.put("lastReply", reply.index())
+        .put("threadVersion", reply.index())
+        .put("newReplies", true);
+    MessagePage replies = new MessagePage(List.of(reply), false, false);
+    ThreadPage page = new ThreadPage(Json.event(json, "ann").orElseThrow(), replies, 0);
+    c.press(THREAD).answerLast(Request.Replies.class, new Outcome.Done<>(page));
+    assertThat(c.screen()).contains("before the visit", "1 reply").doesNotContain("(new)");
   }
 }
