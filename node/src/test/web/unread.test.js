@@ -120,3 +120,9 @@ test('a deletion is not counted among messages from before the reader joined', (
   const joined = counts({ marker: 9, unread: 1, unreadIndexes: [10] }, { cursor: 10 });
   assert.deepEqual(general(after(model, joined)).unreadIndexes, [10]);
 });
+
+test('a conversation loads past a page of own messages to its first unread one', () => {
+  const page = { type: 'page', chat: '#general', place: 'after', lines: [line(8, { user: 'ann' })], more: true };
+  const [, commands] = update(started({ marker: 7, unread: 1, unreadIndexes: [9] }), page);
+  assert.deepEqual(commands, [{ do: 'load', chat: '#general', newer: true }]);
+});

@@ -9,7 +9,7 @@ import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.j
 import { GENERAL, conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
 import { MAIN, openThread, panesOn, turned, withPane } from './panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
-import { RECOUNT, withCounts } from '../reading/counts.js';
+import { RECOUNT, counts, withCounts } from '../reading/counts.js';
 import { READING, withNewLine, withStart } from '../reading/screen.js';
 import { PREFERENCES, withLocalSaved, withoutLocal } from '../rooms/preferences.js';
 import { roomFound, roomMissing } from '../rooms/archiving.js';
@@ -142,6 +142,9 @@ const HANDLERS = {
       return [next, [...commands, RECOUNT]];
     }
     const changed = withoutKnown(withChat(known, chat, { ...withPage(old, place, lines, more), loading: false }), lines);
+    // A whole page of the reader's own messages may come before the first unread one.
+    const isOpening = place === 'after' && more && panesOn(model, chat).some(({ start }) => start && !start.exact);
+    if (isOpening && !lines.some((line) => counts(model, line))) return [changed, [{ do: 'load', chat, newer: true }]];
     // What a pane has shown isn't next to these lines.
     const replaced = place === 'latest' || place === 'around' ? panesOn(model, chat) : [];
     // A reader at the end stays there. Page by page, a busy room would never be caught up with.
