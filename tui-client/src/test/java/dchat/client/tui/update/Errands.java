@@ -3,6 +3,7 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.messages.Part;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Unread;
 import dchat.client.api.threads.UnreadThread;
@@ -109,11 +110,17 @@ record Errands(Simulation simulation, RandomUser user) {
               OptionalLong.empty()));
       return;
     }
+    Request.Replies page =
+        new Request.Replies(thread.conversation(), thread.id(), new Part.Newest());
+    long before = simulation.cluster.ask(0, page).answer().orElseThrow().marker();
     enter("/thread " + thread.root());
     if (!model().chat().place().isThread()) {
       return;
     }
-    assertThat(simulation.counts().threads())
+    // The counts have only the newest 100 replies, so they may not change when the marker moves.
+    boolean hasMoved = simulation.cluster.ask(0, page).answer().orElseThrow().marker() > before;
+    boolean isHidden = hasMoved && thread.unread().messageCount() == 100;
+    assertThat(isHidden ? List.<UnreadThread>of() : simulation.counts().threads())
         .as("3: a thread opens at its first unread reply")
         .noneMatch(
             one ->

@@ -129,11 +129,14 @@ final class ReadingCheck {
             && !message.isTakenBack()
             && message.index() > old.reading().seen();
     simulation.count(Situation.COUNTED, isNews);
+    // A page that was ahead of the stream may have added it.
+    boolean grows =
+        old.unread() < 100 && !old.reading().unread().messages().contains(message.index());
     assertThat(List.of(now.unread() - old.unread(), now.mentions() - old.mentions()))
         .as("2: what message %d adds to unread messages and mentions", message.index())
         .isEqualTo(
             List.of(
-                isNews && before.room(id).isJoined() && old.unread() < 100 ? 1 : 0,
+                isNews && before.room(id).isJoined() && grows ? 1 : 0,
                 isNews && BellCheck.isMention(message.cause()) ? 1 : 0));
   }
 
