@@ -71,8 +71,10 @@ function checkReply(before, after, { index, root, cause }, isOwn) {
     assert.equal(hasNew(after, root), !isOwn, `wrong thread: new replies after ${index}`);
 }
 
-function isSilenced({ node, count }, { pausedUntil, now, quietHours }, { level, conversationId }, index) {
-  const isAllowed = quietHours?.rooms.some((one) => one.conversationId === conversationId);
+function isSilenced({ node, count }, { pausedUntil, now, quietHours }, { level, conversationId, name }, index) {
+  // A resumed stream has a private room's messages before its id.
+  const isSame = (one) => (conversationId === undefined ? one.room === name : one.conversationId === conversationId);
+  const isAllowed = quietHours?.rooms.some(isSame);
   return (
     count('silent by level', level === 'nothing') ||
     count('silent by pause', Date.parse(pausedUntil) > now) ||
