@@ -144,7 +144,10 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
    *
    * @param leader the new leader, after a transfer
    */
-  public record Done(String what, Optional<NodeId> leader) implements AdminReply {}
+  public record Done(String what, Optional<NodeId> leader) implements AdminReply {
+    /** The text for an {@link AddMember} that has changed nothing. */
+    public static final String ALREADY_MEMBER = "is already a member";
+  }
 
   /** It wasn't done. */
   public record Refused(Refusal why, String reason) implements AdminReply {}

@@ -5,6 +5,7 @@ import static dchat.http.HttpFixture.NODE1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.LogCommand;
 import dchat.http.HttpFixture.Reply;
 import dchat.raft.RaftActor;
 import dchat.raft.cluster.Membership;
@@ -99,6 +100,17 @@ class OneAddressTest extends HttpTest {
             new RaftActor.AddMember(node3, "a:1", Optional.of("http://a"), true, true, null),
             new RaftActor.RemoveMember(node3, null),
             new RaftActor.TransferLeadership(Optional.of(NODE0.id()), null));
+  }
+
+  @Test
+  void adding_a_member_again_leaves_no_audit_entry() throws Exception {
+    startBoth();
+    for (String result : List.of("members: [node3]", RaftActor.Done.ALREADY_MEMBER)) {
+      node.admin = ask -> Optional.of(new RaftActor.Done(result, Optional.empty()));
+      assertThat(send("PUT", MEMBER, "{\"raft\":\"a:1\",\"observer\":true}").status())
+          .isEqualTo(200);
+    }
+    assertThat(node.proposed).map(one -> LogCommand.kindOf(one.command())).containsOnlyOnce("Note");
   }
 
   @Test

@@ -142,7 +142,10 @@ public final class MembershipEndpoints extends Endpoint {
 
   /** Asks consensus for the members, because the status may not show the change yet. */
   private ObjectNode changed(RaftActor.Done done, String client) {
-    proposals.note(client, "members", done.what());
+    // An observer repeats its request until it has caught up.
+    if (!done.what().equals(RaftActor.Done.ALREADY_MEMBER)) {
+      proposals.note(client, "members", done.what());
+    }
     var view = await(consensus.cluster().view(ClusterEndpoints.VIEW_TIMEOUT));
     return describe(
         done.what(),
