@@ -50,7 +50,7 @@ final class MembershipChanges {
     replica.directory().isAt(request.id(), request.raftAddress());
     Optional<Member> present = membership.find(request.id());
     if (present.isPresent() && !request.withoutData() && !changes(request, present.get())) {
-      confirmUnchanged("is already a member", request.replyTo());
+      confirmUnchanged(RaftActor.Done.ALREADY_MEMBER, request.replyTo());
       return;
     }
     Member added =
@@ -143,11 +143,10 @@ final class MembershipChanges {
             .map(Probe::index)
             .orElseGet(() -> leader.append(LogEntry.Kind.NO_OP, new byte[0]).index());
     probes.put(voter, new Probe(probe, replica.nanos() + REQUEST_LASTS.toNanos()));
-    long needed = Math.max(probe, replica.log().lastIndex() - replica.settings().catchUpEntries());
     return remaining.isMajority(
         remaining.voters().stream()
             .map(Member::id)
-            .filter(id -> peers.matchIndex(id) >= needed)
+            .filter(id -> peers.matchIndex(id) >= probe && hasCaughtUp(peers.matchIndex(id)))
             .filter(id -> peers.find(id).map(Peer::isInContact).orElse(true))
             .toList());
   }
@@ -176,12 +175,23 @@ final class MembershipChanges {
     }
     RaftLog log = replica.log();
     long match = peers.matchIndex(peer);
-    boolean caughtUp = log.lastIndex() - match <= replica.settings().catchUpEntries();
     // An earlier version stores entries that it can't apply, and so seems to have caught up.
     boolean isTooOld = peers.find(peer).filter(replica.versions()::isTooOld).isPresent();
-    if (caughtUp && match >= log.membershipIndex() && !isTooOld) {
+    if (hasCaughtUp(match) && match >= log.membershipIndex() && !isTooOld) {
       change(membership.withUpdated(learner.get().asVoter()));
     }
+  }
+
+  /**
+   * Counting entries isn't enough. A few large ones may be compacted already, or with the next
+   * compaction, and the peer then needs a snapshot.
+   */
+  private boolean hasCaughtUp(long match) {
+    RaftLog log = replica.log();
+    int keptBytes = Math.clamp(replica.settings().compactAfterBytes() / 2, 1, Integer.MAX_VALUE);
+    return log.lastIndex() - match <= replica.settings().catchUpEntries()
+        && match >= log.baseIndex()
+        && !log.isAsLarge(match + 1, keptBytes);
   }
 
   /**

@@ -71,6 +71,10 @@ final class Elections {
         leader);
   }
 
+  boolean hasLed(long term, NodeId node) {
+    return node.equals(leaders.get(term));
+  }
+
   /** Returns whether that node has led the given term or a later one. */
   boolean hasLedSince(long term, NodeId leader) {
     return leaders.tailMap(term, true).containsValue(leader);

@@ -105,6 +105,17 @@ final class Lineage {
     }
   }
 
+  /** Returns the members that a known entry makes voters. */
+  Set<NodeId> promotedBy(LogEntry entry, long prevTerm) {
+    Optional<Membership> before = find(entry.index() - 1, prevTerm).flatMap(Known::membership);
+    if (entry.kind() != LogEntry.Kind.CONFIGURATION || before.isEmpty()) {
+      return Set.of();
+    }
+    Set<NodeId> promoted = voters(JournalReplay.membership(entry));
+    promoted.removeAll(voters(before.get()));
+    return promoted;
+  }
+
   /** Majorities of two successive memberships have a voter in common (thesis, section 4.1). */
   private void requireOneChange(Membership earlier, Membership changed) {
     Set<NodeId> different = voters(earlier);

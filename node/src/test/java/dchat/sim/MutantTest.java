@@ -154,6 +154,15 @@ class MutantTest {
                 edit(RAFT + "Voting.java", "return admitted && !hasOtherDisk;", "return true;"),
                 edit(RAFT + "Voting.java", "&& !(beginsChat && awaitedChat().isPresent())", ""),
                 edit(RAFT + "Voting.java", "&& !isUnknown", ""))),
+        new Mutant(
+            "promotes a learner that needs a snapshot",
+            14,
+            List.of(
+                edit(RAFT + "MembershipChanges.java", "&& match >= log.baseIndex()", ""),
+                edit(
+                    RAFT + "MembershipChanges.java",
+                    "&& !log.isAsLarge(match + 1, keptBytes)",
+                    ""))),
         Mutant.of(
                 "keeps leading although its entries don't arrive",
                 RAFT + "Standstill.java",

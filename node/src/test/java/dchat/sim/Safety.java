@@ -44,6 +44,9 @@ final class Safety {
   private final Lineage lineage;
   private final Map<NodeId, ExpectedNode> expectedNodes = new TreeMap<>();
 
+  /** The highest index that each node has ever acknowledged, also with a disk that it has lost. */
+  private final Map<NodeId, Long> acknowledged = new TreeMap<>();
+
   /**
    * @param wrongClocks nodes whose clocks may be wrong by hours
    */
@@ -98,7 +101,10 @@ final class Safety {
           prevTerm = entry.term();
         }
       }
-      case PeerMessage.AppendAccepted accepted -> requireDurableLog(accepted);
+      case PeerMessage.AppendAccepted accepted -> {
+        requireDurableLog(accepted);
+        acknowledged.merge(accepted.from(), accepted.matchIndex(), Math::max);
+      }
       case PeerMessage.TimeoutNow handover -> elections.leads(handover.from(), handover.term());
       case PeerMessage.CommitAdvanced news -> elections.leads(news.from(), news.term());
       case PeerMessage.InstallSnapshot part -> elections.leads(part.from(), part.term());
@@ -193,6 +199,20 @@ final class Safety {
         expected.term);
     lineage.learn(entry, lastTerm);
     expected.log.append(entry);
+    if (entry.term() == expected.term && elections.hasLed(entry.term(), node)) {
+      lineage.promotedBy(entry, lastTerm).forEach(learner -> requireCaughtUp(node, learner));
+    }
+  }
+
+  /**
+   * A majority may need the new voter, and must not wait for a snapshot (thesis, section 4.2.1).
+   */
+  private void requireCaughtUp(NodeId leader, NodeId learner) {
+    judge.require(
+        acknowledged.getOrDefault(learner, 0L) >= expectedNodes.get(leader).log.baseIndex(),
+        "%s promotes %s, which needs a snapshot",
+        leader,
+        learner);
   }
 
   private void truncate(NodeId node, ExpectedNode expected, JournalEvent.Truncated truncated) {

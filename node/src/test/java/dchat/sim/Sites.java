@@ -35,14 +35,19 @@ final class Sites implements AutoCloseable {
   }
 
   Sites(SimulatedSystem world, long seed, Line line, Config raft) {
+    this(world, seed, line, raft, 3);
+  }
+
+  /** Starts only some of the nodes. The others can be added later. */
+  Sites(SimulatedSystem world, long seed, Line line, Config raft, int founders) {
     this.simulation = Simulation.begin(world, seed, Trace.off());
     this.requests = new Requests(simulation);
     this.random = simulation.random("writers");
     this.cluster =
         new SimulatedCluster(
             simulation,
-            3,
-            0,
+            founders,
+            3 - founders,
             raft,
             this::count,
             (node, replyTo) ->
@@ -101,6 +106,17 @@ final class Sites implements AutoCloseable {
   /** Returns the virtual time until all nodes follow one leader and have applied its whole log. */
   Duration settle() {
     return await("all nodes agree", cluster::isSettled);
+  }
+
+  /** Asks the leader to add a running node without data. */
+  void add(SimulatedNode node) {
+    String address = SimulatedCluster.addressOf(node.id());
+    Optional<String> url = Optional.of("http://" + node.id());
+    requests.<RaftActor.Command, RaftActor.AdminReply>ask(
+        leader().raft().orElseThrow(),
+        replyTo -> new RaftActor.AddMember(node.id(), address, url, false, true, replyTo),
+        TIMEOUT,
+        reply -> {});
   }
 
   /** Sends one command, and records how long its commit took. */

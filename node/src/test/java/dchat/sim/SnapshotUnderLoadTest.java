@@ -2,6 +2,7 @@ package dchat.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dchat.raft.RaftActor;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A follower without data catches up over a link of 32 Mbit/s, while clients write 2 MiB/s. All
@@ -25,16 +27,8 @@ class SnapshotUnderLoadTest {
   @CsvSource({"64, 1", "192, 2", "400, 2"})
   void a_follower_needs_at_most_two_snapshots_and_small_writes_continue(
       int snapshotMib, int expectedSnapshots) {
-    var defaults = ConfigFactory.load().getConfig("dchat.raft");
-    var settings =
-        ConfigFactory.parseString(
-                "compaction { after-bytes = %d, keep-for-peers-bytes = %d }"
-                    .formatted(
-                        defaults.getBytes("compaction.after-bytes") / SCALE,
-                        defaults.getBytes("compaction.keep-for-peers-bytes") / SCALE))
-            .withFallback(defaults);
     try (SimulatedSystem world = SimulatedSystem.start();
-        Sites sites = new Sites(world, 1, Line.of(20, 32 / SCALE), settings)) {
+        Sites sites = new Sites(world, 1, Line.of(20, 32 / SCALE), settings())) {
       sites.settle();
       long term = sites.term();
       SimulatedNode follower = sites.follower();
@@ -70,5 +64,41 @@ class SnapshotUnderLoadTest {
           .isEqualTo(expectedSnapshots > 1);
       sites.settle();
     }
+  }
+
+  /** After the smaller snapshot, the learner lacks 45 MiB. After the larger, it needs another. */
+  @ParameterizedTest
+  @ValueSource(ints = {90, 192})
+  void writes_do_not_wait_for_the_second_node_while_it_catches_up(int snapshotMib) {
+    try (SimulatedSystem world = SimulatedSystem.start();
+        Sites sites = new Sites(world, 1, Line.of(20, 32 / SCALE), settings(), 1)) {
+      sites.settle();
+      SimulatedNode leader = sites.leader();
+      leader.raft().orElseThrow().tell(new RaftActor.DiscardLogStart());
+      sites.runFor(Duration.ofSeconds(3));
+      SimulatedNode second = sites.cluster().notInstalled().getFirst();
+      second.install(leader.status().orElseThrow().membership());
+      sites.cluster().padSnapshots(snapshotMib * MIB);
+      second.start();
+      sites.add(second);
+
+      for (int i = 0; !leader.status().orElseThrow().membership().isVoter(second.id()); i++) {
+        assertThat(i).as("writes until the promotion").isLessThan(1_000);
+        sites.write(leader, MIB, () -> {});
+        sites.runFor(Duration.ofMillis(500));
+      }
+
+      assertThat(sites.settle()).as("virtual time").isLessThan(Duration.ofSeconds(3));
+    }
+  }
+
+  private static Config settings() {
+    var defaults = ConfigFactory.load().getConfig("dchat.raft");
+    return ConfigFactory.parseString(
+            "compaction { after-bytes = %d, keep-for-peers-bytes = %d }"
+                .formatted(
+                    defaults.getBytes("compaction.after-bytes") / SCALE,
+                    defaults.getBytes("compaction.keep-for-peers-bytes") / SCALE))
+        .withFallback(defaults);
   }
 }
