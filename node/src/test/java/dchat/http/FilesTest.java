@@ -218,7 +218,7 @@ class FilesTest extends HttpTest {
     assertProblem(send(ann, "PUT", "/v1/files/f1?name=a", new byte[0]), 422, "empty-file");
     Reply large = send(ann, "PUT", "/v1/files/f1?name=a&size=1048577", PNG);
     assertProblem(large, 413, "file-too-large");
-    assertThat(large.body()).contains("The limit here is 1 MiB.");
+    assertThat(large.body()).contains("The limit here is 1 MiB.", "files.max-mib");
     assertProblem(
         node.send(node.request("/v1/files/f1").PUT(BodyPublishers.ofByteArray(PNG)).build()),
         401,

@@ -169,7 +169,8 @@ public final class FileEndpoints extends Endpoint {
     long maxBytes = services.policy().maxFileBytes();
     if (size > maxBytes) {
       throw ProblemType.FILE_TOO_LARGE.exception(
-          "The file is %s. The limit here is %s.".formatted(readable(size), readable(maxBytes)));
+          "The file is %s. The limit here is %s.".formatted(readable(size), readable(maxBytes))
+              + " An owner of the chat can allow more: the setting is files.max-mib.");
     }
     requireSpace(size);
   }
