@@ -101,12 +101,11 @@ public final class FileHistory {
         handle ->
             handle
                 .createQuery(
-                    // Files from before 0.4.0 are only in chat_file.
-                    "SELECT coalesce(sum(size), 0) FROM (SELECT log_index, size FROM chat_file"
-                        + " WHERE account = :account AND at > :since"
-                        + " UNION SELECT log_index, size FROM chat_file_upload"
-                        + " WHERE account = :account AND at > :since) AS sent WHERE log_index"
-                        + " NOT IN (SELECT log_index FROM chat_file WHERE id = :except)")
+                    """
+                    SELECT coalesce(sum(size), 0) FROM chat_file_upload
+                    WHERE account = :account AND at > :since
+                      AND log_index NOT IN (SELECT log_index FROM chat_file WHERE id = :except)
+                    """)
                 .bind("account", account)
                 .bind("since", sinceMillis)
                 .bind("except", except)
