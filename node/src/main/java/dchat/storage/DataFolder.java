@@ -37,6 +37,7 @@ public final class DataFolder implements NodeData {
   private final WriteCheck writeCheck;
   private final UnusedPages unused;
   private final FreeSpace freeSpace;
+  private final LogLimit logLimit;
   private final PresentFiles files;
   private final Identity owner;
 
@@ -57,6 +58,7 @@ public final class DataFolder implements NodeData {
     writeCheck = new WriteCheck(() -> WriteCheck.write(root), System::nanoTime);
     unused = chat.unusedPages();
     freeSpace = FreeSpace.of(Files.getFileStore(root), unused::bytes);
+    logLimit = chat.logLimit(chat.file().toFile()::getUsableSpace);
     journal.holdLog();
     chat.holdLog();
     files =
@@ -192,6 +194,16 @@ public final class DataFolder implements NodeData {
   public void emptyLogs() {
     journal.emptyLog();
     chat.emptyLog();
+  }
+
+  @Override
+  public void limitLog() {
+    logLimit.enforce();
+  }
+
+  @Override
+  public boolean isLogGrowing() {
+    return logLimit.isNear();
   }
 
   @Override

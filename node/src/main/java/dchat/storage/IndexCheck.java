@@ -27,14 +27,17 @@ public final class IndexCheck {
       return List.of();
     }
     SQLiteConnection sqlite = sql.connection().unwrap(SQLiteConnection.class);
-    ProgressHandler.setHandler(sqlite, INSTRUCTIONS_PER_STEP, new Steps(step));
-    try {
-      return sql.list("PRAGMA integrity_check(" + table + ")", row -> row.getString(1)).stream()
-          .filter(line -> !"ok".equals(line))
-          .limit(MAX_FAULTS)
-          .toList();
-    } finally {
-      ProgressHandler.clearHandler(sqlite);
+    // The driver closes under this lock. Changing the handler of a closed connection would crash.
+    synchronized (sqlite.getDatabase()) {
+      ProgressHandler.setHandler(sqlite, INSTRUCTIONS_PER_STEP, new Steps(step));
+      try {
+        return sql.list("PRAGMA integrity_check(" + table + ")", row -> row.getString(1)).stream()
+            .filter(line -> !"ok".equals(line))
+            .limit(MAX_FAULTS)
+            .toList();
+      } finally {
+        ProgressHandler.clearHandler(sqlite);
+      }
     }
   }
 

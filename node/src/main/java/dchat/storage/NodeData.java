@@ -51,6 +51,17 @@ public sealed interface NodeData extends AutoCloseable permits DataFolder, Postg
    */
   default void emptyLogs() {}
 
+  /**
+   * Empties the chat's write-ahead log if it threatens to fill the disk. Aborts reads from {@link
+   * Database#snapshots} that are in the way. Thread-safe.
+   */
+  default void limitLog() {}
+
+  /** Returns whether a long read is making the chat's write-ahead log large. May block. */
+  default boolean isLogGrowing() {
+    return false;
+  }
+
   /** Replaces a damaged search index by an empty one. */
   default void renewSearch() {}
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationVersion;
@@ -35,9 +36,9 @@ public final class SqliteDatabase implements Database {
 
   private final Path file;
   private final Durability durability;
-  private final HikariDataSource writer;
-  private final HikariDataSource reader;
-  private final HikariDataSource snapshots;
+  private final HikariDataSource writer = new HikariDataSource();
+  private final HikariDataSource reader = new HikariDataSource();
+  private final LongReads snapshots = new LongReads(this::logBytes);
   private String schemaVersion = "";
   private volatile Optional<WriteAheadLog> heldLog = Optional.empty();
 
@@ -45,9 +46,9 @@ public final class SqliteDatabase implements Database {
     this.file = file;
     this.durability = durability;
     // Both pools open their first connection on first use.
-    this.writer = pool("write", url("IMMEDIATE"), 1, 1);
-    this.reader = pool("read", url("DEFERRED"), 1, MAX_READERS);
-    this.snapshots = pool("snapshot", url("DEFERRED"), 0, MAX_SNAPSHOTS);
+    configure(writer, "write", url("IMMEDIATE"), 1, 1);
+    configure(reader, "read", url("DEFERRED"), 1, MAX_READERS);
+    configure(snapshots, "snapshot", url("DEFERRED"), 0, MAX_SNAPSHOTS);
     for (HikariDataSource reading : List.of(reader, snapshots)) {
       reading.setConnectionInitSql("PRAGMA query_only = 1");
     }
@@ -171,13 +172,19 @@ public final class SqliteDatabase implements Database {
 
   private void prepare(Identity owner, MigrationVersion schema) {
     boolean isNew = !hasContent();
+    String name = file.getFileName().toString().replace(".db", "");
     try (Statements sql = connect(jdbcUrl(), new Properties())) {
       assertDurability(sql);
+      // Each commit then returns the pages that it frees. The other databases soon reuse theirs.
+      if (name.equals("chat") && !sql.exists("SELECT 1 FROM sqlite_master")) {
+        sql.execute("PRAGMA auto_vacuum = FULL");
+        // Switching to WAL has written the first page, so the setting needs a rewrite.
+        sql.execute("VACUUM");
+      }
       IdentityMark.put(sql, owner);
     } catch (SQLException e) {
       throw unusable(e);
     }
-    String name = file.getFileName().toString().replace(".db", "");
     schemaVersion =
         Migrations.apply(
             Flyway.configure(getClass().getClassLoader())
@@ -239,6 +246,19 @@ public final class SqliteDatabase implements Database {
     }
   }
 
+  long logBytes() {
+    try {
+      return Files.size(WriteAheadLog.fileOf(file));
+    } catch (IOException e) {
+      // There is no log while no connection is open.
+      return 0;
+    }
+  }
+
+  LogLimit logLimit(LongSupplier freeBytes) {
+    return new LogLimit(this, snapshots, freeBytes);
+  }
+
   void emptyLog() {
     heldLog.ifPresent(WriteAheadLog::empty);
   }
@@ -278,8 +298,7 @@ public final class SqliteDatabase implements Database {
             LARGEST_IDLE_LOG_BYTES);
   }
 
-  private HikariDataSource pool(String use, String url, int idle, int size) {
-    HikariDataSource pool = new HikariDataSource();
+  private void configure(HikariDataSource pool, String use, String url, int idle, int size) {
     pool.setPoolName(file.getFileName() + "-" + use);
     pool.setDriverClassName(SqliteDriver.class.getName());
     pool.setJdbcUrl(url);
@@ -288,7 +307,6 @@ public final class SqliteDatabase implements Database {
     pool.setConnectionTimeout(BUSY_TIMEOUT_MILLIS);
     // Connections to a file don't need to be renewed.
     pool.setMaxLifetime(0);
-    return pool;
   }
 
   private static Statements connect(String url, Properties properties) throws SQLException {

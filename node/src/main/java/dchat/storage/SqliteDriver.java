@@ -72,12 +72,18 @@ public final class SqliteDriver extends JDBC {
      * driver ignores it, which would leave the database open with its write-ahead log.
      */
     @Override
-    public void abort(Executor executor) throws SQLException {
+    public synchronized void abort(Executor executor) throws SQLException {
       if (!isClosed()) {
         // Closing waits for a running statement.
         getDatabase().interrupt();
         close();
       }
+    }
+
+    /** Waits for {@link #abort}, which would crash the process if it interrupted a freed handle. */
+    @Override
+    public synchronized void close() throws SQLException {
+      super.close();
     }
 
     /** Begins the next transaction, as JDBC requires. Returns false if one is already open. */

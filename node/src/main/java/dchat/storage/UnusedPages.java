@@ -6,8 +6,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * Knows how much of a database's file is free for new rows. SQLite keeps the space of deleted rows,
- * so the file never shrinks. Thread-safe.
+ * Knows how much of a database's file is free for new rows. A database that was created before
+ * 0.7.0 keeps the space of deleted rows. Thread-safe.
  */
 final class UnusedPages implements AutoCloseable {
   private final Connection connection;

@@ -85,6 +85,24 @@ class ErasedBytesTest {
   }
 
   @Test
+  void a_new_database_returns_the_space_of_erased_files() throws IOException {
+    SessionRef ann = people.session("ann");
+    var file = new SharedFile("f1", "a.txt", "text/plain", 1 << 20, 0, 0);
+    people.accepted(new FileCommand.AddFile(ann, file));
+    for (int part = 0; part < file.parts(); part++) {
+      people.accepted(
+          new FileCommand.AddFilePart(ann, "f1", part, new byte[SharedFile.PART_BYTES]));
+    }
+    node.data().emptyLogs();
+    long before = Files.size(folder.resolve("chat.db"));
+
+    eraseAnn();
+    node.data().emptyLogs();
+
+    assertThat(before - Files.size(folder.resolve("chat.db"))).isGreaterThan(1_000_000);
+  }
+
+  @Test
   void the_tables_that_a_snapshot_replaces_leave_nothing_behind() throws Exception {
     talk();
     node.chat.close();
