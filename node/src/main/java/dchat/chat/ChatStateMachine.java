@@ -215,6 +215,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
       if (entry.kind() == LogEntry.Kind.COMMAND
           && batch.reaches(LogCommand.formatOf(entry.payload()))) {
         rules = new Rules(batch);
+        rules.upgraded();
       }
       results.add(apply(entry, now, batch, rules, failing));
     }

@@ -15,6 +15,7 @@ import dchat.chat.legacy.Rules020;
 import dchat.chat.legacy.Rules030;
 import dchat.chat.legacy.Rules040;
 import dchat.chat.legacy.Rules050;
+import dchat.chat.legacy.Rules060;
 import dchat.chat.message.MessageLookup;
 import dchat.chat.message.MessageRules;
 import dchat.chat.message.PostingRules;
@@ -33,7 +34,7 @@ import java.util.function.Supplier;
 
 /**
  * Creates today's rules. Entries from before an upgrade must have the effect that they had then, so
- * {@link Rules050} and its subclasses override the protected steps that those versions did
+ * {@link Rules060} and its subclasses override the protected steps that those versions did
  * differently. No other class asks for the version.
  */
 public class RuleSet {
@@ -43,8 +44,11 @@ public class RuleSet {
    * upgraded, so its rules apply to all commands from there on.
    */
   static RuleSet of(int highestFormat) {
-    if (highestFormat >= LogCommand.RULES_OF_0_6_0) {
+    if (highestFormat >= LogCommand.RULES_OF_0_7_0) {
       return new RuleSet();
+    }
+    if (highestFormat >= LogCommand.RULES_OF_0_6_0) {
+      return new Rules060();
     }
     if (highestFormat >= LogCommand.RULES_OF_0_5_0) {
       return new Rules050();
@@ -111,6 +115,16 @@ public class RuleSet {
 
   /** Returns whether an outgoing webhook stops when its creator can no longer read its room. */
   protected boolean stopsLockedOutHooks() {
+    return true;
+  }
+
+  /** Returns whether an imported file gets the time of its message, not that of its upload. */
+  public boolean backdatesImportedFiles() {
+    return true;
+  }
+
+  /** Returns whether a clean-up handles a bounded batch of files, and begins with erased ones. */
+  public boolean erasesFilesInBatches() {
     return true;
   }
 

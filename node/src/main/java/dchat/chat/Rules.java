@@ -127,6 +127,14 @@ final class Rules {
     rooms.begin(atMillis);
   }
 
+  /** Called before the first command of a higher format. */
+  void upgraded() throws SQLException {
+    // With files.keep, this would erase imported files without a preview or a day to undo it.
+    if (batch.ruleSet().backdatesImportedFiles() && batch.policy().keepFilesDays().isEmpty()) {
+      batch.tables().files().backdate(1, Long.MAX_VALUE);
+    }
+  }
+
   ChatResult apply(LogCommand command, Moment now) throws SQLException {
     return apply(command, Optional.empty(), Mentions.NONE, now);
   }

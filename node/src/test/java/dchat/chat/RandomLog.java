@@ -34,7 +34,7 @@ final class RandomLog {
   private static final long DAY = 24L * 60 * 60_000;
 
   /** The highest formats of the releases. */
-  private static final List<Integer> FORMATS = List.of(3, 5, 7, 8, 9, LogCommand.LATEST_FORMAT);
+  private static final List<Integer> FORMATS = List.of(3, 5, 7, 8, 9, 10, LogCommand.LATEST_FORMAT);
 
   final List<LogEntry> entries = new ArrayList<>();
   final List<byte[]> results = new ArrayList<>();

@@ -142,7 +142,10 @@ public sealed interface LogCommand extends Sent
   }
 
   /** The highest format that this version can read. A released format gets no new commands. */
-  int LATEST_FORMAT = 10;
+  int LATEST_FORMAT = 11;
+
+  /** The format of 0.7.0. Its rules apply from its first command on. */
+  int RULES_OF_0_7_0 = 11;
 
   /** The format of 0.6.0. Its rules apply from its first command on. */
   int RULES_OF_0_6_0 = 10;

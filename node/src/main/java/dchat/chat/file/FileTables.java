@@ -137,6 +137,18 @@ public record FileTables(Statements sql) {
     }
   }
 
+  /** Gives the files of the messages in this range of indexes the time of their message. */
+  public void backdate(long first, long last) throws SQLException {
+    sql.update(
+        """
+        UPDATE chat_file SET at = (SELECT e.at FROM chat_event e WHERE e.log_index = message)
+        WHERE message BETWEEN ? AND ?
+          AND at > (SELECT e.at FROM chat_event e WHERE e.log_index = message)
+        """,
+        first,
+        last);
+  }
+
   /** Makes the files of a message those of this account. */
   public void giveTo(long message, long account) throws SQLException {
     sql.update("UPDATE chat_file SET account = ? WHERE message = ?", account, message);
@@ -185,19 +197,24 @@ public record FileTables(Statements sql) {
   /**
    * Erases the files of messages that were stored before this time.
    *
+   * @param max the number of files after which no further message is taken
    * @return the log index of the last of these messages, if there is any
    */
-  public OptionalLong eraseBefore(long atMillis) throws SQLException {
+  public OptionalLong eraseBefore(long atMillis, int max) throws SQLException {
     long last =
         sql.first(
-                "SELECT coalesce(max(message), 0) FROM chat_file WHERE message > 0 AND at < ?",
+                """
+                SELECT coalesce(max(message), 0) FROM (SELECT message FROM chat_file
+                  WHERE message > 0 AND at < ? ORDER BY message LIMIT ?) AS oldest
+                """,
                 row -> row.getLong(1),
-                atMillis)
+                atMillis,
+                max)
             .orElseThrow();
     if (last == 0) {
       return OptionalLong.empty();
     }
-    erase(sql, "message > 0 AND at < ?", atMillis);
+    erase(sql, "message BETWEEN 1 AND ? AND at < ?", last, atMillis);
     return OptionalLong.of(last);
   }
 
@@ -211,33 +228,51 @@ public record FileTables(Statements sql) {
   public boolean proceed(long before) throws SQLException {
     erase(sql, "message = 0 AND at < ?", before);
     sql.update("DELETE FROM chat_file_upload WHERE at < ?", before);
-    Optional<Long> erased =
-        sql.first(
-            "SELECT log_index FROM chat_file WHERE message = ? ORDER BY log_index LIMIT 1",
-            row -> row.getLong(1),
-            ERASED);
-    if (erased.isPresent()) {
-      long file = erased.get();
-      List<Long> parts =
-          sql.list(
-              "SELECT number FROM "
-                  + StoredParts.numbersOf("?")
-                  + " ORDER BY number LIMIT "
-                  + PARTS_AT_A_TIME,
-              row -> row.getLong(1),
-              file,
-              file);
-      if (!parts.isEmpty()) {
-        // The checksums go first, because a repair that is under way holds a lock on one.
-        for (String table : List.of("chat_file_checksum", "chat_file_part")) {
-          sql.update(
-              "DELETE FROM " + table + " WHERE file = ? AND number <= ?", file, parts.getLast());
-        }
-      }
-      if (parts.size() < PARTS_AT_A_TIME) {
-        sql.update("DELETE FROM chat_file WHERE log_index = ?", file);
+    List<Long> erased = erasedFiles(1);
+    for (long file : erased) {
+      deleteParts(file, PARTS_AT_A_TIME);
+    }
+    return !erased.isEmpty();
+  }
+
+  /** Deletes a batch of parts from the erased files, and returns whether more may be left. */
+  public boolean deleteBatch() throws SQLException {
+    int left = PARTS_AT_A_TIME;
+    for (long file : erasedFiles(PARTS_AT_A_TIME)) {
+      left -= Math.max(1, deleteParts(file, left));
+      if (left == 0) {
+        return true;
       }
     }
-    return erased.isPresent();
+    return false;
+  }
+
+  private List<Long> erasedFiles(int max) throws SQLException {
+    return sql.list(
+        "SELECT log_index FROM chat_file WHERE message = ? ORDER BY log_index LIMIT ?",
+        row -> row.getLong(1),
+        ERASED,
+        max);
+  }
+
+  /** Returns the number of deleted parts. If it is below {@code max}, the file is gone, too. */
+  private int deleteParts(long file, int max) throws SQLException {
+    List<Long> parts =
+        sql.list(
+            "SELECT number FROM " + StoredParts.numbersOf("?") + " ORDER BY number LIMIT " + max,
+            row -> row.getLong(1),
+            file,
+            file);
+    if (!parts.isEmpty()) {
+      // The checksums go first, because a repair that is under way holds a lock on one.
+      for (String table : List.of("chat_file_checksum", "chat_file_part")) {
+        sql.update(
+            "DELETE FROM " + table + " WHERE file = ? AND number <= ?", file, parts.getLast());
+      }
+    }
+    if (parts.size() < max) {
+      sql.update("DELETE FROM chat_file WHERE log_index = ?", file);
+    }
+    return parts.size();
   }
 }

@@ -168,7 +168,7 @@ final class DirectImportRules {
   /** The importing owner has stored the files, but mustn't find them among their own. */
   private void attach(List<FileTables.Stored> files, long message) throws SQLException {
     if (!files.isEmpty()) {
-      batch.tables().files().attach(files, message);
+      messages.attach(files, message);
       batch.tables().files().giveTo(message, tables.row(message).orElseThrow().account());
     }
   }

@@ -170,7 +170,7 @@ public final class ImportRules {
         }
         imported.react(index, post, now);
       }
-      tables.files().attach(files, index);
+      imported.attach(files, index);
       if (post.thread().isPresent() && room.isPresent()) {
         ThreadRef thread = post.thread().get();
         threads.attach(index, Place.of(room.get()), thread.rootId(), thread.alsoInRoom(), now);

@@ -102,4 +102,12 @@ final class ImportedMessages {
       }
     }
   }
+
+  /** Gives files to a message. They expire as if they had been uploaded with it. */
+  void attach(List<FileTables.Stored> files, long message) throws SQLException {
+    batch.tables().files().attach(files, message);
+    if (!files.isEmpty() && batch.ruleSet().backdatesImportedFiles()) {
+      batch.tables().files().backdate(message, message);
+    }
+  }
 }

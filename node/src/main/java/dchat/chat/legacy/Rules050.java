@@ -1,13 +1,12 @@
 package dchat.chat.legacy;
 
 import dchat.chat.CommandBatch;
-import dchat.chat.RuleSet;
 import dchat.chat.account.Account;
 import dchat.chat.conversation.RoomMemberRules;
 import java.util.Set;
 
 /** The rules of 0.5.0, for format 9, where they differ from today's. */
-public class Rules050 extends RuleSet {
+public class Rules050 extends Rules060 {
 
   /** A private room can pass to any bot, and to a person whom the provider refuses. */
   @Override

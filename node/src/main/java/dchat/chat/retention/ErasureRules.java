@@ -50,6 +50,8 @@ public class ErasureRules {
   /** The number of accounts whose expired sessions one command removes. */
   private static final int MAX_ACCOUNTS = 50;
 
+  private static final int MAX_EXPIRING_FILES = 1_000;
+
   private final CommandBatch batch;
   private final ErasureTaskTables tasks;
   private final PersonErasureTables people;
@@ -185,7 +187,9 @@ public class ErasureRules {
     if (dueAt > confirmedBefore) {
       searchExpiredLater(now);
     }
-    return eraseRoom(now, dueAt)
+    // Files go first: they free the most space, and the searches below cost more than a batch.
+    return (batch.ruleSet().erasesFilesInBatches() && files.deleteBatch())
+        || eraseRoom(now, dueAt)
         || eraseOldMessages(now, dueAt)
         || eraseOldDirectMessages(now, dueAt)
         || expiry.shortenAuditLog(dueAt - AUDIT_MILLIS)
@@ -199,8 +203,9 @@ public class ErasureRules {
 
   private boolean eraseOldFiles(Moment now, long dueAt) throws SQLException {
     OptionalInt days = batch.retention().fileDays(batch.policy());
+    int max = batch.ruleSet().erasesFilesInBatches() ? MAX_EXPIRING_FILES : Integer.MAX_VALUE;
     OptionalLong last =
-        days.isPresent() ? files.eraseBefore(before(dueAt, days)) : OptionalLong.empty();
+        days.isPresent() ? files.eraseBefore(before(dueAt, days), max) : OptionalLong.empty();
     last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
     return last.isPresent();
   }

@@ -13,6 +13,7 @@ import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.FileCommand.AddFilePart;
 import dchat.chat.command.FileCommand.AddPreview;
 import dchat.chat.command.FileCommand.PostFiles;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand.DeleteDirect;
 import dchat.chat.command.MessageCommand.DeleteMessage;
 import dchat.chat.command.MessageCommand.Recover;
@@ -20,6 +21,7 @@ import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.command.SessionRef;
@@ -395,5 +397,40 @@ class FileRulesTest {
         .extracting(AttachedFile::hasPreview)
         .containsExactly(true);
     assertThat(people.answer(preview("ann", 5))).isEqualTo("unknown-file");
+  }
+
+  @Test
+  void one_step_erases_32_parts_of_several_files() throws Exception {
+    people.cleanUp();
+    deleteFilesOfTwoParts(20);
+    people.apply(new CleanUp());
+    assertThat(node.rows("chat_file_checksum")).hasSize(8);
+    people.cleanUp();
+    assertThat(node.rows("chat_file")).isEmpty();
+    assertThat(node.rows("chat_file_part")).isEmpty();
+  }
+
+  @Test
+  void one_step_erases_one_file_while_a_node_of_0_6_0_may_apply_it() throws Exception {
+    node.close();
+    node = new ChatFixture(folder.resolve("old"));
+    people = new People(node, LogCommand.RULES_OF_0_6_0);
+    people.join("ann");
+    var cleanUp = new CleanUp(LogCommand.RULES_OF_0_6_0);
+    int step = 0;
+    while (People.cleanUpGoesOn(people.apply(cleanUp), step)) {
+      step++;
+    }
+    deleteFilesOfTwoParts(3);
+    people.apply(cleanUp);
+    assertThat(node.rows("chat_file")).hasSize(2);
+  }
+
+  private void deleteFilesOfTwoParts(int count) {
+    for (int i = 0; i < count; i++) {
+      store("ann", "f" + i);
+      people.accepted(post("ann", "m" + i, new InRoom("general"), "f" + i));
+      people.accepted(new DeleteMessage(people.session("ann"), "general", "m" + i));
+    }
   }
 }
