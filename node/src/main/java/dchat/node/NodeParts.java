@@ -33,6 +33,7 @@ import dchat.raft.log.JournalChecks;
 import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
+import dchat.service.ErasureBackpressure;
 import dchat.service.Housekeeping;
 import dchat.service.Jobs;
 import dchat.service.MentionResolver;
@@ -212,6 +213,7 @@ final class NodeParts {
         system,
         jobs,
         services.consensus(),
+        new ErasureBackpressure(services.peers(), data::isLogGrowing, blocking()),
         chat.stateMachine()::view,
         chat.stateMachine()::formatInUse,
         settings.accounts().firstPolicy());
@@ -285,6 +287,7 @@ final class NodeParts {
     ActiveUsers activeUsers = new ActiveUsers(history);
     SearchIndex search = new SearchIndex(data, history, blocking());
     shutdownTasks.finishIndexing(search);
+    repeat("WAL limit", LOOK_FOR_DATA_EVERY, data::limitLog);
     repeat("WAL checkpoint", EMPTY_LOGS_EVERY, data::emptyLogs);
     jobs.every("search purge", EMPTY_LOGS_EVERY, PURGE_SEARCH_EVERY, blocking(), search::purge);
     AuditLines auditLines = new AuditLines(() -> status.get().isLeader());

@@ -41,6 +41,9 @@ public final class Housekeeping {
     RaftStatus status();
 
     CompletionStage<Outcome> submit(LogCommand command);
+
+    /** Returns whether a member needs erasure to pause. */
+    CompletionStage<Boolean> hasBackpressure();
   }
 
   private final Log log;
@@ -51,6 +54,8 @@ public final class Housekeeping {
   private final Stopwatch stopwatch = new Stopwatch();
   private volatile long cleanedUpAtNanos;
   private volatile OptionalLong warnedAtNanos = OptionalLong.empty();
+  private volatile boolean isErasing;
+  private volatile Duration pauseWhileErasing = SOON;
   private volatile boolean waitsForUpgrade;
   private volatile boolean filesHaveChecksums;
   private volatile boolean hasAddedChecksums;
@@ -77,6 +82,7 @@ public final class Housekeeping {
       ActorSystem<?> system,
       Jobs jobs,
       Consensus consensus,
+      ErasureBackpressure backpressure,
       Supplier<ChatView> chat,
       IntSupplier formatInUse,
       Policy firstPolicy) {
@@ -90,6 +96,11 @@ public final class Housekeeping {
           @Override
           public CompletionStage<Outcome> submit(LogCommand command) {
             return consensus.submitWithoutFallback(command);
+          }
+
+          @Override
+          public CompletionStage<Boolean> hasBackpressure() {
+            return backpressure.isOn();
           }
         };
     new Housekeeping(log, chat, formatInUse, firstPolicy, System::nanoTime)
@@ -114,9 +125,17 @@ public final class Housekeeping {
               } else {
                 jobs.failed(JOB, failure);
               }
-              lookAgain(system, jobs, failure == null && all ? LATER : SOON);
+              lookAgain(system, jobs, failure == null ? pause(all) : SOON);
             });
     system.scheduler().scheduleOnce(pause, () -> due.complete(this), system.executionContext());
+  }
+
+  /** Returns the time until the next look, given the result of the last one. */
+  Duration pause(boolean nothingIsDue) {
+    if (nothingIsDue) {
+      return LATER;
+    }
+    return isErasing ? pauseWhileErasing : SOON;
   }
 
   /** Does the next thing that is due, and returns whether nothing else is. */
@@ -131,8 +150,12 @@ public final class Housekeeping {
       return submit(foundation.get()).thenApply(this::founded);
     }
     if (nanos.getAsLong() - cleanedUpAtNanos >= CLEAN_UP_EVERY.toNanos()) {
-      long passedMillis = stopwatch.lapMillis(status.term(), nanos.getAsLong());
-      return submit(new CleanUp(LogCommand.LATEST_FORMAT, passedMillis)).thenApply(this::cleanedUp);
+      // Also under backpressure, because only clean-ups count the time that passes.
+      return cleanUp();
+    }
+    if (isErasing) {
+      return log.hasBackpressure()
+          .thenCompose(waits -> waits ? CompletableFuture.completedFuture(true) : cleanUp());
     }
     if (formatInUse.getAsInt() < LogCommand.LATEST_FORMAT) {
       // This is refused until the last node is upgraded, and then brings this version's rules.
@@ -169,12 +192,19 @@ public final class Housekeeping {
   }
 
   /** Returns whether everything that was due is erased. Each command erases only a part. */
-  private boolean cleanedUp(Outcome outcome) {
-    boolean more = hadEffect(outcome);
-    if (!more) {
-      cleanedUpAtNanos = nanos.getAsLong();
-    }
-    return !more;
+  private CompletionStage<Boolean> cleanUp() {
+    long began = nanos.getAsLong();
+    long passedMillis = stopwatch.lapMillis(log.status().term(), began);
+    return submit(new CleanUp(LogCommand.LATEST_FORMAT, passedMillis))
+        .thenApply(
+            outcome -> {
+              cleanedUpAtNanos = nanos.getAsLong();
+              isErasing = hadEffect(outcome);
+              // Leaves half of the time to posts, and lets slower replicas keep up.
+              pauseWhileErasing =
+                  Duration.ofNanos(Math.min(cleanedUpAtNanos - began, SOON.toNanos()));
+              return !isErasing;
+            });
   }
 
   /** Returns whether nothing more can be done now. Each command adds only some checksums. */

@@ -34,6 +34,8 @@ class HousekeepingTest implements Housekeeping.Log {
   private int formatOfOldestNode = LogCommand.LATEST_FORMAT;
   private int formatInUse = LogCommand.LATEST_FORMAT;
   private int stepsLeft;
+  private boolean backpressure;
+  private Duration step = Duration.ZERO;
   private final Housekeeping housekeeping =
       new Housekeeping(this, () -> CHAT, () -> formatInUse, Policy.DEFAULT, () -> nanos);
 
@@ -61,9 +63,15 @@ class HousekeepingTest implements Housekeeping.Log {
       return CompletableFuture.completedFuture(new Outcome.UpgradeUnderWay("waiting for node2"));
     }
     committed.add(command);
+    nanos += step.toNanos();
     formatInUse = Math.max(formatInUse, LogCommand.formatOf(command.encoded()));
     return CompletableFuture.completedFuture(
         new Outcome.Applied(new Accepted(1, stepsLeft-- <= 0)));
+  }
+
+  @Override
+  public CompletionStage<Boolean> hasBackpressure() {
+    return CompletableFuture.completedFuture(backpressure);
   }
 
   private boolean lookAfter(Duration pause) {
@@ -127,5 +135,31 @@ class HousekeepingTest implements Housekeeping.Log {
     assertThat(committed)
         .containsExactly(
             new ChecksumFiles(), new ChecksumFiles(), new ChecksumFiles(), new Verify(false));
+  }
+
+  @Test
+  void erasure_rests_for_as_long_as_its_last_step_took() {
+    stepsLeft = 2;
+    step = Duration.ofMillis(7);
+    assertThat(housekeeping.pause(lookAfter(MINUTE))).isEqualTo(step);
+    step = Duration.ofSeconds(3);
+    assertThat(housekeeping.pause(lookAfter(Duration.ZERO))).hasMillis(200);
+    assertThat(housekeeping.pause(lookAfter(Duration.ZERO))).hasSeconds(2);
+  }
+
+  @Test
+  void backpressure_slows_erasure_to_a_step_a_minute_and_loses_no_time() {
+    stepsLeft = 100;
+    backpressure = true;
+    lookAfter(MINUTE);
+    for (int i = 0; i < 7; i++) {
+      lookAfter(Duration.ofSeconds(10));
+    }
+    backpressure = false;
+    lookAfter(Duration.ZERO);
+
+    assertThat(committed)
+        .map(command -> ((CleanUp) command).passedMillis())
+        .containsExactly(0L, 60_000L, 10_000L);
   }
 }
