@@ -11,6 +11,9 @@ if errorlevel 1 (
   echo dchat: needs Java 21 or newer. Install it from https://adoptium.net, or set JAVA_HOME. 1>&2
   exit /b 1
 )
+rem Only the second JIT compiler uses the processor's SHA-256, with which backups are checked.
+set "level=1"
+if "%~1"=="backup" set "level=4"
 rem With jdk.console, the client can tell a console from a pipe.
-"%java%" -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djdk.console=java.base %DCHAT_JAVA_OPTS% -jar "%jar%" %*
+"%java%" -XX:+UseSerialGC -XX:TieredStopAtLevel=%level% -Djdk.console=java.base %DCHAT_JAVA_OPTS% -jar "%jar%" %*
 exit /b %errorlevel%

@@ -103,6 +103,15 @@ class ImageLauncherTest {
   }
 
   @Test
+  void backups_get_the_second_compiler_if_there_is_memory_for_it() throws Exception {
+    limit(2, 512, 4);
+    assertThat(dchat("backup", "file").lines()).contains("-XX:TieredStopAtLevel=4");
+    assertThat(dchat("cluster", "status").lines()).contains("-XX:TieredStopAtLevel=1");
+    limit(2, 512, 324);
+    assertThat(dchat("backup", "file").lines()).contains("-XX:TieredStopAtLevel=1");
+  }
+
+  @Test
   void without_a_limit_commands_have_their_usual_heap() throws Exception {
     limit(2, 512, 500);
     Files.writeString(root.resolve("memory.max"), "max\n");
