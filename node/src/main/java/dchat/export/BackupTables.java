@@ -1,5 +1,6 @@
 package dchat.export;
 
+import dchat.backup.BackupContent;
 import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
 import dchat.backup.UnusableBackup;
@@ -12,7 +13,6 @@ import dchat.storage.Statements;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -61,19 +61,17 @@ final class BackupTables implements AutoCloseable {
   private final Path file;
   private final BackupHeader header;
   private final Statements sql;
-  private final RandomAccessFile backup;
   private final Map<String, PreparedStatement> inserts = new HashMap<>();
 
   /** The parts of many small files may be in one chunk of rows. */
   private List<SnapshotRows.Row> lastChunk = List.of();
 
   private long lastPosition = -1;
+  private String lastSource = "";
 
-  private BackupTables(Path file, BackupHeader header, DataSource database)
-      throws IOException, SQLException {
+  private BackupTables(Path file, BackupHeader header, DataSource database) throws SQLException {
     this.file = file;
     this.header = header;
-    backup = new RandomAccessFile(file.toFile(), "r");
     sql = Statements.open(database);
   }
 
@@ -85,21 +83,22 @@ final class BackupTables implements AutoCloseable {
    */
   static BackupTables load(Path file, Path database, Progress progress)
       throws IOException, SQLException {
-    BackupHeader header = BackupFormat.header(file);
+    BackupContent content = BackupContent.of(file);
+    BackupHeader header = content.header();
     if (header.isEmpty()) {
       throw new UnusableBackup(file + " is the backup of an empty cluster");
     }
-    progress.begin("Reading " + file, Files.size(file));
+    progress.begin("Reading " + file, content.bytes());
     DataSource source = withoutJournal(database);
     Flyway toPresent = migrations(source).load();
     requireKnownSchema(file, header.schema(), toPresent.info().all());
     migrations(source).target(header.schema()).load().migrate();
     var tables = new BackupTables(file, header, source);
     try {
-      tables.fill(progress);
+      tables.fill(content, progress);
       toPresent.migrate();
       return tables;
-    } catch (IOException | SQLException | RuntimeException e) {
+    } catch (SQLException | RuntimeException e) {
       tables.close();
       throw e;
     }
@@ -136,7 +135,7 @@ final class BackupTables implements AutoCloseable {
     }
   }
 
-  private void fill(Progress progress) throws SQLException, IOException {
+  private void fill(BackupContent content, Progress progress) throws SQLException {
     sql.begin();
     for (String table :
         sql.list(
@@ -146,25 +145,23 @@ final class BackupTables implements AutoCloseable {
       sql.execute("DELETE FROM " + table);
     }
     sql.execute(
-        "CREATE TABLE export_part (file INTEGER, number INTEGER, size INTEGER, checksum INTEGER,"
-            + " position INTEGER, length INTEGER, PRIMARY KEY (file, number)) WITHOUT ROWID");
-    // Two lines come before the chunks.
-    backup.readLine();
-    backup.readLine();
-    long[] position = {backup.getFilePointer()};
-    progress.add(position[0] + BackupFormat.END_BYTES);
-    BackupFormat.read(
-        file,
-        chunk -> {
-          store(chunk, position[0] + BackupFormat.FRAME_BYTES);
-          position[0] += BackupFormat.FRAME_BYTES + chunk.length;
-          progress.add(BackupFormat.FRAME_BYTES + chunk.length);
+        """
+        CREATE TABLE export_part (file INTEGER, number INTEGER, size INTEGER, checksum INTEGER,
+          source TEXT, position INTEGER, length INTEGER, PRIMARY KEY (file, number)) WITHOUT ROWID
+        """);
+    long[] left = {content.bytes()};
+    content.read(
+        (chunk, source, position) -> {
+          store(chunk, source.toString(), position);
+          left[0] -= chunk.length;
+          progress.add(chunk.length);
         });
+    progress.add(left[0]);
     sql.commit();
     sql.connection().setAutoCommit(true);
   }
 
-  private void store(byte[] chunk, long position) {
+  private void store(byte[] chunk, String source, long position) {
     try {
       for (SnapshotRows.Row row : decode(chunk)) {
         List<Object> cells = row.cells();
@@ -176,7 +173,14 @@ final class BackupTables implements AutoCloseable {
           long checksum = StoredPart.checksumOf(bytes);
           insert(
               "export_part",
-              List.of(cells.get(0), cells.get(1), bytes.length, checksum, position, chunk.length));
+              List.of(
+                  cells.get(0),
+                  cells.get(1),
+                  bytes.length,
+                  checksum,
+                  source,
+                  position,
+                  chunk.length));
         } else if (!SKIPPED.contains(row.table())) {
           insert(row.table(), cells);
         }
@@ -238,12 +242,15 @@ final class BackupTables implements AutoCloseable {
   /** Copies a shared file, whose parts may lie anywhere in the backup of an earlier release. */
   void copy(long shared, OutputStream out, Progress progress) throws SQLException, IOException {
     each(
-        "SELECT number, checksum, position, length FROM export_part WHERE file = ? ORDER BY number",
+        """
+        SELECT number, checksum, source, position, length FROM export_part
+        WHERE file = ? ORDER BY number
+        """,
         part -> {
           List<Object> key = List.of(shared, part.getLong(1));
           long checksum = part.getLong(2);
           byte[] bytes =
-              chunk(part.getLong(3), part.getInt(4)).stream()
+              chunk(part.getString(3), part.getLong(4), part.getInt(5)).stream()
                   .filter(row -> row.table().equals(PARTS) && row.cells().subList(0, 2).equals(key))
                   .map(row -> (byte[]) row.cells().get(2))
                   .filter(found -> StoredPart.checksumOf(found) == checksum)
@@ -255,25 +262,24 @@ final class BackupTables implements AutoCloseable {
         shared);
   }
 
-  private List<SnapshotRows.Row> chunk(long position, int length) {
-    if (position != lastPosition) {
+  private List<SnapshotRows.Row> chunk(String source, long position, int length) {
+    if (position != lastPosition || !source.equals(lastSource)) {
       byte[] bytes = new byte[length];
-      try {
+      try (var backup = new RandomAccessFile(source, "r")) {
         backup.seek(position);
         backup.readFully(bytes);
       } catch (IOException e) {
-        throw new UnusableBackup("can't read " + file + " again: " + e);
+        throw new UnusableBackup("can't read " + source + " again: " + e);
       }
       lastChunk = decode(bytes);
       lastPosition = position;
+      lastSource = source;
     }
     return lastChunk;
   }
 
   @Override
-  public void close() throws IOException, SQLException {
-    try (backup) {
-      sql.close();
-    }
+  public void close() throws SQLException {
+    sql.close();
   }
 }

@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -60,17 +61,28 @@ public final class WorkFolder implements AutoCloseable {
     this.out = out;
     String prefix = "." + target.getFileName() + "." + work.ongoing + "-";
     Path parent = Files.createDirectories(target.getParent());
-    try (Stream<Path> siblings = Files.list(parent)) {
-      siblings
-          .filter(folder -> folder.getFileName().toString().startsWith(prefix))
-          .filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS))
-          .toList()
-          .forEach(this::deleteIfAbandoned);
-    }
+    deleteAbandoned(work, parent, Pattern.quote(target.getFileName().toString()), out);
     path = Files.createTempDirectory(parent, prefix);
     Runtime.getRuntime().addShutdownHook(onSignal);
-    lock = openLock(path);
+    lock = openLock(work, path);
     lock.lock();
+  }
+
+  /**
+   * Deletes the folders of killed commands.
+   *
+   * @param targets a regular expression for the names of their targets
+   */
+  public static void deleteAbandoned(Work work, Path parent, String targets, PrintStream out)
+      throws IOException {
+    String names = "\\." + targets + "\\." + work.ongoing + "-.*";
+    try (Stream<Path> siblings = Files.isDirectory(parent) ? Files.list(parent) : Stream.empty()) {
+      siblings
+          .filter(folder -> folder.getFileName().toString().matches(names))
+          .filter(folder -> Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS))
+          .toList()
+          .forEach(folder -> deleteIfAbandoned(work, folder, out));
+    }
   }
 
   public Path path() {
@@ -117,7 +129,7 @@ public final class WorkFolder implements AutoCloseable {
     DurableFile.syncFolder(target.getParent());
   }
 
-  private FileChannel openLock(Path folder) throws IOException {
+  private static FileChannel openLock(Work work, Path folder) throws IOException {
     return FileChannel.open(
         folder.resolve(work.ongoing),
         StandardOpenOption.CREATE,
@@ -125,15 +137,15 @@ public final class WorkFolder implements AutoCloseable {
         LinkOption.NOFOLLOW_LINKS);
   }
 
-  private void deleteIfAbandoned(Path folder) {
-    try (FileChannel other = openLock(folder)) {
+  private static void deleteIfAbandoned(Work work, Path folder, PrintStream out) {
+    try (FileChannel other = openLock(work, folder)) {
       if (other.tryLock() != null) {
-        delete(folder);
+        delete(work, folder, out);
       }
     } catch (OverlappingFileLockException e) {
       // This process is using it.
     } catch (IOException e) {
-      reportLeftover(folder);
+      reportLeftover(work, folder, out);
     }
   }
 
@@ -146,10 +158,10 @@ public final class WorkFolder implements AutoCloseable {
 
   private synchronized void discard() {
     isDiscarded = true;
-    delete(path);
+    delete(work, path, out);
   }
 
-  private void delete(Path folder) {
+  private static void delete(Work work, Path folder, PrintStream out) {
     for (int attempt = 0; attempt < DELETE_ATTEMPTS && Files.exists(folder); attempt++) {
       try (Stream<Path> walk = Files.walk(folder)) {
         List<Path> files = walk.sorted(Comparator.reverseOrder()).toList();
@@ -161,11 +173,11 @@ public final class WorkFolder implements AutoCloseable {
       }
     }
     if (Files.exists(folder)) {
-      reportLeftover(folder);
+      reportLeftover(work, folder, out);
     }
   }
 
-  private void reportLeftover(Path folder) {
+  private static void reportLeftover(Work work, Path folder, PrintStream out) {
     out.println(
         "%s is left from an unfinished %s and can't be deleted. Delete it."
             .formatted(folder, work.name().toLowerCase(Locale.ROOT)));

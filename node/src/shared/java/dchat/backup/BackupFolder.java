@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The files of a folder whose names end with {@code .backup}. Only their headers were read.
+ * The files of a folder whose names end with {@code .backup} or {@code .incremental}. They weren't
+ * checked.
  *
  * @param dated those that {@code dchat backup --into} has named, oldest first
  * @param others those with other names or without a readable header, by name
@@ -26,7 +27,8 @@ public record BackupFolder(Path path, List<DatedBackup> dated, List<Path> others
   public static BackupFolder read(Path path) throws IOException {
     List<DatedBackup> dated = new ArrayList<>();
     List<Path> others = new ArrayList<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(path, "*" + DatedBackup.SUFFIX)) {
+    String glob = "*{" + DatedBackup.SUFFIX + "," + DatedBackup.INCREMENTAL_SUFFIX + "}";
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(path, glob)) {
       for (Path file : files) {
         asDated(file).ifPresentOrElse(dated::add, () -> others.add(file));
       }
@@ -42,7 +44,8 @@ public record BackupFolder(Path path, List<DatedBackup> dated, List<Path> others
       return Optional.empty();
     }
     try {
-      return DatedBackup.of(file, BackupFormat.header(file), Files.size(file));
+      BackupContent content = BackupContent.of(file);
+      return DatedBackup.of(file, content.header(), content.bytes());
     } catch (UnusableBackup | NoSuchFileException e) {
       return Optional.empty();
     }

@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -26,11 +27,12 @@ import java.util.zip.CRC32C;
  * <p>It begins with two readable lines: {@code DChat backup 1} (the format's version) and a JSON
  * object, the {@link BackupHeader}. Then come the parts of a snapshot, each as its length, its
  * CRC-32C (both four bytes, big-endian) and its bytes; a length of zero; and the SHA-256 of
- * everything before.
+ * everything before. Format 2 is framed alike, but lacks shared files: see {@link BackupContent}.
  */
 public final class BackupFormat {
   static final String MAGIC = "DChat backup ";
-  static final int VERSION = 1;
+  public static final int FULL = 1;
+  public static final int INCREMENTAL = 2;
 
   private static final int SHA_256_BYTES = 32;
 
@@ -43,10 +45,11 @@ public final class BackupFormat {
   private static final int MAX_LINE_BYTES = 64 * 1024;
 
   /** A part contains at least one row. Even the largest rows are far smaller than this. */
-  private static final int MAX_PART_BYTES = 64 * 1024 * 1024;
+  static final int MAX_PART_BYTES = 64 * 1024 * 1024;
 
-  private interface Body {
-    void read(DataInputStream in, MessageDigest digest) throws IOException;
+  /** Receives the parts of a snapshot, each with the place of its first byte. */
+  public interface Chunks {
+    void accept(byte[] chunk, Path source, long position) throws IOException;
   }
 
   private BackupFormat() {}
@@ -76,61 +79,109 @@ public final class BackupFormat {
    * @throws UnusableBackup if the file can't be read or isn't a backup
    */
   public static BackupHeader header(Path file) {
-    return open(file, (in, digest) -> {});
-  }
-
-  /**
-   * Checks the whole file.
-   *
-   * @throws UnusableBackup if it can't be read, isn't a backup, or is damaged or incomplete
-   */
-  public static BackupHeader check(Path file) {
-    return read(file, part -> {});
-  }
-
-  /**
-   * Passes each part on, in order, and checks the file meanwhile.
-   *
-   * @throws UnusableBackup as {@link #check} does
-   */
-  public static BackupHeader read(Path file, Consumer<byte[]> parts) {
-    return open(
-        file,
-        (in, digest) -> {
-          readParts(file, in, parts);
-          byte[] expected = digest.digest();
-          byte[] found = new byte[SHA_256_BYTES];
-          in.readFully(found);
-          if (!Arrays.equals(found, expected) || in.read() >= 0) {
-            throw new UnusableBackup(file + " is damaged: its checksum doesn't match");
-          }
-        });
-  }
-
-  private static BackupHeader open(Path file, Body body) {
-    MessageDigest digest = sha256();
-    try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
-        DataInputStream in = new DataInputStream(new DigestInputStream(raw, digest))) {
-      requireMagic(file, in);
-      BackupHeader header =
-          line(in, MAX_LINE_BYTES)
-              .flatMap(BackupHeader::parse)
-              .orElseThrow(() -> new UnusableBackup(file + " is damaged: its second line"));
-      body.read(in, digest);
-      return header;
-    } catch (EOFException e) {
-      throw new UnusableBackup(file + " is incomplete");
-    } catch (NoSuchFileException e) {
-      throw new UnusableBackup("there is no file " + file);
-    } catch (AccessDeniedException e) {
-      throw new UnusableBackup("can't read " + file + ": permission denied");
+    try (DataInputStream in = open(file)) {
+      return parse(file, secondLine(file, in));
     } catch (IOException e) {
-      throw new UnusableBackup("can't read " + file + ": " + e.getMessage());
+      throw unreadable(file, e);
     }
   }
 
-  private static void readParts(Path file, DataInputStream in, Consumer<byte[]> parts)
+  /** Returns whether the file begins like an incremental backup. */
+  public static boolean isIncremental(Path file) throws IOException {
+    byte[] first = (MAGIC + INCREMENTAL + "\n").getBytes(StandardCharsets.US_ASCII);
+    try (InputStream in = Files.newInputStream(file)) {
+      return Arrays.equals(first, in.readNBytes(first.length));
+    }
+  }
+
+  /**
+   * Checks the whole file, but not the stored files that it refers to.
+   *
+   * @throws UnusableBackup if it can't be read, isn't a backup, or is damaged or incomplete
+   */
+  public static void check(Path file) {
+    read(file, (chunk, source, position) -> {});
+  }
+
+  /** Passes each part on, in order, and checks the file meanwhile. */
+  static void read(Path file, Chunks parts) {
+    try (InputStream in = open(file)) {
+      read(file, in, header -> {}, parts);
+    } catch (IOException e) {
+      throw unreadable(file, e);
+    }
+  }
+
+  static void read(Path file, InputStream raw, Consumer<BackupHeader> header, Chunks parts)
       throws IOException {
+    MessageDigest digest = sha256();
+    var in = new DataInputStream(new DigestInputStream(raw, digest));
+    String line = secondLine(file, in);
+    header.accept(parse(file, line));
+    String lines = MAGIC + FULL + "\n" + line + "\n";
+    readParts(file, in, lines.getBytes(StandardCharsets.UTF_8).length, parts);
+    byte[] expected = digest.digest();
+    byte[] found = new byte[SHA_256_BYTES];
+    in.readFully(found);
+    if (!Arrays.equals(found, expected) || in.read() >= 0) {
+      throw new UnusableBackup(file + " is damaged: its checksum doesn't match");
+    }
+  }
+
+  static void readWithoutHeader(Path file, Chunks parts) {
+    try (DataInputStream in = open(file)) {
+      readParts(file, in, 0, parts);
+    } catch (IOException e) {
+      throw unreadable(file, e);
+    }
+  }
+
+  /** Returns the last part, which must end with its own length. */
+  static byte[] lastChunk(Path file) throws IOException {
+    try (var in = new RandomAccessFile(file.toFile(), "r")) {
+      long end = in.length() - END_BYTES;
+      in.seek(end - Integer.BYTES);
+      int length = in.readInt();
+      if (length > 0 && length <= Math.min(MAX_PART_BYTES, end - FRAME_BYTES)) {
+        in.seek(end - length - Integer.BYTES);
+        int checksum = in.readInt();
+        byte[] part = new byte[length];
+        in.readFully(part);
+        if (checksum(part) == checksum) {
+          return part;
+        }
+      }
+    }
+    throw new UnusableBackup(file + " is incomplete or damaged: its list of files");
+  }
+
+  private static DataInputStream open(Path file) throws IOException {
+    return new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16));
+  }
+
+  private static String secondLine(Path file, DataInputStream in) throws IOException {
+    requireMagic(file, in);
+    return line(in, MAX_LINE_BYTES).orElse("");
+  }
+
+  private static BackupHeader parse(Path file, String line) {
+    return BackupHeader.parse(line)
+        .orElseThrow(() -> new UnusableBackup(file + " is damaged: its second line"));
+  }
+
+  static UnusableBackup unreadable(Path file, IOException cause) {
+    return new UnusableBackup(
+        switch (cause) {
+          case EOFException e -> file + " is incomplete";
+          case NoSuchFileException e -> "there is no file " + file;
+          case AccessDeniedException e -> "can't read " + file + ": permission denied";
+          default -> "can't read " + file + ": " + cause.getMessage();
+        });
+  }
+
+  private static void readParts(Path file, DataInputStream in, long start, Chunks parts)
+      throws IOException {
+    long position = start;
     int number = 0;
     for (int length = in.readInt(); length != 0; length = in.readInt()) {
       number++;
@@ -143,7 +194,8 @@ public final class BackupFormat {
       if (checksum(part) != checksum) {
         throw new UnusableBackup(file + " is damaged: part " + number);
       }
-      parts.accept(part);
+      parts.accept(part, file, position + FRAME_BYTES);
+      position += FRAME_BYTES + length;
     }
   }
 
@@ -154,10 +206,10 @@ public final class BackupFormat {
     }
     String format =
         line(in, 16).orElseThrow(() -> new UnusableBackup(file + " isn't a DChat backup"));
-    if (!format.equals(Integer.toString(VERSION))) {
+    if (!format.equals(Integer.toString(FULL)) && !format.equals(Integer.toString(INCREMENTAL))) {
       throw new UnusableBackup(
-          "%s has backup format %s, but this version of DChat reads format %d"
-              .formatted(file, format.replaceAll("[^0-9]", "?"), VERSION));
+          "%s has backup format %s, but this version of DChat reads up to format %d"
+              .formatted(file, format.replaceAll("[^0-9]", "?"), INCREMENTAL));
     }
   }
 
@@ -179,7 +231,7 @@ public final class BackupFormat {
     return (int) crc.getValue();
   }
 
-  private static MessageDigest sha256() {
+  static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

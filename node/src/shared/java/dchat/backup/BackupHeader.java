@@ -41,7 +41,7 @@ public record BackupHeader(
   }
 
   /** Returns the first two lines of the file. */
-  public byte[] encoded() {
+  public byte[] encoded(int format) {
     ObjectNode json = JSON.createObjectNode();
     json.put("cluster", cluster);
     json.put("node", node);
@@ -50,8 +50,7 @@ public record BackupHeader(
     json.put("lastEntryAt", lastEntryAtMillis);
     json.put("schema", schema);
     json.put("madeAt", madeAtMillis);
-    return (BackupFormat.MAGIC + BackupFormat.VERSION + "\n" + json + "\n")
-        .getBytes(StandardCharsets.UTF_8);
+    return (BackupFormat.MAGIC + format + "\n" + json + "\n").getBytes(StandardCharsets.UTF_8);
   }
 
   /** Returns empty if a field is missing. */

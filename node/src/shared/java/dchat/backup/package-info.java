@@ -1,2 +1,2 @@
-/** Reads backup files and folders of them. The node and the terminal client both compile it. */
+/** Reads backups, and writes incremental ones. The node and the terminal client both compile it. */
 package dchat.backup;

@@ -15,7 +15,8 @@ class BackupFolderTest {
 
   private Path add(String chat, long index, long second) throws IOException {
     var header = new BackupHeader("chat", "node0", index, 1, 0, "1", 1000 * second);
-    return Files.write(folder.resolve(DatedBackup.name(header, chat)), header.encoded());
+    return Files.write(
+        folder.resolve(DatedBackup.name(header, chat, false)), header.encoded(BackupFormat.FULL));
   }
 
   private Path newest() throws IOException {

@@ -129,6 +129,9 @@ class AdminRoutesTest extends HttpTest {
     assertThat(reply.body())
         .startsWith("DChat backup 1\n{\"cluster\":\"test\",\"node\":\"node0\",");
     assertProblem(node.get("/v1/cluster/backup"), 401, "admin-token-required");
+    assertThat(send("POST", "/v1/cluster/backup", "x".repeat(15)).status()).isEqualTo(400);
+    assertThat(send("POST", "/v1/cluster/backup", "x".repeat(1 << 20)).body())
+        .startsWith("DChat backup 2\n");
     assertThat(send("GET", "/v1/cluster/backup?local=true", "").status()).isEqualTo(400);
   }
 

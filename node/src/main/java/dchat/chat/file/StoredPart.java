@@ -1,8 +1,7 @@
 package dchat.chat.file;
 
+import dchat.backup.Fingerprint;
 import java.util.OptionalLong;
-import java.util.zip.CRC32;
-import java.util.zip.CRC32C;
 
 /**
  * A part of a file as this replica has it.
@@ -21,11 +20,7 @@ public record StoredPart(PartKey key, OptionalLong checksum, byte[] bytes) {
    * <p>Replicas store and compare the result, so it must never change.
    */
   public static long checksumOf(byte[] bytes) {
-    var high = new CRC32C();
-    var low = new CRC32();
-    high.update(bytes);
-    low.update(bytes);
-    return high.getValue() << 32 | low.getValue();
+    return Fingerprint.checksumOf(bytes);
   }
 
   public boolean isIntact() {

@@ -1,5 +1,6 @@
 package dchat.chat.file;
 
+import dchat.backup.Fingerprint;
 import dchat.chat.SqlDialect;
 import dchat.storage.Damage;
 import dchat.storage.Statements;
@@ -85,6 +86,28 @@ public record StoredParts(Statements sql) {
     return ("SELECT file, number FROM %s p WHERE (file, number) > (?, ?) AND %s"
             + " ORDER BY file, number LIMIT %s")
         .formatted(table, condition, limit);
+  }
+
+  /** Returns a file's fingerprint without reading its bytes, unless a part has no checksum yet. */
+  public OptionalLong fingerprint(long file) throws SQLException {
+    record Listed(long number, long checksum, boolean isUnknown) {}
+    List<Listed> parts =
+        sql.list(
+            """
+            SELECT number,
+              (SELECT checksum FROM chat_file_checksum c WHERE c.file = ? AND c.number = numbers.number)
+            FROM %s ORDER BY number
+            """
+                .formatted(numbersOf("?")),
+            row -> new Listed(row.getLong(1), row.getLong(2), row.wasNull()),
+            file,
+            file,
+            file);
+    var fingerprint = new Fingerprint();
+    parts.forEach(part -> fingerprint.add(part.number(), part.checksum()));
+    return parts.stream().anyMatch(Listed::isUnknown)
+        ? OptionalLong.empty()
+        : OptionalLong.of(fingerprint.value());
   }
 
   /** Returns whether a part has lost its bytes on purpose, because its erasure is committed. */

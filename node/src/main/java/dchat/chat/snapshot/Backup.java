@@ -2,10 +2,12 @@ package dchat.chat.snapshot;
 
 import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
+import dchat.backup.HeldFiles;
 import dchat.chat.ChatStorageException;
 import dchat.chat.command.Sha256;
 import dchat.raft.StateMachine;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -18,6 +20,7 @@ public final class Backup implements AutoCloseable {
 
   private enum Next {
     HEADER,
+    END_OF_HEADER,
     PART,
     NOTHING
   }
@@ -26,6 +29,7 @@ public final class Backup implements AutoCloseable {
   private final BackupHeader header;
   private final MessageDigest digest = Sha256.newDigest();
   private Next next = Next.HEADER;
+  private int format = BackupFormat.FULL;
 
   /**
    * @param state closed together with this backup
@@ -44,6 +48,19 @@ public final class Backup implements AutoCloseable {
             cluster, node, last.index(), last.term(), last.timestampMillis(), schema, madeAtMillis);
   }
 
+  /** Leaves out the files that the receiver has. Call it before {@link #next}. */
+  public void leaveOut(HeldFiles files) {
+    if (state instanceof ChatSnapshotReader chat) {
+      chat.leaveOut(files);
+      format = BackupFormat.INCREMENTAL;
+    }
+  }
+
+  /** Returns a space, which may be sent between the first two results of {@link #next}. */
+  public byte[] padding() {
+    return digested(new byte[] {' '}).orElseThrow();
+  }
+
   /**
    * Returns the next bytes, or empty at the end.
    *
@@ -52,8 +69,13 @@ public final class Backup implements AutoCloseable {
   public Optional<byte[]> next() {
     return switch (next) {
       case HEADER -> {
+        next = Next.END_OF_HEADER;
+        byte[] lines = header.encoded(format);
+        yield digested(Arrays.copyOf(lines, lines.length - 1));
+      }
+      case END_OF_HEADER -> {
         next = Next.PART;
-        yield digested(header.encoded());
+        yield digested(new byte[] {'\n'});
       }
       case PART -> {
         Optional<byte[]> part = state.nextChunk(PART_BYTES);

@@ -1,22 +1,27 @@
 package dchat.chat.snapshot;
 
-import dchat.backup.BackupFormat;
+import dchat.backup.BackupContent;
 import dchat.backup.BackupHeader;
+import dchat.backup.StoredFile;
 import dchat.backup.UnusableBackup;
 import dchat.raft.StateMachine;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A {@link Backup} in a file. The whole file is checked before use, so a damaged file changes
  * nothing.
  */
 public final class BackupFile {
-  private final Path file;
-  private final BackupHeader header;
+  private final BackupContent content;
+  private final Set<Long> skipped;
 
-  private BackupFile(Path file, BackupHeader header) {
-    this.file = file;
-    this.header = header;
+  private BackupFile(BackupContent content, List<StoredFile> skipped) {
+    this.content = content.without(Set.copyOf(skipped));
+    this.skipped = skipped.stream().map(StoredFile::index).collect(Collectors.toSet());
   }
 
   /**
@@ -25,15 +30,31 @@ public final class BackupFile {
    * @throws UnusableBackup if it can't be read, isn't a backup or is incomplete
    */
   public static BackupFile check(Path file) {
-    return new BackupFile(file, BackupFormat.check(file));
+    return check(BackupContent.of(file), false);
+  }
+
+  /**
+   * @param skipsFiles whether missing or damaged stored files are restored without their bytes
+   */
+  public static BackupFile check(BackupContent content, boolean skipsFiles) {
+    if (skipsFiles) {
+      return new BackupFile(content, content.check(chunk -> {}));
+    }
+    content.requirePresent();
+    content.requireNone(content.check(chunk -> {}));
+    return new BackupFile(content, List.of());
+  }
+
+  public int skippedFiles() {
+    return skipped.size();
   }
 
   public Path path() {
-    return file;
+    return content.path();
   }
 
   public BackupHeader header() {
-    return header;
+    return content.header();
   }
 
   /**
@@ -43,15 +64,30 @@ public final class BackupFile {
    *     with other tables
    */
   public void writeTo(StateMachine.SnapshotWriter writer) {
-    BackupFormat.read(file, part -> write(writer, part));
+    content.read((part, source, position) -> write(writer, part));
   }
 
   private void write(StateMachine.SnapshotWriter writer, byte[] part) {
     try {
       writer.write(part);
+      if (!skipped.isEmpty()) {
+        SnapshotRows.decode(part).forEach(row -> writeIfSkipped(writer, row));
+      }
     } catch (IllegalArgumentException e) {
       throw new UnusableBackup(
-          file + " was written by another version of DChat: " + e.getMessage());
+          path() + " was written by another version of DChat: " + e.getMessage());
+    }
+  }
+
+  /** Nodes treat a part with a checksum but no bytes as damaged. */
+  private void writeIfSkipped(StateMachine.SnapshotWriter writer, SnapshotRows.Row row) {
+    List<Object> cells = row.cells();
+    if (row.table().equals("chat_file_checksum") && skipped.contains(cells.getFirst())) {
+      byte[] empty =
+          SnapshotRows.encode(
+              SnapshotParts.TABLE, List.of(cells.get(0), cells.get(1), new byte[0]));
+      writer.write(
+          ByteBuffer.allocate(1 + empty.length).put(SnapshotRows.VERSION).put(empty).array());
     }
   }
 }

@@ -1,5 +1,6 @@
 package dchat.chat.snapshot;
 
+import dchat.backup.HeldFiles;
 import dchat.chat.ChatStorageException;
 import dchat.chat.file.PartRecovery;
 import dchat.chat.file.StoredParts;
@@ -78,6 +79,11 @@ public final class ChatSnapshotReader implements StateMachine.SnapshotReader {
       opened.close();
       throw failed(e);
     }
+  }
+
+  /** Replaces the parts of each of these files by one row. Call it before the first chunk. */
+  void leaveOut(HeldFiles files) {
+    parts.leaveOut(files);
   }
 
   private StateMachine.Position readPosition() throws SQLException {

@@ -1,5 +1,6 @@
 package dchat.chat.snapshot;
 
+import dchat.backup.HeldFiles;
 import dchat.chat.file.PartKey;
 import dchat.chat.file.PartRecovery;
 import dchat.chat.file.StoredPart;
@@ -10,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +41,7 @@ final class SnapshotParts {
   private PartKey last = PartKey.BEFORE_ALL;
   private long lastIncompleteFile = PartKey.BEFORE_ALL.file();
   private boolean askedPeers;
+  private Optional<HeldFiles> held = Optional.empty();
 
   private SnapshotParts(StoredParts parts, PartRecovery recovery, Selection selection) {
     this.parts = parts;
@@ -79,6 +82,10 @@ final class SnapshotParts {
         .toList();
   }
 
+  void leaveOut(HeldFiles files) {
+    held = Optional.of(files);
+  }
+
   /** Returns the next encoded row, or empty at the end. */
   Optional<byte[]> nextRow() throws SQLException {
     askedPeers = false;
@@ -87,6 +94,16 @@ final class SnapshotParts {
     }
     if (keys.isEmpty()) {
       return Optional.empty();
+    }
+    long file = keys.getFirst().file();
+    if (held.isPresent() && file != last.file()) {
+      OptionalLong fingerprint = parts.fingerprint(file);
+      if (fingerprint.isPresent() && held.get().contains(file, fingerprint.getAsLong())) {
+        keys.removeIf(key -> key.file() == file);
+        last = new PartKey(file, Long.MAX_VALUE);
+        return Optional.of(
+            SnapshotRows.encode(HeldFiles.ROW, List.of(file, fingerprint.getAsLong())));
+      }
     }
     last = keys.removeFirst();
     StoredPart part =

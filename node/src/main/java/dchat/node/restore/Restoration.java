@@ -1,5 +1,6 @@
 package dchat.node.restore;
 
+import dchat.backup.BackupContent;
 import dchat.backup.BackupFolder;
 import dchat.backup.BackupHeader;
 import dchat.chat.ChatListener;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Turns a checked backup into a node's databases. */
 public final class Restoration {
@@ -38,8 +40,16 @@ public final class Restoration {
    *
    * @param source a backup, or a folder for its newest one
    * @param clusterName of the new cluster, if it is known
+   * @param parent the folder in which the data folder will be
+   * @param skipsFiles whether stored files may be missing or damaged
    */
-  public Restoration(Path source, Optional<String> clusterName, boolean keepTokens, PrintStream out)
+  public Restoration(
+      Path source,
+      Path parent,
+      Optional<String> clusterName,
+      boolean keepTokens,
+      boolean skipsFiles,
+      PrintStream out)
       throws IOException {
     this.keepTokens = keepTokens;
     this.out = out;
@@ -47,7 +57,9 @@ public final class Restoration {
     if (!file.equals(source)) {
       out.println("the newest backup is " + file);
     }
-    backup = BackupFile.check(file);
+    BackupContent content = BackupContent.of(file);
+    requireSpace(content, parent);
+    backup = BackupFile.check(content, skipsFiles);
     if (backup.header().isEmpty()) {
       throw new StartException.InTheWay(file + " is the backup of an empty cluster");
     }
@@ -56,6 +68,18 @@ public final class Restoration {
           "%s is a backup of cluster %s. The new cluster needs another name, because the old nodes"
                   .formatted(file, clusterName.get())
               + " might come back");
+    }
+  }
+
+  private static void requireSpace(BackupContent content, Path parent) throws IOException {
+    Path existing =
+        Stream.iterate(parent, Path::getParent).filter(Files::exists).findFirst().orElseThrow();
+    long free = Files.getFileStore(existing).getUsableSpace() >> 20;
+    long needed = (content.bytes() + content.bytes() / 10 >> 20) + 32;
+    if (free < needed) {
+      throw new StartException.InTheWay(
+          "%s needs about %s MiB, but the disk of %s has only %s MiB left. Free some space, or mount a larger disk there"
+              .formatted(content.path(), needed, parent, free));
     }
   }
 
@@ -146,6 +170,10 @@ public final class Restoration {
     out.printf(
         "restored cluster %s up to entry %d, backed up by %s at %s, into %s%n",
         header.cluster(), header.index(), header.node(), madeAt, data);
+    if (backup.skippedFiles() > 0) {
+      out.println(
+          "shared files that were skipped and can't be downloaded: " + backup.skippedFiles());
+    }
     out.println(
         "policy: "
             + restored.policy().values().entrySet().stream()

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -68,6 +69,12 @@ public final class RestoreCommand implements Callable<Integer> {
   private boolean keepTokens;
 
   @Option(
+      names = "--skip-damaged-files",
+      description =
+          "Restore an incremental backup even if some of its shared files are missing or damaged.")
+  private boolean skipsFiles;
+
+  @Option(
       names = "--cluster-name",
       paramLabel = "NAME",
       description =
@@ -87,7 +94,13 @@ public final class RestoreCommand implements Callable<Integer> {
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       throw new StartException.InTheWay(data + " already exists; choose a new folder");
     }
-    var restoration = new Restoration(source, clusterName, keepTokens, out);
+    WorkFolder.deleteAbandoned(
+        WorkFolder.Work.RESTORE,
+        target.getParent(),
+        Pattern.quote(target.getFileName().toString()),
+        out);
+    var restoration =
+        new Restoration(source, target.getParent(), clusterName, keepTokens, skipsFiles, out);
     try (WorkFolder folder = new WorkFolder(WorkFolder.Work.RESTORE, target, out)) {
       Restoration.Restored restored = restoration.fill(folder.path());
       folder.publish();

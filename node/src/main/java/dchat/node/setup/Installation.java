@@ -85,6 +85,13 @@ final class Installation {
     return before.map(NodeSettings::clusterName);
   }
 
+  /** Returns the folder that contains the node's data folder, or will. */
+  Path dataParent() {
+    return before.isPresent() && before.get().data() instanceof DataPlace.Folder(Path data)
+        ? data.toAbsolutePath().getParent()
+        : machine.data();
+  }
+
   /** Returns what {@code --backups} asks for. */
   Optional<SetupBackups> nightly() {
     return nightly;

@@ -4,6 +4,7 @@ import dchat.node.config.NodeSettings;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.config.StartException.InTheWay;
 import dchat.node.restore.Restoration;
+import dchat.storage.WorkFolder;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -88,6 +89,13 @@ public final class SetupCommand implements Callable<Integer> {
   private boolean keepTokens;
 
   @Option(
+      names = "--skip-damaged-files",
+      description =
+          "With --restore: accept an incremental backup even if some of its shared files are"
+              + " missing or damaged.")
+  private boolean skipsFiles;
+
+  @Option(
       names = "--start-over",
       description =
           "Move this machine's data aside, then join with --join, or else start an empty chat.")
@@ -165,6 +173,9 @@ public final class SetupCommand implements Callable<Integer> {
       throw new BadSettings(
           "--restore starts a new cluster with the backup's policy. Leave out --join and --open.");
     }
+    if (skipsFiles && backup.isEmpty()) {
+      throw new BadSettings("--skip-damaged-files needs --restore.");
+    }
     if (keepTokens && backup.isEmpty()) {
       throw new BadSettings("--keep-tokens needs --restore.");
     }
@@ -195,7 +206,11 @@ public final class SetupCommand implements Callable<Integer> {
             .run(installation, machine, clock);
       }
       if (backup.isPresent()) {
-        var restoration = new Restoration(backup.get(), machine.clusterName(), keepTokens, out);
+        Path parent = installation.dataParent();
+        WorkFolder.deleteAbandoned(WorkFolder.Work.RESTORE, parent, ".+", out);
+        var restoration =
+            new Restoration(
+                backup.get(), parent, machine.clusterName(), keepTokens, skipsFiles, out);
         new SetupRestore(restoration, out).run(installation, machine);
       } else {
         installation.bootstrap();

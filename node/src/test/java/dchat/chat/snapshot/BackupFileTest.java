@@ -217,7 +217,7 @@ class BackupFileTest {
 
   @Test
   void a_newer_format_a_missing_file_and_a_folder_are_refused() throws Exception {
-    isUnusable("DChat backup 2\n{}\n".getBytes(StandardCharsets.UTF_8), "has backup format 2");
+    isUnusable("DChat backup 3\n{}\n".getBytes(StandardCharsets.UTF_8), "has backup format 3");
     Files.delete(file);
     assertThatThrownBy(() -> BackupFile.check(file)).hasMessage("there is no file " + file);
     assertThatThrownBy(() -> BackupFile.check(folder))

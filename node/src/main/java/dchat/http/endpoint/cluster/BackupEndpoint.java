@@ -1,8 +1,11 @@
 package dchat.http.endpoint.cluster;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
 
+import dchat.backup.HeldFiles;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
@@ -21,7 +24,8 @@ import org.apache.pekko.http.javadsl.server.Route;
  * {@code GET /v1/cluster/backup}: the whole chat at one moment, including password hashes and
  * direct messages, read while it is being sent. Any node can answer. With {@code
  * consistency=linearizable}, the backup contains everything acknowledged before the request. The
- * node first compares its tables with those of the others.
+ * node first compares its tables with those of the others. {@code POST} leaves out the files that
+ * its body lists.
  */
 public final class BackupEndpoint extends Endpoint {
   private static final String VERIFIED = "DChat-Verified";
@@ -35,10 +39,23 @@ public final class BackupEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/v1/cluster/backup", () -> get(() -> asAdministrator(this::backup)));
+    return api.resource(
+        "/v1/cluster/backup",
+        () ->
+            concat(
+                get(() -> asAdministrator(request -> backup(request, Optional.empty()))),
+                post(() -> asAdministrator(this::incremental))));
   }
 
-  private HttpResponse backup(Request request) {
+  private HttpResponse incremental(Request request) {
+    byte[] held = await(request.body(HeldFiles.MAX_BYTES, size -> true));
+    if (held.length % HeldFiles.BYTES_PER_FILE != 0) {
+      throw ProblemType.BAD_REQUEST.exception("The body must have 16 bytes for each file.");
+    }
+    return backup(request, Optional.of(new HeldFiles(held)));
+  }
+
+  private HttpResponse backup(Request request, Optional<HeldFiles> held) {
     QueryParameters parameters = request.parameters(Consistency.PARAMETER);
     boolean local = !Consistency.isLinearizable(parameters);
     await(consistency.await(request, parameters));
@@ -55,7 +72,7 @@ public final class BackupEndpoint extends Endpoint {
     String verified =
         known.map(found -> Boolean.toString(found == Verdict.VERIFIED)).orElse("pending");
     return stream
-        .response(onVirtualThread(() -> refusal(await(verdict), local)).toCompletableFuture())
+        .response(onVirtualThread(() -> refusal(await(verdict), local)).toCompletableFuture(), held)
         .addHeader(RawHeader.create(VERIFIED, verified));
   }
 

@@ -1,5 +1,6 @@
 package dchat.http.endpoint.cluster;
 
+import dchat.backup.HeldFiles;
 import dchat.chat.snapshot.Backup;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
@@ -32,14 +33,15 @@ final class BackupStream {
 
   /**
    * @param refusal no row is sent before it completes; a problem breaks the connection
+   * @param files those to leave out, for an incremental backup
    */
-  HttpResponse response(CompletableFuture<Optional<Problem>> refusal) {
+  HttpResponse response(CompletableFuture<Optional<Problem>> refusal, Optional<HeldFiles> files) {
     if (underWay.get()) {
       throw another();
     }
     Source<ByteString, NotUsed> bytes =
         Source.unfoldResource(
-            () -> new HeldBackup(open(), refusal, KEEP_ALIVE),
+            () -> new HeldBackup(open(files), refusal, KEEP_ALIVE),
             HeldBackup::next,
             held -> close(held.backup()));
     return HttpResponse.create()
@@ -50,12 +52,14 @@ final class BackupStream {
    * Marks the backup as in progress only when its first bytes are read, because a response may
    * never be sent. If two requests arrive together, the connection of the second one is closed.
    */
-  private Backup open() {
+  private Backup open(Optional<HeldFiles> files) {
     if (!underWay.compareAndSet(false, true)) {
       throw another();
     }
     try {
-      return backup.get();
+      Backup opened = backup.get();
+      files.ifPresent(opened::leaveOut);
+      return opened;
     } catch (RuntimeException e) {
       underWay.set(false);
       throw e;

@@ -3,11 +3,15 @@ package dchat.http.endpoint.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dchat.backup.BackupFormat;
 import dchat.chat.snapshot.Backup;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
 import dchat.raft.StateMachine;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +22,7 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class BackupStreamTest {
   private static final ActorTestKit KIT = ActorTestKit.create();
@@ -40,15 +45,15 @@ class BackupStreamTest {
               proceed.join();
               return emptyBackup();
             });
-    HttpResponse first = backups.response(verified);
-    HttpResponse second = backups.response(verified);
+    HttpResponse first = backups.response(verified, Optional.empty());
+    HttpResponse second = backups.response(verified, Optional.empty());
 
     CompletableFuture<Done> made = read(first);
     started.join();
     assertThat(read(second)).failsWithin(TIMEOUT);
     proceed.complete(null);
     assertThat(made).succeedsWithin(TIMEOUT);
-    assertThat(read(backups.response(verified))).succeedsWithin(TIMEOUT);
+    assertThat(read(backups.response(verified, Optional.empty()))).succeedsWithin(TIMEOUT);
   }
 
   @Test
@@ -61,6 +66,21 @@ class BackupStreamTest {
     assertThat(held.next().orElseThrow().utf8String()).startsWith("hat backup 1\n").endsWith("}\n");
     assertThat(held.next()).isPresent();
     assertThat(held.next()).isEmpty();
+  }
+
+  @Test
+  void a_verification_of_an_hour_leaves_the_backup_readable(@TempDir Path folder) throws Exception {
+    var refusal = new CompletableFuture<Optional<Problem>>();
+    var held = new HeldBackup(emptyBackup(), refusal, Duration.ZERO);
+    var bytes = new ByteArrayOutputStream();
+    for (var next = held.next(); next.isPresent(); next = held.next()) {
+      bytes.write(next.get().toArray());
+      if (bytes.size() == 720) {
+        refusal.complete(Optional.empty());
+      }
+    }
+    assertThat(refusal).isDone();
+    BackupFormat.check(Files.write(folder.resolve("backup"), bytes.toByteArray()));
   }
 
   @Test

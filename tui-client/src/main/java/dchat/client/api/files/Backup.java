@@ -1,5 +1,8 @@
 package dchat.client.api.files;
 
+import dchat.backup.FileStore;
+import dchat.backup.IncrementalWriter;
+import dchat.backup.UnusableBackup;
 import dchat.client.api.Outcome;
 import dchat.client.api.transport.Bytes;
 import dchat.client.api.transport.Failures;
@@ -61,6 +64,18 @@ final class Backup {
     }
     store(file, buffer, held, true);
     return new Outcome.Done<>(total);
+  }
+
+  /** The same for an incremental backup. */
+  static Outcome<Long> receive(
+      URI node, InputStream body, FileChannel file, FileStore store, LongConsumer progress)
+      throws IOException {
+    try {
+      new IncrementalWriter(store, file).receive(body, progress);
+      return new Outcome.Done<>(file.size());
+    } catch (UnusableBackup e) {
+      return new Outcome.Unknown<>(Failures.show(node) + ": " + e.getMessage());
+    }
   }
 
   private static void store(FileChannel file, byte[] bytes, int length, boolean isLast) {

@@ -1,6 +1,7 @@
 package dchat.client.api.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.backup.FileStore;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
@@ -62,6 +63,11 @@ public final class Downloads {
    */
   public record BackupResult(Outcome<Long> download, boolean isUnverified, Optional<String> chat) {}
 
+  /** Opens the stored files of a chat. */
+  public interface Stores {
+    FileStore of(String chat) throws IOException;
+  }
+
   private final ClusterClient cluster;
 
   public Downloads(ClusterClient cluster) {
@@ -85,25 +91,44 @@ public final class Downloads {
    * Fetches the whole chat into {@code file}. If a node is lost, begins again at the next.
    *
    * @param fresh whether it has to contain everything acknowledged before, which needs a majority
+   * @param stores present for an incremental backup
    * @param progress receives the number of bytes so far
    * @throws IOException if {@code file} can't be written
    */
-  public BackupResult backup(boolean fresh, FileChannel file, LongConsumer progress)
+  public BackupResult backup(
+      boolean fresh, FileChannel file, Optional<Stores> stores, LongConsumer progress)
       throws IOException, InterruptedException {
     String path = "/v1/cluster/backup?consistency=" + (fresh ? "linearizable" : "local");
-    Request request = new Request("GET", path).waiting(LONGEST_PREPARATION);
     AtomicBoolean isUnverified = new AtomicBoolean();
     AtomicReference<Optional<String>> chat = new AtomicReference<>(Optional.empty());
     Outcome<Long> download =
         fromFirst(
             node -> {
+              if (stores.isPresent()) {
+                try {
+                  chat.set(cluster.chats().ask(node));
+                } catch (IOException e) {
+                  return new Outcome.Unavailable<>(
+                      Failures.show(node) + " " + Failures.describe(e));
+                }
+              }
+              Optional<FileStore> store =
+                  stores.isPresent() && chat.get().isPresent()
+                      ? Optional.of(stores.get().of(chat.get().get()))
+                      : Optional.empty();
               Reader receive =
                   body -> {
                     isUnverified.set(body.header("DChat-Verified").equals(Optional.of("false")));
                     chat.set(body.header("X-DChat-Cluster"));
-                    return Backup.receive(node, body, file, progress);
+                    if (stores.isPresent() && !store.map(FileStore::chat).equals(chat.get())) {
+                      return new Outcome.Unavailable<>(
+                          Failures.show(node) + " has changed its chat");
+                    }
+                    return store.isPresent()
+                        ? Backup.receive(node, body, file, store.get(), progress)
+                        : Backup.receive(node, body, file, progress);
                   };
-              Outcome<Long> result = fetch(node, request, receive);
+              Outcome<Long> result = fetchBackup(node, path, store, receive);
               if (result instanceof Outcome.Unknown(String detail)) {
                 file.truncate(0);
                 return new Outcome.Unavailable<>(detail);
@@ -111,6 +136,20 @@ public final class Downloads {
               return result;
             });
     return new BackupResult(download, isUnverified.get(), chat.get());
+  }
+
+  /** Nodes before 0.7.0 can't leave files out, so they send all. */
+  private Outcome<Long> fetchBackup(URI node, String path, Optional<FileStore> store, Reader reader)
+      throws IOException, InterruptedException {
+    if (store.isPresent()) {
+      Request post = new Request("POST", path).body("application/octet-stream", store.get().held());
+      Outcome<Long> result = fetch(node, post, reader);
+      if (!(result instanceof Outcome.Rejected<Long> refusal
+          && refusal.code().equals("method-not-allowed"))) {
+        return result;
+      }
+    }
+    return fetch(node, new Request("GET", path), reader);
   }
 
   /**

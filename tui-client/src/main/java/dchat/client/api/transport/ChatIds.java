@@ -41,6 +41,11 @@ public final class ChatIds {
     return id;
   }
 
+  /** Returns the id in the node's latest answer. */
+  public Optional<String> of(URI node) {
+    return Optional.ofNullable(known.get(Addresses.origin(node)));
+  }
+
   /** Forgets a node, because another program may use its address next time. */
   void forget(URI node) {
     known.remove(Addresses.origin(node));

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  dchat backup --node 10.0.0.10:9000 monday.backup",
-      "  dchat backup --into /var/backups/dchat --keep-monthly 12",
+      "  dchat backup --into /var/backups/dchat --incremental --keep-monthly 12",
       "  dchat backup --check /var/backups/dchat"
     })
 public final class BackupCommand implements Callable<Integer> {
@@ -92,6 +92,20 @@ public final class BackupCommand implements Callable<Integer> {
               + " then delete old backups of the same chat there.")
   private Optional<Path> into = Optional.empty();
 
+  @Option(
+      names = "--incremental",
+      arity = "0..1",
+      paramLabel = "WHEN",
+      fallbackValue = "true",
+      defaultValue = "${env:DCHAT_BACKUP_INCREMENTAL:-false}",
+      description = {
+        "With --into: store each shared file only once, in DIR/dchat-files. Such a backup can't be"
+            + " restored without that folder.",
+        "WHEN is true, false, or auto: true unless DIR has had only full backups. Without this"
+            + " option: $DCHAT_BACKUP_INCREMENTAL, or false."
+      })
+  private String incremental;
+
   @Mixin private RetentionOptions keep;
 
   @Option(
@@ -125,6 +139,9 @@ public final class BackupCommand implements Callable<Integer> {
     if (into.isEmpty() && RetentionOptions.areGiven(spec)) {
       throw new ParameterException(spec.commandLine(), "the --keep options need --into");
     }
+    if (into.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("--incremental")) {
+      throw new ParameterException(spec.commandLine(), "--incremental needs --into");
+    }
     if (check.isPresent()) {
       return BackupCheck.run(spec, check.get());
     }
@@ -145,14 +162,15 @@ public final class BackupCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), target + " already exists; " + advice);
     }
     try (PartialFile partial = new PartialFile(target)) {
-      Downloads.BackupResult result = fetch(client, partial.channel(), target);
+      Downloads.BackupResult result = fetch(client, partial.channel(), Optional.empty(), target);
       if (result.download() instanceof Outcome.Done) {
         partial.publish();
       }
       int code = tell(result.download(), target);
       if (code == ExitCode.OK) {
         confirm(client);
-        warnings(result, client.survey(LOOK)).forEach(text -> Answers.note(spec, text));
+        warnings(result.isUnverified(), client.survey(LOOK))
+            .forEach(text -> Answers.note(spec, text));
       }
       return code;
     }
@@ -160,32 +178,66 @@ public final class BackupCommand implements Callable<Integer> {
 
   private int saveInto(ClusterClient client, Path folder) throws IOException, InterruptedException {
     BackupRetention retention = keep.retention(spec);
-    try (BackupRotation rotation = new BackupRotation(spec, folder)) {
-      Downloads.BackupResult result;
-      Path published;
-      try (PartialFile partial = rotation.begin()) {
-        result = fetch(client, partial.channel(), folder);
-        if (!(result.download() instanceof Outcome.Done)) {
-          return tell(result.download(), folder);
+    try (var rotation = new BackupRotation(spec, folder, isIncremental(folder), () -> {})) {
+      for (boolean isRetry = false; ; isRetry = true) {
+        try {
+          return addBackup(client, rotation, retention);
+        } catch (UnusableBackup e) {
+          return Answers.fail(spec, "no backup: " + e.getMessage(), ExitCode.FAILED);
+        } catch (IOException e) {
+          // Probably a full disk or a quota. Only the message tells, in the system's language.
+          if (!rotation.makeRoom(isRetry ? Optional.empty() : healthyChat(client), retention)) {
+            throw new IOException(e.getMessage() + ". " + rotation.spaceAdvice(), e);
+          }
         }
-        published = rotation.publish(partial, result.chat());
-      } catch (UnusableBackup e) {
-        return Answers.fail(spec, "no backup: " + e.getMessage(), ExitCode.FAILED);
-      } catch (IOException e) {
-        throw new IOException(e.getMessage() + ". " + rotation.spaceAdvice(), e);
       }
-      tell(result.download(), published);
-      confirm(client);
-      List<String> warnings = warnings(result, client.survey(LOOK));
-      warnings.forEach(text -> Answers.note(spec, text));
-      if (local || !warnings.isEmpty()) {
-        Answers.note(spec, "no old backup was deleted, because this one may lack something");
-      } else {
-        rotation.thinOut(published, retention);
-      }
-      rotation.warnIfNearlyFull(Files.size(published));
-      return ExitCode.OK;
     }
+  }
+
+  private boolean isIncremental(Path folder) throws IOException {
+    return switch (incremental) {
+      case "true" -> true;
+      case "false" -> false;
+      case "auto" -> BackupRotation.suitsIncremental(folder);
+      default ->
+          throw new ParameterException(
+              spec.commandLine(), "--incremental must be true, false or auto, not " + incremental);
+    };
+  }
+
+  /** Returns the chat's id, unless a successful run wouldn't delete old backups either. */
+  private Optional<String> healthyChat(ClusterClient client) {
+    Survey survey = client.survey(LOOK);
+    return survey
+        .best()
+        .filter(best -> !local && warnings(false, survey).isEmpty())
+        .flatMap(best -> client.chats().of(best.from()));
+  }
+
+  private int addBackup(ClusterClient client, BackupRotation rotation, BackupRetention retention)
+      throws IOException, InterruptedException {
+    Path folder = into.orElseThrow();
+    Downloads.BackupResult result;
+    Path published;
+    try (PartialFile partial = rotation.begin()) {
+      result = fetch(client, partial.channel(), rotation.stores(), folder);
+      if (!(result.download() instanceof Outcome.Done)) {
+        return tell(result.download(), folder);
+      }
+      published = rotation.publish(partial, result.chat());
+    }
+    tell(result.download(), published);
+    rotation.reportFiles();
+    confirm(client);
+    List<String> warnings = warnings(result.isUnverified(), client.survey(LOOK));
+    warnings.forEach(text -> Answers.note(spec, text));
+    if (local || !warnings.isEmpty()) {
+      Answers.note(spec, "no old backup was deleted, because this one may lack something");
+    } else {
+      rotation.thinOut(published, retention);
+    }
+    rotation.warnIfNearlyFull(published);
+    return ExitCode.OK;
   }
 
   /** Nodes of 0.3.0 refuse this. They don't warn of old backups either. */
@@ -197,7 +249,8 @@ public final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private Downloads.BackupResult fetch(ClusterClient client, FileChannel out, Path target)
+  private Downloads.BackupResult fetch(
+      ClusterClient client, FileChannel out, Optional<Downloads.Stores> stores, Path target)
       throws IOException, InterruptedException {
     if (showsProgress) {
       spec.commandLine().getErr().print("waiting for the nodes to compare their data ...");
@@ -206,7 +259,7 @@ public final class BackupCommand implements Callable<Integer> {
     long started = System.nanoTime();
     try {
       while (true) {
-        Downloads.BackupResult result = client.downloads().backup(!local, out, progress());
+        Downloads.BackupResult result = client.downloads().backup(!local, out, stores, progress());
         if (!(result.download() instanceof Outcome.Unavailable)
             || !retryFor.minusNanos(System.nanoTime() - started).isPositive()) {
           return result;
@@ -239,12 +292,12 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   /** The node of a large chat answers before it has a verdict, so its status has to tell. */
-  private static List<String> warnings(Downloads.BackupResult result, Survey survey) {
+  private static List<String> warnings(boolean isUnverified, Survey survey) {
     List<String> warnings = new ArrayList<>();
     boolean foundNoMajority =
         survey.best().flatMap(best -> best.status().verification().latest()).stream()
             .anyMatch(latest -> latest.complete() && latest.agreeing().isEmpty());
-    if (result.isUnverified() || foundNoMajority) {
+    if (isUnverified || foundNoMajority) {
       warnings.add(UNVERIFIED);
     }
     // For example, the backup lacks a part of a file that is damaged on all nodes.

@@ -1,10 +1,15 @@
 package dchat.client.cli.cluster;
 
+import dchat.backup.BackupContent;
 import dchat.backup.BackupFolder;
 import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
 import dchat.backup.DatedBackup;
+import dchat.backup.FileStore;
+import dchat.backup.IncompleteFiles;
+import dchat.backup.StoredFile;
 import dchat.backup.UnusableBackup;
+import dchat.client.api.files.Downloads;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.PartialFile;
 import dchat.client.local.PrivateFile;
@@ -14,28 +19,51 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Adds a dated backup to a folder and deletes old ones. Only one run uses a folder at a time. */
 final class BackupRotation implements AutoCloseable {
+  static final String LOCK = ".lock";
+
+  private static final String UNFINISHED = "unfinished";
+
   private final CommandSpec spec;
   private final Path folder;
   private final FileChannel lock;
+  private final boolean isIncremental;
+  private final Runnable afterStep;
+  private final UnusedFiles unused;
+  private Optional<FileStore> store = Optional.empty();
 
-  /** Creates the folder if necessary, and waits until no other run is using it. */
-  BackupRotation(CommandSpec spec, Path folder) throws IOException {
+  /**
+   * Creates the folder if necessary, and waits until no other run is using it.
+   *
+   * @param afterStep runs between changes to the disk, so that tests see what a crash would leave
+   */
+  BackupRotation(CommandSpec spec, Path folder, boolean isIncremental, Runnable afterStep)
+      throws IOException {
     this.spec = spec;
     this.folder = folder;
+    this.isIncremental = isIncremental;
+    this.afterStep = afterStep;
+    unused = new UnusedFiles(folder, afterStep);
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new IOException(folder + " isn't a folder");
     }
     if (!Files.exists(folder)) {
       PrivateFile.createFolder(folder);
     }
-    lock = PrivateFile.create(folder.resolve(".lock"));
+    if (isIncremental) {
+      // Before the lock file, so that a failed first run doesn't change suitsIncremental.
+      PrivateFile.createFolder(folder.resolve(StoredFile.FOLDER));
+    }
+    lock = PrivateFile.create(folder.resolve(LOCK));
     try {
       if (lock.tryLock() == null) {
         Answers.note(spec, "waiting for another backup into " + folder);
@@ -46,9 +74,36 @@ final class BackupRotation implements AutoCloseable {
     }
   }
 
+  /** Returns false if the folder has had only full backups, which scripts may rely on. */
+  static boolean suitsIncremental(Path folder) throws IOException {
+    return !Files.isDirectory(folder)
+        || !Files.exists(folder.resolve(LOCK)) && BackupFolder.read(folder).dated().isEmpty()
+        || Files.isDirectory(folder.resolve(StoredFile.FOLDER));
+  }
+
+  static boolean isUnfinished(String name) {
+    return name.startsWith(UNFINISHED + ".") && name.endsWith(".part");
+  }
+
+  /** Returns where shared files go, or empty for a full backup. */
+  Optional<Downloads.Stores> stores() {
+    return isIncremental ? Optional.of(this::store) : Optional.empty();
+  }
+
+  private FileStore store(String chat) throws IOException {
+    if (store.filter(open -> open.chat().equals(chat)).isEmpty()) {
+      Consumer<Path> damaged =
+          file -> warn(file + " is damaged. It is fetched again if the chat still has it");
+      store =
+          Optional.of(
+              new FileStore(folder, chat, LocalDate.now(ZoneOffset.UTC), damaged, afterStep));
+    }
+    return store.orElseThrow();
+  }
+
   /** Creates the file for the download, and deletes those of killed runs. */
   PartialFile begin() throws IOException {
-    return new PartialFile(folder.resolve("unfinished"));
+    return new PartialFile(folder.resolve(UNFINISHED));
   }
 
   /**
@@ -58,16 +113,22 @@ final class BackupRotation implements AutoCloseable {
    * @throws UnusableBackup if {@code dchat restore} would refuse the file
    */
   Path publish(PartialFile download, Optional<String> chat) throws IOException {
-    BackupHeader header = BackupFormat.check(download.path());
+    BackupFormat.check(download.path());
+    BackupContent content = BackupContent.of(download.path());
+    BackupHeader header = content.header();
     if (header.isEmpty() || chat.isEmpty()) {
       throw new UnusableBackup(header.node() + " has no data. Choose another node with --node");
     }
-    Path file = folder.resolve(DatedBackup.name(header, chat.get()));
+    Path file = folder.resolve(DatedBackup.name(header, chat.get(), isIncremental));
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new UnusableBackup(file + " already exists. Try again in a second");
     }
+    content.requirePresent();
+    afterStep.run();
     download.publishAs(file);
     DurableFile.syncFolder(folder);
+    afterStep.run();
+    sweep();
     return file;
   }
 
@@ -81,15 +142,91 @@ final class BackupRotation implements AutoCloseable {
             .orElseThrow(() -> new IOException("can't read " + published + " any more"));
     List<DatedBackup> own = all.stream().filter(fresh::isOfSameChat).toList();
     List<DatedBackup> expired = retention.expired(own, fresh);
-    for (DatedBackup backup : expired) {
-      Files.deleteIfExists(backup.file());
-      Answers.succeed(spec, "deleted " + backup.file());
-    }
+    delete(expired);
     Answers.succeed(spec, "backups of this chat: " + (own.size() - expired.size()));
     warnAboutHistory(own, fresh);
     if (own.size() < all.size()) {
       warn("backups of other chats stay until you delete them: " + (all.size() - own.size()));
     }
+  }
+
+  private void delete(List<DatedBackup> expired) throws IOException {
+    for (DatedBackup backup : expired) {
+      Files.deleteIfExists(backup.file());
+      Answers.succeed(spec, "deleted " + backup.file());
+      afterStep.run();
+    }
+    if (!expired.isEmpty()) {
+      DurableFile.syncFolder(folder);
+      sweep();
+    }
+  }
+
+  private void sweep() {
+    try {
+      unused.sweep();
+    } catch (IOException e) {
+      warn("unused shared files can't be deleted: " + PrivateFile.describe(e));
+    } catch (UnusableBackup e) {
+      warn(
+          "unused shared files are kept until you delete or replace this backup: "
+              + e.getMessage());
+    }
+  }
+
+  /**
+   * Deletes the files that this failed run has added, because a node may use the same disk. Then
+   * deletes what has expired even without a new backup.
+   *
+   * @param chat whose backups may be deleted
+   * @return whether another attempt has more room
+   */
+  boolean makeRoom(Optional<String> chat, BackupRetention retention) throws IOException {
+    try {
+      if (store.isPresent()) {
+        unused.discard(store.get());
+        store = Optional.empty();
+      }
+      long free = freeBytes();
+      sweep();
+      return chat.isPresent() && (deleteExpired(chat.get(), retention) || freeBytes() > free);
+    } catch (UnusableBackup e) {
+      warn("no old backup was deleted, because " + e.getMessage());
+      return false;
+    }
+  }
+
+  private boolean deleteExpired(String chat, BackupRetention retention) throws IOException {
+    List<DatedBackup> own =
+        BackupFolder.read(folder).dated().stream().filter(old -> old.chat().equals(chat)).toList();
+    List<DatedBackup> expired = own.isEmpty() ? own : retention.expired(own, own.getLast());
+    if (expired.isEmpty()) {
+      return false;
+    }
+    BackupContent newest = BackupContent.of(own.getLast().file());
+    var incomplete = new IncompleteFiles();
+    newest.requireNone(newest.check(incomplete));
+    if (incomplete.count() > 0) {
+      throw new UnusableBackup(newest.path() + " lacks damaged files");
+    }
+    warn("the backup couldn't be written, so expired ones are deleted first");
+    delete(expired);
+    return true;
+  }
+
+  void reportFiles() {
+    store
+        .map(FileStore::added)
+        .ifPresent(
+            added ->
+                Answers.succeed(
+                    spec,
+                    String.format(
+                        Locale.ROOT,
+                        "new shared files: %,d (%,d bytes). Copy %s together with the backup",
+                        added.size(),
+                        added.stream().mapToLong(StoredFile::bytes).sum(),
+                        folder.resolve(StoredFile.FOLDER))));
   }
 
   private void warnAboutHistory(List<DatedBackup> own, DatedBackup fresh) {
@@ -107,9 +244,13 @@ final class BackupRotation implements AutoCloseable {
     }
   }
 
-  /** Warns early, because a full disk stays full: only a successful backup deletes old ones. */
-  void warnIfNearlyFull(long backupBytes) {
-    if (freeBytes() < 2 * backupBytes) {
+  /** Warns if two more backups like this one, with as many new files, wouldn't fit. */
+  void warnIfNearlyFull(Path published) throws IOException {
+    List<StoredFile> added = store.map(FileStore::added).orElse(List.of());
+    // The first run fetches all files, which says nothing about the next night.
+    boolean isFirst = added.size() == BackupContent.of(published).files().size();
+    long growth = isFirst ? 0 : added.stream().mapToLong(StoredFile::bytes).sum();
+    if (freeBytes() < 2 * (Files.size(published) + growth)) {
       warn("the disk is nearly full. " + spaceAdvice());
     }
   }
@@ -117,9 +258,15 @@ final class BackupRotation implements AutoCloseable {
   String spaceAdvice() {
     return String.format(
         Locale.ROOT,
-        "%s has %,d bytes free. Each backup needs room before old ones are deleted",
+        "%s has %,d bytes free. Each backup needs room before old ones are deleted. Enlarge the"
+            + " disk or lower the --keep options%s",
         folder,
-        freeBytes());
+        freeBytes(),
+        isIncremental
+            ? ""
+            : ". To store each shared file only once, add --incremental (package: to"
+                + " DCHAT_BACKUP_OPTIONS in /etc/default/dchat; Helm: set"
+                + " backup.incremental=true)");
   }
 
   private long freeBytes() {

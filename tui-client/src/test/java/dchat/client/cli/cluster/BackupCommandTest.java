@@ -30,6 +30,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,7 +142,8 @@ class BackupCommandTest {
     cluster.setBackup(backupOfSize(200_000));
     try (var client = new ClusterClient(ClientSettings.of(cluster.urls()));
         FileChannel file = FileChannel.open(full, StandardOpenOption.WRITE)) {
-      assertThatIOException().isThrownBy(() -> client.downloads().backup(true, file, bytes -> {}));
+      assertThatIOException()
+          .isThrownBy(() -> client.downloads().backup(true, file, Optional.empty(), bytes -> {}));
     }
   }
 

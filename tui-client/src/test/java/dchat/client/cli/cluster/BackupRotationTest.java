@@ -20,10 +20,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** {@code dchat backup --into} and {@code --check}. */
 class BackupRotationTest {
@@ -43,7 +47,8 @@ class BackupRotationTest {
   private static byte[] backup(String name, int day, byte[] framedPart) {
     long madeAt = Instant.parse("2025-12-31T02:00:00Z").toEpochMilli() + day * 86_400_000L;
     var bytes = new ByteArrayOutputStream();
-    bytes.writeBytes(new BackupHeader(name, "node0", day, 1, 0, "1", madeAt).encoded());
+    bytes.writeBytes(
+        new BackupHeader(name, "node0", day, 1, 0, "1", madeAt).encoded(BackupFormat.FULL));
     bytes.writeBytes(framedPart);
     MessageDigest digest = Bytes.sha256();
     digest.update(bytes.toByteArray());
@@ -180,11 +185,79 @@ class BackupRotationTest {
         .doesNotContain(" ok ");
   }
 
+  private static byte[] withFile(long index, long file) throws IOException {
+    return new ModelChat("chat-1", index, new TreeMap<>(Map.of(file, 20))).answer(new byte[0]);
+  }
+
+  private String[] stored() {
+    return folder.resolve("dchat-files/chat-1").toFile().list();
+  }
+
+  @Test
+  void auto_keeps_a_used_folder_full_until_it_is_switched_even_with_an_older_node()
+      throws Exception {
+    save(withFile(1, 1));
+    Files.delete(folder.resolve(files().getFirst()));
+    save(withFile(2, 1), "--incremental=auto");
+    assertThat(files()).containsExactly("chat-1970-01-01T000002Z-chat-1.backup");
+    save(withFile(3, 1), "--incremental");
+    save(withFile(4, 1), "--incremental=auto");
+    assertThat(err.toString()).as("the chat hasn't shrunk").isEmpty();
+    assertThat(files()).containsOnly("chat-1970-01-01T000004Z-chat-1.incremental", "dchat-files");
+    assertThat(stored()).hasSize(1);
+  }
+
+  @Test
+  void check_reports_a_damaged_file_for_each_backup_that_needs_it() throws Exception {
+    assertThat(save(new byte[0], "--incremental=auto")).isEqualTo(5);
+    save(withFile(1, 1), "--incremental=auto");
+    save(withFile(2, 1), "--incremental=auto", "--local");
+    assertThat(dchat("--check", folder.toString())).isZero();
+    Path file = folder.resolve("dchat-files/chat-1").resolve(stored()[0]);
+    Files.write(file, new byte[(int) Files.size(file)]);
+    assertThat(dchat("--check", folder.toString())).isOne();
+    assertThat(err.toString().lines()).filteredOn(line -> line.contains(stored()[0])).hasSize(2);
+  }
+
+  @Test
+  void an_unreadable_backup_stops_the_cleanup_and_full_backups_continue_it() throws Exception {
+    save(withFile(1, 1), "--incremental");
+    Path unreadable = Files.writeString(folder.resolve("kept.incremental"), "DChat");
+    assertThat(save(withFile(2, 2), "--incremental")).isZero();
+    assertThat(err.toString()).contains("kept until you delete", "kept.incremental");
+    assertThat(stored()).hasSize(2);
+    Files.delete(unreadable);
+    save(withFile(3, 2));
+    assertThat(stored()).filteredOn(name -> name.endsWith(".unused")).hasSize(2);
+  }
+
+  @Test
+  void a_full_disk_loses_expired_backups_only_if_the_newest_is_intact() throws Exception {
+    save(backup("chat", 1));
+    save(backup("chat", 2), "--local");
+    var command =
+        new CommandLine(new BackupCommand())
+            .setOut(new PrintWriter(out))
+            .setErr(new PrintWriter(err));
+    var onlyNewest = new BackupRetention(1, 0, 0, 0);
+    try (var rotation = new BackupRotation(command.getCommandSpec(), folder, false, () -> {})) {
+      assertThat(rotation.spaceAdvice()).contains("add --incremental");
+      Files.write(folder.resolve(SECOND), Arrays.copyOf(backup("chat", 2), 1000));
+      assertThat(rotation.makeRoom(Optional.of("chat-1"), onlyNewest)).isFalse();
+      assertThat(files()).hasSize(2);
+      Files.write(folder.resolve(SECOND), backup("chat", 2));
+      assertThat(rotation.makeRoom(Optional.of("chat-1"), onlyNewest)).isTrue();
+      assertThat(files()).containsExactly(SECOND);
+    }
+  }
+
   @Test
   void options_that_would_be_ignored_or_keep_nothing_are_refused() throws Exception {
     String path = folder.resolve("new").toString();
     assertThat(dchat()).isEqualTo(2);
     assertThat(dchat(path, "--into", path)).isEqualTo(2);
+    assertThat(dchat(path, "--incremental")).isEqualTo(2);
+    assertThat(dchat("--into", path, "--incremental=often")).isEqualTo(2);
     assertThat(dchat(path, "--keep-daily=3")).isEqualTo(2);
     assertThat(dchat("--into", path, "--keep-last=0")).isEqualTo(2);
     assertThat(dchat("--into", path, "--keep-weekly=-1")).isEqualTo(2);
