@@ -72,6 +72,8 @@ spec:
                   value: /etc/dchat-tls/ca.crt
                 - name: DCHAT_NODES
                   value: https://dchat:9000
+                - name: DCHAT_BACKUP_INCREMENTAL
+                  value: "auto"
               resources:
                 limits:
                   cpu: "2"
@@ -176,6 +178,8 @@ spec:
                   value: /etc/dchat-tls/ca.crt
                 - name: DCHAT_NODES
                   value: https://dchat:9000
+                - name: DCHAT_BACKUP_INCREMENTAL
+                  value: "auto"
               resources:
                 limits:
                   cpu: "2"

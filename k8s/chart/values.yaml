@@ -113,7 +113,11 @@ backup:
     daily: 7
     weekly: 4
     monthly: 3
-  # Of the claim RELEASE-backups, which survives uninstalling. It must hold 14 copies of the chat.
+  # true: each shared file is stored only once. false: every backup is one complete file.
+  # auto: true, unless the claim has had only full backups.
+  incremental: auto
+  # Of the claim RELEASE-backups, which survives uninstalling. It must hold the shared files and 14 compressed copies of
+  # the messages, or 14 full backups.
   size: 50Gi
   # Choose storage that doesn't fail with a node's machine. Default: the default class.
   className: ""
@@ -135,6 +139,8 @@ backup:
 restore: ""
 # true: webhooks and bots keep the tokens in the backup, including those that were revoked since.
 restoreKeepTokens: false
+# true: restore an incremental backup even if some of its shared files are missing or damaged.
+restoreSkipDamagedFiles: false
 
 # Further settings in HOCON, as text. They override the chart's. reference.conf lists all settings.
 config: ""

@@ -69,7 +69,7 @@ is_healthy() {
 }
 
 backup_files() {
-  find "$WORK/backups" -name '*.backup' "$@"
+  find "$WORK/backups" \( -name '*.backup' -o -name '*.incremental' \) "$@"
 }
 
 # Each check takes the machines that should form the cluster.

@@ -148,7 +148,10 @@ lose_two_servers() {
   boot 1
   on 1 "$(join_command 3) --start-over"
   create_records
+  ! backup_files -name '*.incremental' | grep . || fail 'the upgrade has changed the kind of backup'
+  on 5 'echo DCHAT_BACKUP_OPTIONS=--incremental >> /etc/default/dchat'
   check_everything 5 3 1
+  grep -q '[.]incremental$' "$WORK/last-backup" || fail 'the switch to incremental backups has no effect'
 }
 
 lose_all_servers() {
@@ -170,6 +173,7 @@ lose_all_servers() {
   add_server 7 6
   add_server 8 6
   check_everything 7 6 8
+  grep -q '[.]incremental$' "$WORK/last-backup" || fail 'a new server makes full backups'
 }
 
 fail_backups() {

@@ -113,6 +113,9 @@ spec:
             {{- if .Values.restoreKeepTokens }}
             - --keep-tokens
             {{- end }}
+            {{- if .Values.restoreSkipDamagedFiles }}
+            - --skip-damaged-files
+            {{- end }}
           {{- with include "dchat.backupEnv" . }}
           env: {{- trim . | nindent 12 }}
           {{- end }}

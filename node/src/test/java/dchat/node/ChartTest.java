@@ -239,6 +239,15 @@ class ChartTest {
     assertThat(result.errors()).contains(cause);
   }
 
+  @ParameterizedTest
+  @CsvSource({"null, auto", "true, true", "false, false"})
+  void the_folder_decides_the_kind_of_backup_unless_a_value_does(String value, String expected)
+      throws Exception {
+    Manifests all = render("chat", "backup: {enabled: true, incremental: %s}".formatted(value));
+    assertThat(all.find("CronJob", "chat-backup").tree().toString())
+        .contains("name=DCHAT_BACKUP_INCREMENTAL, value=" + expected);
+  }
+
   @Test
   void only_nodes_and_observers_get_the_secret_and_the_ca_of_single_sign_on() throws Exception {
     String env = "env: [{name: DCHAT_OIDC_CLIENT_SECRET, value: hush}, {name: TZ, value: UTC}]";

@@ -33,6 +33,7 @@ public record SetupBackups(Optional<Path> folder) {
 
   private static final Pattern FOLDER = Pattern.compile("(?m)^Environment=\"DCHAT_BACKUPS=(.+)\"$");
   private static final Pattern OPTIONS = Pattern.compile("(?m)^\\h*DCHAT_BACKUP_OPTIONS=(.+)$");
+  private static final Pattern INCREMENTAL = Pattern.compile("DCHAT_BACKUP_INCREMENTAL=(\\w+)");
 
   /** These have a meaning in a unit file. */
   private static final Pattern SPECIAL = Pattern.compile("[\\p{Cntrl}\"'\\\\%$:]");
@@ -129,8 +130,14 @@ public record SetupBackups(Optional<Path> folder) {
     }
   }
 
-  /** Returns what the service needs to know about a folder. */
-  static String dropIn(Path path) {
+  /**
+   * Returns what the service needs to know about a folder.
+   *
+   * @param earlier the drop-in so far. If it makes full backups, scripts may rely on them
+   */
+  static String dropIn(Path path, Path earlier) {
+    String incremental =
+        Files.exists(earlier) ? last(INCREMENTAL, earlier).orElse("false") : "auto";
     return """
     # Written by "dchat setup --backups".
     [Unit]
@@ -138,9 +145,10 @@ public record SetupBackups(Optional<Path> folder) {
 
     [Service]
     Environment="DCHAT_BACKUPS=%1$s"
+    Environment=DCHAT_BACKUP_INCREMENTAL=%2$s
     ReadWritePaths="-%1$s"
     """
-        .formatted(path);
+        .formatted(path, incremental);
   }
 
   /**
@@ -158,7 +166,8 @@ public record SetupBackups(Optional<Path> folder) {
         Files.setPosixFilePermissions(
             DROP_IN.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
         SetupFiles.replace(
-            DROP_IN, new SetupFiles.Content(SetupFiles.Reader.EVERYBODY, dropIn(folder.get())));
+            DROP_IN,
+            new SetupFiles.Content(SetupFiles.Reader.EVERYBODY, dropIn(folder.get(), DROP_IN)));
       }
     } catch (IOException e) {
       throw new InTheWay("Can't write %s. Run this with sudo.".formatted(DROP_IN), e);

@@ -45,6 +45,15 @@ class CopiedSettingsTest {
   }
 
   @Test
+  void only_a_server_without_earlier_backups_chooses_incremental_ones() throws Exception {
+    Path unit = folder.resolve("unit");
+    Files.writeString(unit, SetupBackups.dropIn(Path.of("/first"), unit));
+    assertThat(SetupBackups.dropIn(Path.of("/second"), unit)).contains("INCREMENTAL=auto");
+    Files.writeString(unit, "Environment=\"DCHAT_BACKUPS=/first\"");
+    assertThat(SetupBackups.dropIn(Path.of("/second"), unit)).contains("INCREMENTAL=false");
+  }
+
+  @Test
   void settings_that_would_stop_the_node_are_reported_instead_of_written() {
     var copied =
         copied(
@@ -161,7 +170,9 @@ class CopiedSettingsTest {
   @Test
   void the_retention_of_backups_follows_unless_the_machine_has_its_own() throws IOException {
     Path dropIn =
-        Files.writeString(folder.resolve("unit"), SetupBackups.dropIn(Path.of("/my backups")));
+        Files.writeString(
+            folder.resolve("unit"),
+            SetupBackups.dropIn(Path.of("/my backups"), folder.resolve("unit")));
     Path defaults = Files.writeString(folder.resolve("default"), "# DCHAT_BACKUP_OPTIONS=example");
 
     SetupBackups.adoptOptions("\"--keep-monthly 12\"", defaults);

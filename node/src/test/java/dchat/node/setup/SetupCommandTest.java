@@ -109,7 +109,8 @@ class SetupCommandTest {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backups)))
         .isEqualTo("rwx------");
     assertThat(out.toString()).contains("dchat backup --into '" + backups + "'");
-    assertThat(SetupBackups.dropIn(backups)).contains("ReadWritePaths=\"-" + backups + "\"");
+    assertThat(SetupBackups.dropIn(backups, backups.resolve("none")))
+        .contains("ReadWritePaths=\"-" + backups + "\"");
   }
 
   @Test
