@@ -184,6 +184,22 @@ paths:
               schema: {enum: ["true", "false", pending]}
           content: {application/octet-stream: {}}
         default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: getIncrementalBackup
+      summary: A backup without the shared files that the client has (administrators)
+      description: "`dchat backup --incremental` sends this, and completes the answer with the files in its folder."
+      security: [{admin: []}]
+      parameters: [{$ref: "#/components/parameters/consistency"}]
+      requestBody:
+        description: The log index and the fingerprint of each file, eight bytes each, ordered by index. Up to 32 MiB
+        content: {application/octet-stream: {}}
+      responses:
+        "200":
+          description: Like the answer to `GET`, but it can't be restored by itself
+          headers:
+            DChat-Verified: {schema: {enum: ["true", "false", pending]}}
+          content: {application/octet-stream: {}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/cluster/backup/stored:
     post:
       operationId: confirmBackup
