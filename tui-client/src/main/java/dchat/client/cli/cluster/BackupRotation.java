@@ -24,6 +24,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -40,6 +41,7 @@ final class BackupRotation implements AutoCloseable {
   private final Runnable afterStep;
   private final UnusedFiles unused;
   private Optional<FileStore> store = Optional.empty();
+  private Set<String> namesAtBegin = Set.of();
 
   /**
    * Creates the folder if necessary, and waits until no other run is using it.
@@ -103,7 +105,10 @@ final class BackupRotation implements AutoCloseable {
 
   /** Creates the file for the download, and deletes those of killed runs. */
   PartialFile begin() throws IOException {
-    return new PartialFile(folder.resolve(UNFINISHED));
+    var download = new PartialFile(folder.resolve(UNFINISHED));
+    namesAtBegin = UnusedFiles.names(folder);
+    namesAtBegin.remove(download.path().getFileName().toString());
+    return download;
   }
 
   /**
@@ -184,7 +189,7 @@ final class BackupRotation implements AutoCloseable {
   boolean makeRoom(Optional<String> chat, BackupRetention retention) throws IOException {
     try {
       if (store.isPresent()) {
-        unused.discard(store.get());
+        unused.discard(store.get(), namesAtBegin);
         store = Optional.empty();
       }
       long free = freeBytes();

@@ -60,9 +60,12 @@ record UnusedFiles(Path folder, Runnable afterStep) {
     }
   }
 
-  /** Deletes what a failed run has added, unless another run may have begun to use it. */
-  void discard(FileStore failed) throws IOException {
-    Set<String> before = names(folder);
+  /**
+   * Deletes what a failed run has added, unless another run may have begun to use it.
+   *
+   * @param before what else the folder contained when the run began
+   */
+  void discard(FileStore failed, Set<String> before) throws IOException {
     Path store = StoredFile.folderOf(folder, failed.chat());
     Set<String> unused = new TreeSet<>(failed.added().stream().map(StoredFile::name).toList());
     removeNeeded(store, unused);
@@ -98,7 +101,7 @@ record UnusedFiles(Path folder, Runnable afterStep) {
         : List.of();
   }
 
-  private static Set<String> names(Path folder) throws IOException {
+  static Set<String> names(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .map(file -> file.getFileName().toString())

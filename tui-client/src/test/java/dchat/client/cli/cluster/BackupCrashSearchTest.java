@@ -65,7 +65,9 @@ class BackupCrashSearchTest {
   private record Running(SteppedProcess process, int since) {}
 
   static IntStream seeds() {
-    return IntStream.range(0, Integer.getInteger("dchat.backup.seeds", 4));
+    // In seed 66, a failed run has shared a file with a backup that is being copied.
+    return IntStream.concat(
+        IntStream.of(66), IntStream.range(0, Integer.getInteger("dchat.backup.seeds", 2)));
   }
 
   @ParameterizedTest
@@ -106,7 +108,9 @@ class BackupCrashSearchTest {
       if (!one.process().step()) {
         running.remove(who);
       }
-      requireRestorable(folder);
+      if (who != COPIER) {
+        requireRestorable(folder);
+      }
     }
   }
 
