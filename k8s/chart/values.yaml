@@ -114,7 +114,7 @@ backup:
     weekly: 4
     monthly: 3
   # true: each shared file is stored only once. false: every backup is one complete file.
-  # auto: true, unless the claim has had only full backups.
+  # auto: like the newest backup on the claim, and true for a new claim.
   incremental: auto
   # Of the claim RELEASE-backups, which survives uninstalling. It must hold the shared files and 14 compressed copies of
   # the messages, or 14 full backups.

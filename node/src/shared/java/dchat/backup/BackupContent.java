@@ -71,6 +71,15 @@ public record BackupContent(
     return bytes.toByteArray();
   }
 
+  /** Estimates the space that these rows take in a node. Unlike files, tables get indexes. */
+  public static long restoredBytes(byte[] chunk) {
+    long parts =
+        BackupRow.split(chunk).stream()
+            .mapToLong(row -> row instanceof BackupRow.Part part ? part.bytes().length : 0)
+            .sum();
+    return parts + parts / 32 + 2 * (chunk.length - parts);
+  }
+
   /** Returns the backup without these stored files. */
   public BackupContent without(Set<StoredFile> skipped) {
     return new BackupContent(

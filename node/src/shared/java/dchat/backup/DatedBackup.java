@@ -54,6 +54,10 @@ public record DatedBackup(Path file, String chat, BackupHeader header, long byte
         : Optional.empty();
   }
 
+  public boolean isIncremental() {
+    return file.toString().endsWith(INCREMENTAL_SUFFIX);
+  }
+
   /** Returns whether both are backups of the same cluster, with the same history. */
   public boolean isOfSameChat(DatedBackup other) {
     return chat.equals(other.chat) && header.cluster().equals(other.header.cluster());

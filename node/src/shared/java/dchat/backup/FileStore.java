@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 
 /** Adds the shared files of one chat to a backup folder. */
 public final class FileStore {
-  /** A prime, so that runs on every second or seventh day reach all files, too. */
   private static final int DAYS_TO_CHECK_ALL = 29;
 
   private final String chat;
@@ -34,24 +33,33 @@ public final class FileStore {
   private final List<StoredFile> added = new ArrayList<>();
 
   /**
-   * Lists the stored files, and reads the share of them that is due on this day.
+   * Lists the stored files, and reads a share of them for each day since the last backup.
    *
+   * @param last the day of that backup. So damage that a failed run has found is found again
    * @param damaged receives each file that has to be fetched again
    * @param afterStep runs after each change to the disk, so that tests see what a crash would leave
    */
   public FileStore(
-      Path backups, String chat, LocalDate day, Consumer<Path> damaged, Runnable afterStep)
+      Path backups,
+      String chat,
+      LocalDate last,
+      LocalDate day,
+      Consumer<Path> damaged,
+      Runnable afterStep)
       throws IOException {
     this.chat = chat;
     this.afterStep = afterStep;
     folder = StoredFile.folderOf(backups, chat);
     Files.createDirectories(folder, DurableFile.mode(folder, "rwx------"));
+    long shares = Math.max(1, day.toEpochDay() - last.toEpochDay());
     try (Stream<Path> paths = Files.list(folder)) {
       paths
           .flatMap(path -> StoredFile.named(path.getFileName().toString()).stream())
           .forEach(
               file -> {
-                boolean isDue = (file.fingerprint() - day.toEpochDay()) % DAYS_TO_CHECK_ALL == 0;
+                boolean isDue =
+                    Math.floorMod(day.toEpochDay() - file.fingerprint(), DAYS_TO_CHECK_ALL)
+                        < shares;
                 if (file.isIn(folder) && (!isDue || file.isIntactIn(folder, chunk -> {}))) {
                   held.add(file);
                 } else {

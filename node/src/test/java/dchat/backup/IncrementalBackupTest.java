@@ -86,7 +86,14 @@ class IncrementalBackupTest {
 
   private Path backUp() throws IOException {
     var store =
-        new FileStore(folder, "chat", LocalDate.ofEpochDay(++night), damaged::add, () -> {});
+        new FileStore(
+            folder,
+            "chat",
+            LocalDate.ofEpochDay(night),
+            LocalDate.ofEpochDay(night + 10),
+            damaged::add,
+            () -> {});
+    night += 10;
     var answer = new ByteArrayOutputStream();
     try (var backup =
         new Backup(
@@ -173,7 +180,7 @@ class IncrementalBackupTest {
   }
 
   @Test
-  void a_truncated_file_is_repaired_at_once_and_a_flipped_bit_within_29_nights() throws Exception {
+  void a_truncated_file_is_repaired_at_once_and_a_flipped_bit_within_a_month() throws Exception {
     Path first = backUp();
     Path stored = firstStored(first);
     byte[] good = Files.readAllBytes(stored);
@@ -181,7 +188,7 @@ class IncrementalBackupTest {
     backUp();
     assertThat(stored).hasBinaryContent(good);
     flipBit(stored);
-    for (int i = 0; i < 29; i++) {
+    for (int i = 0; i < 3; i++) {
       backUp();
     }
     assertThat(stored).hasBinaryContent(good);
@@ -207,15 +214,13 @@ class IncrementalBackupTest {
   void a_backup_that_does_not_fit_is_refused_before_it_is_read() throws Exception {
     var bytes = new ByteArrayOutputStream();
     bytes.write(BackupFormat.header(backUp()).encoded(BackupFormat.INCREMENTAL));
-    bytes.write(
-        BackupFormat.framed(
-            BackupContent.fileList("chat", 0, List.of(new StoredFile(1, 1, 1L << 60)))));
+    bytes.write(BackupFormat.framed(BackupContent.fileList("chat", 1L << 60, List.of())));
     bytes.write(new byte[BackupFormat.END_BYTES]);
     Path huge = Files.write(folder.resolve("huge.incremental"), bytes.toByteArray());
     assertThatThrownBy(
             () ->
                 new Restoration(
                     huge, folder.resolve("new"), Optional.empty(), false, false, System.out))
-        .hasMessageContainingAll("needs about", "MiB left");
+        .hasMessageContainingAll("needs at least", "MiB left");
   }
 }

@@ -18,8 +18,10 @@ import java.util.stream.Collectors;
 public final class BackupFile {
   private final BackupContent content;
   private final Set<Long> skipped;
+  private final long restoredBytes;
 
-  private BackupFile(BackupContent content, List<StoredFile> skipped) {
+  private BackupFile(BackupContent content, List<StoredFile> skipped, long restoredBytes) {
+    this.restoredBytes = restoredBytes;
     this.content = content.without(Set.copyOf(skipped));
     this.skipped = skipped.stream().map(StoredFile::index).collect(Collectors.toSet());
   }
@@ -37,12 +39,18 @@ public final class BackupFile {
    * @param skipsFiles whether missing or damaged stored files are restored without their bytes
    */
   public static BackupFile check(BackupContent content, boolean skipsFiles) {
-    if (skipsFiles) {
-      return new BackupFile(content, content.check(chunk -> {}));
+    long[] bytes = {0};
+    List<StoredFile> unusable =
+        content.check(chunk -> bytes[0] += BackupContent.restoredBytes(chunk));
+    if (!skipsFiles) {
+      content.requireNone(unusable);
     }
-    content.requirePresent();
-    content.requireNone(content.check(chunk -> {}));
-    return new BackupFile(content, List.of());
+    return new BackupFile(content, unusable, bytes[0]);
+  }
+
+  /** Returns about how much space a restore needs. */
+  public long restoredBytes() {
+    return restoredBytes;
   }
 
   public int skippedFiles() {

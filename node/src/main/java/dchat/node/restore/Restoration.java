@@ -58,8 +58,13 @@ public final class Restoration {
       out.println("the newest backup is " + file);
     }
     BackupContent content = BackupContent.of(file);
-    requireSpace(content, parent);
+    if (!skipsFiles) {
+      // Both fail at once, whereas reading a large backup takes many minutes.
+      content.requirePresent();
+      requireSpace(file, content.bytes(), parent);
+    }
     backup = BackupFile.check(content, skipsFiles);
+    requireSpace(file, backup.restoredBytes(), parent);
     if (backup.header().isEmpty()) {
       throw new StartException.InTheWay(file + " is the backup of an empty cluster");
     }
@@ -71,15 +76,15 @@ public final class Restoration {
     }
   }
 
-  private static void requireSpace(BackupContent content, Path parent) throws IOException {
+  private static void requireSpace(Path file, long bytes, Path parent) throws IOException {
     Path existing =
         Stream.iterate(parent, Path::getParent).filter(Files::exists).findFirst().orElseThrow();
     long free = Files.getFileStore(existing).getUsableSpace() >> 20;
-    long needed = (content.bytes() + content.bytes() / 10 >> 20) + 32;
+    long needed = (bytes >> 20) + 32;
     if (free < needed) {
       throw new StartException.InTheWay(
-          "%s needs about %s MiB, but the disk of %s has only %s MiB left. Free some space, or mount a larger disk there"
-              .formatted(content.path(), needed, parent, free));
+          "%s needs at least %s MiB, but the disk of %s has only %s MiB left. Free some space, or mount a larger disk there"
+              .formatted(file, needed, parent, free));
     }
   }
 

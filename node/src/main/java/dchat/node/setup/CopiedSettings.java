@@ -84,13 +84,20 @@ final class CopiedSettings {
     if (given.isEmpty() && backups.has("folder") && SetupBackups.current().isEmpty()) {
       String folder = backups.get("folder").asText();
       if (Files.exists(Path.of(folder, SetupBackups.MARKER))) {
-        return Optional.of(SetupBackups.of(folder, List.of()));
+        return Optional.of(withMembersKind(SetupBackups.of(folder, List.of())));
       }
       missing.add(
           "nightly backups. Mount their disk, then run: sudo dchat setup --backups "
               + SetupFiles.quoted(folder));
     }
-    return given;
+    return given.map(this::withMembersKind);
+  }
+
+  /** A new server of a cluster with full backups isn't a new installation. */
+  private SetupBackups withMembersKind(SetupBackups own) {
+    return backups.has("folder") && backups.path("incremental").asText("false").equals("false")
+        ? new SetupBackups(own.folder(), "false")
+        : own;
   }
 
   /** Adds the settings to the end of the configuration, where they override any that it has. */

@@ -20,8 +20,10 @@ import java.util.regex.Pattern;
  * The folder for the package's nightly backups.
  *
  * @param folder empty to make none any longer
+ * @param incremental the default for {@code dchat backup --incremental}, unless this machine
+ *     already makes backups
  */
-public record SetupBackups(Optional<Path> folder) {
+public record SetupBackups(Optional<Path> folder, String incremental) {
   /** Shows the service that the folder's disk is mounted. */
   static final String MARKER = ".dchat-backups";
 
@@ -47,7 +49,7 @@ public record SetupBackups(Optional<Path> folder) {
    */
   static SetupBackups of(String given, List<Path> own) {
     if (given.equals("off")) {
-      return new SetupBackups(Optional.empty());
+      return new SetupBackups(Optional.empty(), "auto");
     }
     if (!given.startsWith("/") || SPECIAL.matcher(given).find()) {
       throw new BadSettings(
@@ -60,10 +62,13 @@ public record SetupBackups(Optional<Path> folder) {
           "Backups need a separate folder that outlives the node's. Choose one other than %s."
               .formatted(folder));
     }
-    return new SetupBackups(Optional.of(folder));
+    return new SetupBackups(Optional.of(folder), "auto");
   }
 
-  /** Returns the "folder" and any "options" of this machine's backups; empty if it makes none. */
+  /**
+   * Returns "folder", "incremental" and "options" of this machine's backups; empty if it makes
+   * none.
+   */
   public static Map<String, String> current() {
     return read(DROP_IN, DEFAULTS);
   }
@@ -71,6 +76,7 @@ public record SetupBackups(Optional<Path> folder) {
   static Map<String, String> read(Path dropIn, Path defaults) {
     Map<String, String> found = new TreeMap<>();
     last(FOLDER, dropIn).ifPresent(folder -> found.put("folder", folder));
+    last(INCREMENTAL, dropIn).ifPresent(when -> found.put("incremental", when));
     if (!found.isEmpty()) {
       // The file may be readable only by root, but systemd has passed it on to the node.
       last(OPTIONS, defaults)
@@ -135,9 +141,8 @@ public record SetupBackups(Optional<Path> folder) {
    *
    * @param earlier the drop-in so far. If it makes full backups, scripts may rely on them
    */
-  static String dropIn(Path path, Path earlier) {
-    String incremental =
-        Files.exists(earlier) ? last(INCREMENTAL, earlier).orElse("false") : "auto";
+  String dropIn(Path earlier) {
+    String kind = Files.exists(earlier) ? last(INCREMENTAL, earlier).orElse("false") : incremental;
     return """
     # Written by "dchat setup --backups".
     [Unit]
@@ -148,7 +153,7 @@ public record SetupBackups(Optional<Path> folder) {
     Environment=DCHAT_BACKUP_INCREMENTAL=%2$s
     ReadWritePaths="-%1$s"
     """
-        .formatted(path, incremental);
+        .formatted(folder.orElseThrow(), kind);
   }
 
   /**
@@ -166,8 +171,7 @@ public record SetupBackups(Optional<Path> folder) {
         Files.setPosixFilePermissions(
             DROP_IN.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
         SetupFiles.replace(
-            DROP_IN,
-            new SetupFiles.Content(SetupFiles.Reader.EVERYBODY, dropIn(folder.get(), DROP_IN)));
+            DROP_IN, new SetupFiles.Content(SetupFiles.Reader.EVERYBODY, dropIn(DROP_IN)));
       }
     } catch (IOException e) {
       throw new InTheWay("Can't write %s. Run this with sudo.".formatted(DROP_IN), e);

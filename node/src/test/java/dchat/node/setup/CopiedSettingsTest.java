@@ -47,10 +47,16 @@ class CopiedSettingsTest {
   @Test
   void only_a_server_without_earlier_backups_chooses_incremental_ones() throws Exception {
     Path unit = folder.resolve("unit");
-    Files.writeString(unit, SetupBackups.dropIn(Path.of("/first"), unit));
-    assertThat(SetupBackups.dropIn(Path.of("/second"), unit)).contains("INCREMENTAL=auto");
+    Files.writeString(unit, SetupBackups.of("/first", List.of()).dropIn(unit));
+    assertThat(SetupBackups.of("/second", List.of()).dropIn(unit)).contains("INCREMENTAL=auto");
     Files.writeString(unit, "Environment=\"DCHAT_BACKUPS=/first\"");
-    assertThat(SetupBackups.dropIn(Path.of("/second"), unit)).contains("INCREMENTAL=false");
+    assertThat(SetupBackups.of("/second", List.of()).dropIn(unit)).contains("INCREMENTAL=false");
+
+    var member = new ObjectMapper().readTree("{\"backups\":{\"folder\":\"/first\"}}");
+    var joining =
+        new CopiedSettings(member, false)
+            .adoptBackups(Optional.of(SetupBackups.of("/own", List.of())));
+    assertThat(joining.orElseThrow().dropIn(folder.resolve("none"))).contains("INCREMENTAL=false");
   }
 
   @Test
@@ -162,9 +168,9 @@ class CopiedSettingsTest {
 
     Files.createFile(folder.resolve(SetupBackups.MARKER));
     assertThat(copied.adoptBackups(Optional.empty()))
-        .contains(new SetupBackups(Optional.of(folder)));
+        .contains(new SetupBackups(Optional.of(folder), "false"));
     var off = Optional.of(SetupBackups.of("off", List.of()));
-    assertThat(copied.adoptBackups(off)).isEqualTo(off);
+    assertThat(copied.adoptBackups(off).orElseThrow().folder()).isEmpty();
   }
 
   @Test
@@ -172,13 +178,20 @@ class CopiedSettingsTest {
     Path dropIn =
         Files.writeString(
             folder.resolve("unit"),
-            SetupBackups.dropIn(Path.of("/my backups"), folder.resolve("unit")));
+            SetupBackups.of("/my backups", List.of()).dropIn(folder.resolve("unit")));
     Path defaults = Files.writeString(folder.resolve("default"), "# DCHAT_BACKUP_OPTIONS=example");
 
     SetupBackups.adoptOptions("\"--keep-monthly 12\"", defaults);
     SetupBackups.adoptOptions("\"--keep-monthly 1\"", defaults);
 
     assertThat(SetupBackups.read(dropIn, defaults))
-        .isEqualTo(Map.of("folder", "/my backups", "options", "\"--keep-monthly 12\""));
+        .isEqualTo(
+            Map.of(
+                "folder",
+                "/my backups",
+                "incremental",
+                "auto",
+                "options",
+                "\"--keep-monthly 12\""));
   }
 }

@@ -109,7 +109,7 @@ class SetupCommandTest {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backups)))
         .isEqualTo("rwx------");
     assertThat(out.toString()).contains("dchat backup --into '" + backups + "'");
-    assertThat(SetupBackups.dropIn(backups, backups.resolve("none")))
+    assertThat(SetupBackups.of(backups.toString(), List.of()).dropIn(backups.resolve("none")))
         .contains("ReadWritePaths=\"-" + backups + "\"");
   }
 

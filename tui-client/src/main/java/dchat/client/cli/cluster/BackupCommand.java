@@ -101,8 +101,8 @@ public final class BackupCommand implements Callable<Integer> {
       description = {
         "With --into: store each shared file only once, in DIR/dchat-files. Such a backup can't be"
             + " restored without that folder.",
-        "WHEN is true, false, or auto: true unless DIR has had only full backups. Without this"
-            + " option: $DCHAT_BACKUP_INCREMENTAL, or false."
+        "WHEN is true, false, or auto: like the newest backup in DIR, and true in a new folder."
+            + " Without this option: $DCHAT_BACKUP_INCREMENTAL, or false."
       })
   private String incremental;
 
@@ -130,6 +130,12 @@ public final class BackupCommand implements Callable<Integer> {
   private Optional<Path> file = Optional.empty();
 
   private boolean showsProgress;
+
+  private static final class DiskFull extends IOException {
+    DiskFull(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -185,8 +191,8 @@ public final class BackupCommand implements Callable<Integer> {
         } catch (UnusableBackup e) {
           return Answers.fail(spec, "no backup: " + e.getMessage(), ExitCode.FAILED);
         } catch (IOException e) {
-          // Probably a full disk or a quota. Only the message tells, in the system's language.
-          if (!rotation.makeRoom(isRetry ? Optional.empty() : healthyChat(client), retention)) {
+          if (!(e instanceof DiskFull)
+              || !rotation.makeRoom(isRetry ? Optional.empty() : healthyChat(client), retention)) {
             throw new IOException(e.getMessage() + ". " + rotation.spaceAdvice(), e);
           }
         }
@@ -220,7 +226,11 @@ public final class BackupCommand implements Callable<Integer> {
     Downloads.BackupResult result;
     Path published;
     try (PartialFile partial = rotation.begin()) {
-      result = fetch(client, partial.channel(), rotation.stores(), folder);
+      try {
+        result = fetch(client, partial.channel(), rotation.stores(), folder);
+      } catch (IOException e) {
+        throw rotation.isFull(e) ? new DiskFull(e) : e;
+      }
       if (!(result.download() instanceof Outcome.Done)) {
         return tell(result.download(), folder);
       }

@@ -6,7 +6,6 @@ import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
 import dchat.backup.DatedBackup;
 import dchat.backup.FileStore;
-import dchat.backup.IncompleteFiles;
 import dchat.backup.StoredFile;
 import dchat.backup.UnusableBackup;
 import dchat.client.api.files.Downloads;
@@ -15,12 +14,16 @@ import dchat.client.cli.common.PartialFile;
 import dchat.client.local.PrivateFile;
 import dchat.io.DurableFile;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,6 +33,7 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /** Adds a dated backup to a folder and deletes old ones. Only one run uses a folder at a time. */
 final class BackupRotation implements AutoCloseable {
+  /** Also contains the name of the last backup that was allowed to replace older ones. */
   static final String LOCK = ".lock";
 
   private static final String UNFINISHED = "unfinished";
@@ -65,7 +69,11 @@ final class BackupRotation implements AutoCloseable {
       // Before the lock file, so that a failed first run doesn't change suitsIncremental.
       PrivateFile.createFolder(folder.resolve(StoredFile.FOLDER));
     }
-    lock = PrivateFile.create(folder.resolve(LOCK));
+    lock =
+        FileChannel.open(
+            folder.resolve(LOCK),
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+            DurableFile.mode(folder, "rw-------"));
     try {
       if (lock.tryLock() == null) {
         Answers.note(spec, "waiting for another backup into " + folder);
@@ -76,11 +84,22 @@ final class BackupRotation implements AutoCloseable {
     }
   }
 
-  /** Returns false if the folder has had only full backups, which scripts may rely on. */
+  /** Returns false if the folder is used for full backups, which scripts may rely on. */
   static boolean suitsIncremental(Path folder) throws IOException {
+    // A script may have moved all backups away.
+    boolean ifEmpty =
+        !Files.exists(folder.resolve(LOCK)) || Files.exists(folder.resolve(StoredFile.FOLDER));
     return !Files.isDirectory(folder)
-        || !Files.exists(folder.resolve(LOCK)) && BackupFolder.read(folder).dated().isEmpty()
-        || Files.isDirectory(folder.resolve(StoredFile.FOLDER));
+        || BackupFolder.read(folder).dated().stream()
+            .max(Comparator.comparing(backup -> backup.header().madeAt()))
+            .map(DatedBackup::isIncremental)
+            .orElse(ifEmpty);
+  }
+
+  private List<DatedBackup> backupsOf(String chat) throws IOException {
+    return BackupFolder.read(folder).dated().stream()
+        .filter(old -> old.chat().equals(chat))
+        .toList();
   }
 
   static boolean isUnfinished(String name) {
@@ -96,9 +115,14 @@ final class BackupRotation implements AutoCloseable {
     if (store.filter(open -> open.chat().equals(chat)).isEmpty()) {
       Consumer<Path> damaged =
           file -> warn(file + " is damaged. It is fetched again if the chat still has it");
-      store =
-          Optional.of(
-              new FileStore(folder, chat, LocalDate.now(ZoneOffset.UTC), damaged, afterStep));
+      LocalDate today = LocalDate.now(ZoneOffset.UTC);
+      LocalDate last =
+          backupsOf(chat).reversed().stream()
+              .filter(DatedBackup::isIncremental)
+              .map(backup -> LocalDate.ofInstant(backup.header().madeAt(), ZoneOffset.UTC))
+              .findFirst()
+              .orElse(today);
+      store = Optional.of(new FileStore(folder, chat, last, today, damaged, afterStep));
     }
     return store.orElseThrow();
   }
@@ -148,6 +172,7 @@ final class BackupRotation implements AutoCloseable {
     List<DatedBackup> own = all.stream().filter(fresh::isOfSameChat).toList();
     List<DatedBackup> expired = retention.expired(own, fresh);
     delete(expired);
+    lock.truncate(0).write(StandardCharsets.UTF_8.encode(published.getFileName().toString()));
     Answers.succeed(spec, "backups of this chat: " + (own.size() - expired.size()));
     warnAboutHistory(own, fresh);
     if (own.size() < all.size()) {
@@ -179,6 +204,12 @@ final class BackupRotation implements AutoCloseable {
     }
   }
 
+  /** Call it before the download is deleted. The message alone may be in any language. */
+  boolean isFull(IOException failure) {
+    return freeBytes() < 32 << 20
+        || failure.toString().matches("(?s).*(No space left|quota exceeded).*");
+  }
+
   /**
    * Deletes the files that this failed run has added, because a node may use the same disk. Then
    * deletes what has expired even without a new backup.
@@ -202,19 +233,21 @@ final class BackupRotation implements AutoCloseable {
   }
 
   private boolean deleteExpired(String chat, BackupRetention retention) throws IOException {
-    List<DatedBackup> own =
-        BackupFolder.read(folder).dated().stream().filter(old -> old.chat().equals(chat)).toList();
-    List<DatedBackup> expired = own.isEmpty() ? own : retention.expired(own, own.getLast());
+    // Later backups were local or unverified, so they can't replace any.
+    String name =
+        new String(
+            Channels.newInputStream(lock.position(0)).readAllBytes(), StandardCharsets.UTF_8);
+    List<DatedBackup> own = backupsOf(chat);
+    Optional<DatedBackup> verified =
+        own.stream().filter(old -> old.file().getFileName().toString().equals(name)).findAny();
+    List<DatedBackup> expired =
+        verified.map(last -> retention.expired(own, last)).orElse(List.of());
     if (expired.isEmpty()) {
       return false;
     }
-    BackupContent newest = BackupContent.of(own.getLast().file());
-    var incomplete = new IncompleteFiles();
-    newest.requireNone(newest.check(incomplete));
-    if (incomplete.count() > 0) {
-      throw new UnusableBackup(newest.path() + " lacks damaged files");
-    }
-    warn("the backup couldn't be written, so expired ones are deleted first");
+    BackupContent newest = BackupContent.of(verified.orElseThrow().file());
+    newest.requireNone(newest.check(chunk -> {}));
+    warn("the disk is full, so expired backups are deleted first");
     delete(expired);
     return true;
   }
@@ -264,7 +297,7 @@ final class BackupRotation implements AutoCloseable {
     return String.format(
         Locale.ROOT,
         "%s has %,d bytes free. Each backup needs room before old ones are deleted. Enlarge the"
-            + " disk or lower the --keep options%s",
+            + " disk, or keep fewer backups%s",
         folder,
         freeBytes(),
         isIncremental

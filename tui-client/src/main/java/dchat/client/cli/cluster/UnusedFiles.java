@@ -81,8 +81,9 @@ record UnusedFiles(Path folder, Runnable afterStep) {
   private void removeNeeded(Path store, Set<String> files) throws IOException {
     for (String name : names(folder)) {
       Path path = folder.resolve(name);
-      // Closing the lock file would release the lock.
+      // Closing the lock file would release the lock. macOS stores attributes in ._NAME.
       if (!name.equals(BackupRotation.LOCK)
+          && !name.startsWith("._")
           && !BackupRotation.isUnfinished(name)
           && Files.isRegularFile(path)
           && (name.endsWith(DatedBackup.INCREMENTAL_SUFFIX) || BackupFormat.isIncremental(path))) {

@@ -7,6 +7,7 @@ import dchat.backup.FileStore;
 import dchat.backup.IncrementalWriter;
 import dchat.backup.UnusableBackup;
 import dchat.client.cli.common.PartialFile;
+import dchat.io.DurableFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -125,7 +126,8 @@ class BackupCrashSearchTest {
 
   private FileStore backUp(boolean fillsDisk, Runnable pause) throws IOException {
     // Each run locks another file, as on a network disk without locks.
-    Files.deleteIfExists(folder.resolve(BackupRotation.LOCK));
+    Path lock = folder.resolve(BackupRotation.LOCK);
+    DurableFile.replace(lock, Files.exists(lock) ? Files.readString(lock) : "");
     chat = chat.with(0, 0);
     ModelChat moment = chat;
     moments.put(moment.index(), moment);

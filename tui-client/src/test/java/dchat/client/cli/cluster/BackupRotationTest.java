@@ -232,9 +232,12 @@ class BackupRotationTest {
   }
 
   @Test
-  void a_full_disk_loses_expired_backups_only_if_the_newest_is_intact() throws Exception {
+  void a_full_disk_loses_expired_backups_only_if_the_last_verified_one_is_intact()
+      throws Exception {
     save(backup("chat", 1));
-    save(backup("chat", 2), "--local");
+    save(backup("chat", 2));
+    Files.write(folder.resolve(FIRST), backup("chat", 1));
+    save(backup("chat", 3), "--local");
     var command =
         new CommandLine(new BackupCommand())
             .setOut(new PrintWriter(out))
@@ -244,10 +247,10 @@ class BackupRotationTest {
       assertThat(rotation.spaceAdvice()).contains("add --incremental");
       Files.write(folder.resolve(SECOND), Arrays.copyOf(backup("chat", 2), 1000));
       assertThat(rotation.makeRoom(Optional.of("chat-1"), onlyNewest)).isFalse();
-      assertThat(files()).hasSize(2);
+      assertThat(files()).hasSize(3);
       Files.write(folder.resolve(SECOND), backup("chat", 2));
       assertThat(rotation.makeRoom(Optional.of("chat-1"), onlyNewest)).isTrue();
-      assertThat(files()).containsExactly(SECOND);
+      assertThat(files()).hasSize(2).contains(SECOND).doesNotContain(FIRST);
     }
   }
 
