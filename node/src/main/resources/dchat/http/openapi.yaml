@@ -243,7 +243,7 @@ paths:
                   backups:
                     type: object
                     description: the package's nightly backups; empty if this server makes none
-                    properties: {folder: {type: string}, options: {type: string}}
+                    properties: {folder: {type: string}, incremental: {type: string}, options: {type: string}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/cluster/verification:
     post:
