@@ -24,6 +24,10 @@ import java.util.zip.InflaterInputStream;
  */
 public record BackupContent(
     Path path, BackupHeader header, Path store, List<StoredFile> files, long bytes) {
+  /** What to do about unusable files if no backup can replace them. */
+  public static final String ADVICE =
+      "Get them from another copy, or restore with --skip-damaged-files";
+
   /** The first byte of a chunk that contains a deflated chunk of rows. */
   static final byte DEFLATED = 'Z';
 
@@ -114,11 +118,16 @@ public record BackupContent(
 
   /** Throws {@link UnusableBackup} if a stored file is missing or truncated. Reads none. */
   public void requirePresent() {
-    requireNone(files.stream().filter(file -> !file.isIn(store)).toList());
+    requireNone(files.stream().filter(file -> !file.isIn(store)).toList(), ADVICE);
   }
 
   /** Throws {@link UnusableBackup} with the names of these files, if there are any. */
-  public void requireNone(List<StoredFile> unusable) {
+  public void requireNone(List<StoredFile> unusable, String advice) {
+    if (!unusable.isEmpty() && !Files.exists(store)) {
+      throw new UnusableBackup(
+          "%s is an incremental backup, and the folder with its shared files is missing: %s. Copy %s beside the backup"
+              .formatted(path, store, StoredFile.FOLDER));
+    }
     if (!unusable.isEmpty()) {
       String names =
           unusable.stream()
@@ -126,9 +135,8 @@ public record BackupContent(
               .map(StoredFile::name)
               .collect(Collectors.joining(", ", "", unusable.size() > MAX_NAMES ? ", ..." : ""));
       throw new UnusableBackup(
-          ("%s is an incremental backup, and needs files that are missing or damaged in %s (%s of"
-                  + " %s): %s. See 'dchat manual operate/backup'")
-              .formatted(path, store, unusable.size(), files.size(), names));
+          "%s is an incremental backup, and needs files that are missing or damaged in %s (%s of %s): %s. %s"
+              .formatted(path, store, unusable.size(), files.size(), names, advice));
     }
   }
 

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 public final class FileStore {
   private static final int DAYS_TO_CHECK_ALL = 29;
 
+  private static final String CHECK_ALL = "check-all";
+
+  private final boolean checksAll;
   private final String chat;
   private final Path folder;
   private final Runnable afterStep;
@@ -51,7 +54,8 @@ public final class FileStore {
     this.afterStep = afterStep;
     folder = StoredFile.folderOf(backups, chat);
     Files.createDirectories(folder, DurableFile.mode(folder, "rwx------"));
-    long shares = Math.max(1, day.toEpochDay() - last.toEpochDay());
+    checksAll = Files.exists(folder.resolve(CHECK_ALL));
+    long shares = checksAll ? DAYS_TO_CHECK_ALL : Math.max(1, day.toEpochDay() - last.toEpochDay());
     try (Stream<Path> paths = Files.list(folder)) {
       paths
           .flatMap(path -> StoredFile.named(path.getFileName().toString()).stream())
@@ -66,6 +70,16 @@ public final class FileStore {
                   damaged.accept(folder.resolve(file.name()));
                 }
               });
+    }
+  }
+
+  /** Makes the next run read all stored files of this backup's chat. Returns false if it can't. */
+  public static boolean requestCheck(BackupContent backup) {
+    try {
+      DurableFile.replace(backup.store().resolve(CHECK_ALL), "");
+      return true;
+    } catch (IOException missingOrReadOnly) {
+      return false;
     }
   }
 
@@ -96,8 +110,11 @@ public final class FileStore {
     return file;
   }
 
-  /** Makes the names of new files durable. */
-  void sync() {
+  /** Makes the names of new files durable, after the last one has arrived. */
+  void sync() throws IOException {
+    if (checksAll) {
+      Files.deleteIfExists(folder.resolve(CHECK_ALL));
+    }
     Stream.iterate(folder.toAbsolutePath(), Path::getParent)
         .limit(3)
         .forEach(DurableFile::syncFolder);

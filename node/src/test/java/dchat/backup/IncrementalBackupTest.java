@@ -202,7 +202,7 @@ class IncrementalBackupTest {
     Path alone =
         Files.copy(backup, Files.createDirectory(folder.resolve("copy")).resolve("a.backup"));
     assertThatThrownBy(() -> BackupFile.check(alone))
-        .hasMessageContainingAll("copy/dchat-files/chat (2 of 2)", name);
+        .hasMessageContainingAll("is missing", "copy/dchat-files/chat");
     flipBit(firstStored(backup));
     assertThatThrownBy(() -> BackupFile.check(backup)).hasMessageContainingAll("(1 of 2)", name);
 

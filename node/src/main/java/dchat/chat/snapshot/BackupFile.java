@@ -43,7 +43,7 @@ public final class BackupFile {
     List<StoredFile> unusable =
         content.check(chunk -> bytes[0] += BackupContent.restoredBytes(chunk));
     if (!skipsFiles) {
-      content.requireNone(unusable);
+      content.requireNone(unusable, BackupContent.ADVICE);
     }
     return new BackupFile(content, unusable, bytes[0]);
   }

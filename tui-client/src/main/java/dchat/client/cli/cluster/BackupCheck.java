@@ -4,6 +4,7 @@ import dchat.backup.BackupContent;
 import dchat.backup.BackupFolder;
 import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
+import dchat.backup.FileStore;
 import dchat.backup.IncompleteFiles;
 import dchat.backup.StoredFile;
 import dchat.backup.UnusableBackup;
@@ -52,7 +53,12 @@ final class BackupCheck {
     List<StoredFile> unusable = content.without(known).check(incomplete);
     content.files().stream().filter(stored -> !incomplete.contains(stored)).forEach(known::add);
     unusable.forEach(known::remove);
-    content.requireNone(unusable);
+    boolean isRequested = !unusable.isEmpty() && FileStore.requestCheck(content);
+    content.requireNone(
+        unusable,
+        isRequested
+            ? "The next backup into this folder fetches those that the chat still has"
+            : BackupContent.ADVICE);
     content.requirePresent();
     BackupHeader header = content.header();
     if (header.isEmpty()) {

@@ -232,6 +232,7 @@ public final class BackupCommand implements Callable<Integer> {
         throw rotation.isFull(e) ? new DiskFull(e) : e;
       }
       if (!(result.download() instanceof Outcome.Done)) {
+        rotation.reportInterruption();
         return tell(result.download(), folder);
       }
       published = rotation.publish(partial, result.chat());

@@ -246,10 +246,18 @@ final class BackupRotation implements AutoCloseable {
       return false;
     }
     BackupContent newest = BackupContent.of(verified.orElseThrow().file());
-    newest.requireNone(newest.check(chunk -> {}));
+    newest.requireNone(newest.check(chunk -> {}), BackupContent.ADVICE);
     warn("the disk is full, so expired backups are deleted first");
     delete(expired);
     return true;
+  }
+
+  void reportInterruption() {
+    if (store.filter(open -> !open.added().isEmpty()).isPresent()) {
+      warn(
+          "the download broke off. Check that the node is up; the next run reuses the files that"
+              + " have arrived");
+    }
   }
 
   void reportFiles() {
@@ -296,8 +304,8 @@ final class BackupRotation implements AutoCloseable {
   String spaceAdvice() {
     return String.format(
         Locale.ROOT,
-        "%s has %,d bytes free. Each backup needs room before old ones are deleted. Enlarge the"
-            + " disk, or keep fewer backups%s",
+        "%s has %,d bytes free. Each backup needs room before old ones are deleted, and the first"
+            + " is about as large as the chat. Enlarge the disk, or keep fewer backups%s",
         folder,
         freeBytes(),
         isIncremental

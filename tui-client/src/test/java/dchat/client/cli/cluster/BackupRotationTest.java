@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
+import dchat.backup.FileStore;
 import dchat.client.api.transport.Bytes;
 import dchat.client.cli.Main;
 import dchat.client.fake.FakeCluster;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -208,7 +210,7 @@ class BackupRotationTest {
   }
 
   @Test
-  void check_reports_a_damaged_file_for_each_backup_that_needs_it() throws Exception {
+  void check_reports_a_damaged_file_for_each_backup_and_the_next_run_repairs_it() throws Exception {
     assertThat(save(new byte[0], "--incremental=auto")).isEqualTo(5);
     save(withFile(1, 1), "--incremental=auto");
     save(withFile(2, 1), "--incremental=auto", "--local");
@@ -216,7 +218,29 @@ class BackupRotationTest {
     Path file = folder.resolve("dchat-files/chat-1").resolve(stored()[0]);
     Files.write(file, new byte[(int) Files.size(file)]);
     assertThat(dchat("--check", folder.toString())).isOne();
-    assertThat(err.toString().lines()).filteredOn(line -> line.contains(stored()[0])).hasSize(2);
+    assertThat(err.toString().lines())
+        .filteredOn(line -> line.contains(file.getFileName().toString()))
+        .hasSize(2);
+    // Without the check's request, a run on the day of the last backup would read only one share.
+    assertThat(stored()).contains("check-all");
+    var damaged = new ArrayList<Path>();
+    for (LocalDate day : List.of(LocalDate.EPOCH, LocalDate.EPOCH.plusDays(1))) {
+      new FileStore(folder, "chat-1", day, day, damaged::add, () -> {});
+    }
+    assertThat(damaged).containsExactly(file, file);
+    save(withFile(3, 1), "--incremental", "--local");
+    assertThat(dchat("--check", folder.toString())).isZero();
+    assertThat(stored()).hasSize(1);
+  }
+
+  @Test
+  void a_broken_download_gets_no_name_but_keeps_its_complete_files() throws Exception {
+    byte[] whole =
+        new ModelChat("chat-1", 1, new TreeMap<>()).with(1, 1).with(2, 1).answer(new byte[0]);
+    assertThat(save(Arrays.copyOf(whole, whole.length - 1), "--incremental")).isEqualTo(5);
+    assertThat(err.toString()).contains("the next run reuses");
+    assertThat(files()).containsExactly("dchat-files");
+    assertThat(stored()).hasSize(1);
   }
 
   @Test
