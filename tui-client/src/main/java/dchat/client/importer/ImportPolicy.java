@@ -9,7 +9,16 @@ record ImportPolicy(Map<String, String> settings) {
 
   /** Returns how many days messages are kept, or empty for ever. */
   Optional<Long> keptDays() {
-    String retention = settings.getOrDefault("retention", "");
+    return days("retention");
+  }
+
+  /** The same for files, if they have their own period. */
+  Optional<Long> keptFileDays() {
+    return days("files.keep");
+  }
+
+  private Optional<Long> days(String key) {
+    String retention = settings.getOrDefault(key, "");
     return retention.matches("\\d+d")
         ? Optional.of(Long.parseLong(retention.replace("d", "")))
         : Optional.empty();

@@ -101,6 +101,12 @@ final class ImportWarnings {
    * @param space how many bytes the cluster has left for files
    */
   void printFiles(long needed, long allowance, long space) {
+    if (policy.keptFileDays().isPresent()) {
+      warn(
+          "This chat keeps files for " + policy.keptFileDays().get() + " days.",
+          "The files of older messages are erased right after the import.",
+          "To keep them, first run: dchat policy set files.keep=forever");
+    }
     String start = "The files have " + SharedFile.words(needed) + ", but ";
     String end =
         "Messages whose files don't fit arrive without them, and a later import adds them.";
