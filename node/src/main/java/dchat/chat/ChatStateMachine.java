@@ -212,10 +212,11 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
         }
       }
       atMillis = now.atMillis();
+      RuleSet before = batch.ruleSet();
       if (entry.kind() == LogEntry.Kind.COMMAND
           && batch.reaches(LogCommand.formatOf(entry.payload()))) {
         rules = new Rules(batch);
-        rules.upgraded();
+        rules.upgradedFrom(before);
       }
       results.add(apply(entry, now, batch, rules, failing));
     }

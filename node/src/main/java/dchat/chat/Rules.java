@@ -128,9 +128,11 @@ final class Rules {
   }
 
   /** Called before the first command of a higher format. */
-  void upgraded() throws SQLException {
+  void upgradedFrom(RuleSet before) throws SQLException {
     // With files.keep, this would erase imported files without a preview or a day to undo it.
-    if (batch.ruleSet().backdatesImportedFiles() && batch.policy().keepFilesDays().isEmpty()) {
+    if (!before.backdatesImportedFiles()
+        && batch.ruleSet().backdatesImportedFiles()
+        && batch.policy().keepFilesDays().isEmpty()) {
       batch.tables().files().backdate(1, Long.MAX_VALUE);
     }
   }
