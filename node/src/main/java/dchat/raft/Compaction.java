@@ -97,7 +97,7 @@ final class Compaction {
       return OptionalLong.empty();
     }
     // The last entries are kept, so that a peer that was briefly disconnected needs no snapshot.
-    long tail = log.indexBeforeTail(settings.keepEntries(), settings.compactAfterBytes() / 2);
+    long tail = log.indexBeforeTail(settings.keepEntries(), settings.keepBytes());
     long index = Math.min(limit, tail);
     return index >= worthIt ? OptionalLong.of(index) : OptionalLong.empty();
   }

@@ -188,7 +188,7 @@ final class MembershipChanges {
    */
   private boolean hasCaughtUp(long match) {
     RaftLog log = replica.log();
-    int keptBytes = Math.clamp(replica.settings().compactAfterBytes() / 2, 1, Integer.MAX_VALUE);
+    int keptBytes = replica.settings().keepBytes();
     return log.lastIndex() - match <= replica.settings().catchUpEntries()
         && match >= log.baseIndex()
         && !log.isAsLarge(match + 1, keptBytes);

@@ -107,6 +107,11 @@ public record RaftSettings(
         "dchat.raft.blocking-dispatcher");
   }
 
+  /** Returns the size of the newest entries that a compaction keeps at most. */
+  int keepBytes() {
+    return Math.clamp(compactAfterBytes / 2, 1, Integer.MAX_VALUE);
+  }
+
   private static int bytes(Config config, String key) {
     long value = config.getBytes(key);
     require(value <= Integer.MAX_VALUE, key + " must be less than 2 GiB");
