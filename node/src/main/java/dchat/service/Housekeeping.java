@@ -55,6 +55,7 @@ public final class Housekeeping {
   private volatile long cleanedUpAtNanos;
   private volatile OptionalLong warnedAtNanos = OptionalLong.empty();
   private volatile boolean isErasing;
+  private volatile boolean isPaused;
   private volatile Duration pauseWhileErasing = SOON;
   private volatile boolean waitsForUpgrade;
   private volatile boolean filesHaveChecksums;
@@ -154,8 +155,7 @@ public final class Housekeeping {
       return cleanUp();
     }
     if (isErasing) {
-      return log.hasBackpressure()
-          .thenCompose(waits -> waits ? CompletableFuture.completedFuture(true) : cleanUp());
+      return log.hasBackpressure().thenCompose(this::cleanUpUnless);
     }
     if (formatInUse.getAsInt() < LogCommand.LATEST_FORMAT) {
       // This is refused until the last node is upgraded, and then brings this version's rules.
@@ -189,6 +189,14 @@ public final class Housekeeping {
       LOG.info("roles and policy take effect once all nodes run this version: {}", reason);
     }
     return outcome instanceof Outcome.Applied;
+  }
+
+  private CompletionStage<Boolean> cleanUpUnless(boolean pauses) {
+    if (pauses && !isPaused) {
+      LOG.info("erasure is paused until a node has finished its backup, snapshot or verification");
+    }
+    isPaused = pauses;
+    return pauses ? CompletableFuture.completedFuture(true) : cleanUp();
   }
 
   /** Returns whether everything that was due is erased. Each command erases only a part. */

@@ -19,8 +19,9 @@ final class Stopwatch {
    */
   synchronized long lapMillis(long presentTerm, long nanos) {
     long passed = presentTerm == term ? Duration.ofNanos(nanos - lapNanos).toMillis() : 0;
+    // The rest of a millisecond counts in the next lap, because laps are short during an erasure.
+    lapNanos = presentTerm == term ? lapNanos + Duration.ofMillis(passed).toNanos() : nanos;
     term = presentTerm;
-    lapNanos = nanos;
     return Math.clamp(passed, 0, MAX_LAP.toMillis());
   }
 }

@@ -21,7 +21,8 @@ record LogLimit(SqliteDatabase database, LongReads reads, LongSupplier freeBytes
 
   /** Returns whether writes that can wait should, because a long read makes the log grow. */
   boolean isNear() {
-    return reads.isInUse() && database.logBytes() > Math.min(LONG_BYTES, maxBytes() / 8);
+    long growth = reads.logGrowth();
+    return growth > LONG_BYTES || growth > 0 && database.logBytes() > maxBytes() / 8;
   }
 
   /** Empties a log that is too large, and aborts the reads that prevent it. */

@@ -38,8 +38,11 @@ final class LongReads extends HikariDataSource {
     return lent;
   }
 
-  boolean isInUse() {
-    return !reads.stream().allMatch(Read::hasEnded);
+  /** Returns by how much the log has grown during the running reads; 0 if there are none. */
+  long logGrowth() {
+    reads.removeIf(Read::hasEnded);
+    long now = logBytes.getAsLong();
+    return reads.stream().mapToLong(read -> now - read.logBytesAtStart()).max().orElse(0);
   }
 
   /**
@@ -48,6 +51,7 @@ final class LongReads extends HikariDataSource {
    * up.
    */
   boolean abortIfLogHasGrown() throws SQLException {
+    reads.removeIf(Read::hasEnded);
     boolean aborted = false;
     for (Read read : reads) {
       // First, so that the pool can't lend a connection again that is about to be closed.

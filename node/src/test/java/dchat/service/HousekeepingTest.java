@@ -162,4 +162,15 @@ class HousekeepingTest implements Housekeeping.Log {
         .map(command -> ((CleanUp) command).passedMillis())
         .containsExactly(0L, 60_000L, 10_000L);
   }
+
+  @Test
+  void short_steps_lose_no_time() {
+    stepsLeft = 100;
+    lookAfter(MINUTE);
+    lookAfter(Duration.ofNanos(1_500_000));
+    lookAfter(Duration.ofNanos(1_500_000));
+    assertThat(committed)
+        .map(command -> ((CleanUp) command).passedMillis())
+        .containsExactly(0L, 1L, 2L);
+  }
 }

@@ -98,6 +98,7 @@ class LogLimitTest {
     try (Statements backup = beginRead()) {
       limit.enforce();
       assertThat(backup.exists("SELECT 1 FROM note")).isTrue();
+      assertThat(limit.isNear()).isFalse();
     }
     limit.enforce();
     assertThat(data.chat().logBytes()).isZero();
