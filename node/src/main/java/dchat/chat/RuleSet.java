@@ -123,8 +123,8 @@ public class RuleSet {
     return true;
   }
 
-  /** Returns whether a clean-up handles a bounded batch of files, and begins with erased ones. */
-  public boolean erasesFilesInBatches() {
+  /** Returns whether a clean-up begins with a batch of files, and takes more expired messages. */
+  public boolean erasesInBulk() {
     return true;
   }
 

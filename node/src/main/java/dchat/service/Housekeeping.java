@@ -208,9 +208,9 @@ public final class Housekeeping {
             outcome -> {
               cleanedUpAtNanos = nanos.getAsLong();
               isErasing = hadEffect(outcome);
-              // Leaves half of the time to posts, and lets slower replicas keep up.
+              // Leaves a third of the time to posts, and lets slower replicas keep up.
               pauseWhileErasing =
-                  Duration.ofNanos(Math.min(cleanedUpAtNanos - began, SOON.toNanos()));
+                  Duration.ofNanos(Math.min((cleanedUpAtNanos - began) / 2, SOON.toNanos()));
               return !isErasing;
             });
   }

@@ -138,10 +138,10 @@ class HousekeepingTest implements Housekeeping.Log {
   }
 
   @Test
-  void erasure_rests_for_as_long_as_its_last_step_took() {
+  void erasure_rests_half_as_long_as_its_last_step_took() {
     stepsLeft = 2;
     step = Duration.ofMillis(7);
-    assertThat(housekeeping.pause(lookAfter(MINUTE))).isEqualTo(step);
+    assertThat(housekeeping.pause(lookAfter(MINUTE))).isEqualTo(step.dividedBy(2));
     step = Duration.ofSeconds(3);
     assertThat(housekeeping.pause(lookAfter(Duration.ZERO))).hasMillis(200);
     assertThat(housekeeping.pause(lookAfter(Duration.ZERO))).hasSeconds(2);

@@ -11,7 +11,7 @@ public class Rules060 extends RuleSet {
   }
 
   @Override
-  public boolean erasesFilesInBatches() {
+  public boolean erasesInBulk() {
     return false;
   }
 }

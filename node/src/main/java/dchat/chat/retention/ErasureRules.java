@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The rules for erasing people's data, deleted rooms, old messages and everything that has ended.
@@ -188,7 +189,7 @@ public class ErasureRules {
       searchExpiredLater(now);
     }
     // Files go first: they free the most space, and the searches below cost more than a batch.
-    return (batch.ruleSet().erasesFilesInBatches() && files.deleteBatch())
+    return (batch.ruleSet().erasesInBulk() && files.deleteBatch())
         || eraseRoom(now, dueAt)
         || eraseOldMessages(now, dueAt)
         || eraseOldDirectMessages(now, dueAt)
@@ -203,7 +204,7 @@ public class ErasureRules {
 
   private boolean eraseOldFiles(Moment now, long dueAt) throws SQLException {
     OptionalInt days = batch.retention().fileDays(batch.policy());
-    int max = batch.ruleSet().erasesFilesInBatches() ? MAX_EXPIRING_FILES : Integer.MAX_VALUE;
+    int max = batch.ruleSet().erasesInBulk() ? MAX_EXPIRING_FILES : Integer.MAX_VALUE;
     OptionalLong last =
         days.isPresent() ? files.eraseBefore(before(dueAt, days), max) : OptionalLong.empty();
     last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
@@ -276,9 +277,10 @@ public class ErasureRules {
   private boolean eraseOldMessages(Moment now, long dueAt) throws SQLException {
     Map<String, Long> oldest = Map.of();
     Erased erased = Erased.NOTHING;
+    Function<Room, OptionalInt> periods = batch.retention().daysOfRooms(batch.policy());
     for (Room room : batch.roomsByAge()) {
-      OptionalInt days = batch.retention().days(room, batch.policy());
-      int rest = ErasureTables.PART - erased.events();
+      OptionalInt days = periods.apply(room);
+      int rest = expiryPart() - erased.events();
       if (days.isEmpty() || rest <= 0) {
         continue;
       }
@@ -293,12 +295,15 @@ public class ErasureRules {
     return announce(erased, now);
   }
 
+  private int expiryPart() {
+    return batch.ruleSet().erasesInBulk() ? ErasureTables.EXPIRY_PART : ErasureTables.PART;
+  }
+
   private boolean eraseOldDirectMessages(Moment now, long dueAt) throws SQLException {
     OptionalInt days = batch.retention().days(batch.policy());
     return days.isPresent()
         && announce(
-            expiry.eraseOldest(
-                Timeline.DIRECT, before(dueAt, days), ErasureTables.PART, now.index()),
+            expiry.eraseOldest(Timeline.DIRECT, before(dueAt, days), expiryPart(), now.index()),
             now);
   }
 
@@ -320,8 +325,9 @@ public class ErasureRules {
     if (directDays.isPresent()) {
       limits.put(Timeline.DIRECT, before(dueAt, directDays));
     }
+    Function<Room, OptionalInt> periods = batch.retention().daysOfRooms(batch.policy());
     for (Room room : batch.roomsByAge()) {
-      OptionalInt days = batch.retention().days(room, batch.policy());
+      OptionalInt days = periods.apply(room);
       if (days.isPresent()) {
         limits.put(Timeline.of(room), before(dueAt, days));
       }

@@ -8,6 +8,9 @@ public record ErasureTables(
   /** The number of events that one transaction erases, so that others hardly wait. */
   static final int PART = 100;
 
+  /** The same for the oldest messages. Finding them reads all rooms, so larger steps cost less. */
+  static final int EXPIRY_PART = 250;
+
   /** Returns today's steps. */
   public static ErasureTables of(Statements sql) {
     var events = new EventErasureTables(sql);

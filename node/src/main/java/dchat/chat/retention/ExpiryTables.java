@@ -203,9 +203,13 @@ public class ExpiryTables {
 
   /** Erases those of these events that meet the condition and have no replies. */
   private Erased expire(List<Long> events, String isOld, long index) throws SQLException {
-    Erased erased =
-        threads.erase(
-            index, "log_index" + among(events) + " AND " + isOld + " AND " + IS_UNANSWERED);
+    // Selected once, because erasing repeats its condition for some twenty tables.
+    List<Long> due =
+        sql.list(
+            "SELECT log_index FROM chat_event WHERE log_index%s AND %s AND %s"
+                .formatted(among(events), isOld, IS_UNANSWERED),
+            row -> row.getLong(1));
+    Erased erased = due.isEmpty() ? Erased.NOTHING : threads.erase(index, "log_index" + among(due));
     return erased.events() == 0
         ? Erased.NOTHING
         : erased.and(new Erased(0, Collections.max(events)));

@@ -5,8 +5,11 @@ import dchat.chat.command.Policy;
 import dchat.chat.conversation.Room;
 import dchat.storage.Statements;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 
 /**
  * How long messages and deleted rooms are kept. A shorter period applies only a day after it was
@@ -31,8 +34,21 @@ public class Retention {
 
   /** Returns after how many days messages in a room are erased, or empty if they are kept. */
   public OptionalInt days(Room room, Policy policy) throws SQLException {
-    boolean isOwn = room.settings().retention().isPresent();
-    return effective(subject(room), isOwn ? own(room, policy) : days(policy));
+    return daysOfRooms(policy).apply(room);
+  }
+
+  /** The same for all rooms, without queries for each. */
+  Function<Room, OptionalInt> daysOfRooms(Policy policy) throws SQLException {
+    OptionalInt usual = days(policy);
+    Map<String, OptionalInt> formers = new HashMap<>();
+    sql.list(
+        "SELECT subject, former_days FROM chat_shortened_retention",
+        row -> formers.put(row.getString(1), stored(row.getInt(2))));
+    return room -> {
+      OptionalInt present = room.settings().retention().map(Policy::days).orElse(usual);
+      OptionalInt former = formers.getOrDefault(subject(room), present);
+      return isShorter(present, former) ? former : present;
+    };
   }
 
   /** The same for direct messages and for rooms without a period of their own. */

@@ -100,7 +100,7 @@ class CleanUpStepsTest {
   @Test
   void restored_rooms_lose_their_expired_messages_at_once_and_share_a_step() throws SQLException {
     List<String> rooms = List.of("first", "second");
-    int each = ErasureTables.PART * 2 / 3;
+    int each = ErasureTables.EXPIRY_PART * 2 / 3;
     keep("retention", "5d");
     for (String room : rooms) {
       people.accepted(people.create("ann", room));
@@ -114,9 +114,25 @@ class CleanUpStepsTest {
     assertThat(texts()).hasSize(2 * each + 1);
 
     assertThat(step(0)).isTrue();
-    assertThat(2 * each + 1 - texts().size()).isBetween(each + 1, ErasureTables.PART);
+    assertThat(2 * each + 1 - texts().size()).isBetween(each + 1, ErasureTables.EXPIRY_PART);
     cleanUp();
     assertThat(texts()).singleElement().asString().contains("new");
+  }
+
+  @Test
+  void a_step_erases_100_messages_while_a_node_of_0_6_0_may_apply_it(@TempDir Path old)
+      throws SQLException {
+    node.close();
+    node = new ChatFixture(old);
+    people = new People(node, LogCommand.RULES_OF_0_6_0);
+    keep("retention", "5d");
+    people.acceptedTogether(
+        Stream.generate(() -> people.post("gus", "general", "old")).limit(150).toList());
+    for (int day = 0; day < 20 && texts().size() == 150; day++) {
+      people.now += DAY;
+      people.apply(new CleanUp(LogCommand.RULES_OF_0_6_0, DAY));
+    }
+    assertThat(texts()).hasSize(50);
   }
 
   @Test

@@ -54,7 +54,7 @@ class ErasedThreadsTest {
   private static final List<String> MEMBERS = List.of("ann", "fred");
 
   /** Enough messages for three steps of erasure. */
-  private static final int MANY = 2 * ErasureTables.PART + 10;
+  private static final int MANY = 2 * ErasureTables.EXPIRY_PART + 10;
 
   /** The room #ops, or the conversation of Ann and Fred. */
   enum Where {
@@ -226,7 +226,7 @@ class ErasedThreadsTest {
     people.accepted(post(Where.ROOM, "fred", "root"));
     many(i -> reply(Where.ROOM, "fred", "root", "reply" + i));
 
-    assertThat(erase("fred")).as("steps").isEqualTo(3);
+    assertThat(erase("fred")).as("steps").isEqualTo(Math.ceilDiv(MANY, ErasureTables.PART));
     assertThat(messages()).isEmpty();
   }
 

@@ -60,18 +60,18 @@ class OldImportsTest {
   @Test
   void old_direct_messages_expire_behind_the_new_ones_of_another_conversation() throws Exception {
     for (String partner : List.of("bob", "eve")) {
-      for (int i = 0; i < 170; i++) {
+      for (int i = 0; i < 320; i++) {
         people.accepted(direct(partner, i < 50 ? post("old", OLD) : post("new", NEW)));
       }
     }
     passThreeHours();
-    assertThat(texts()).hasSize(240).containsOnly("new");
+    assertThat(texts()).hasSize(540).containsOnly("new");
   }
 
   @Test
   void a_conversation_stays_in_the_lists_if_only_its_last_message_was_old() throws Exception {
     long last = 0;
-    for (int i = 0; i < ErasureTables.PART; i++) {
+    for (int i = 0; i < ErasureTables.EXPIRY_PART; i++) {
       last = people.accepted(direct("bob", post("new", NEW)));
     }
     people.accepted(direct("bob", post("old", OLD)));
@@ -93,7 +93,7 @@ class OldImportsTest {
   @Test
   void old_messages_of_a_room_expire_in_parts_behind_a_new_one() throws Exception {
     people.accepted(inGeneral(post("new", NEW)));
-    for (int i = 0; i < 2 * ErasureTables.PART + 10; i++) {
+    for (int i = 0; i < 2 * ErasureTables.EXPIRY_PART + 10; i++) {
       people.accepted(inGeneral(post("old", OLD)));
     }
     passThreeHours();
@@ -160,7 +160,7 @@ class OldImportsTest {
       int before = texts().size();
       for (int step = 0; People.cleanUpGoesOn(people.apply(new CleanUp()), step); step++) {
         int after = texts().size();
-        assertThat(before - after).isLessThanOrEqualTo(ErasureTables.PART);
+        assertThat(before - after).isLessThanOrEqualTo(ErasureTables.EXPIRY_PART);
         before = after;
       }
     }
