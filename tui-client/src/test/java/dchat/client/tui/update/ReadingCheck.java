@@ -8,6 +8,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.rooms.UnreadSet.Mention;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Attention;
@@ -129,7 +130,9 @@ final class ReadingCheck {
             && !message.isTakenBack()
             && message.index() > old.reading().seen();
     simulation.count(Situation.COUNTED, isNews);
-    // A page that was ahead of the stream may have added it.
+    // A page may have added it already, or the stream before a lagging node's snapshot.
+    Mention item = new Mention(message.index(), message.index());
+    boolean isListed = old.reading().unread().mentions().contains(item);
     boolean grows =
         old.unread() < 100 && !old.reading().unread().messages().contains(message.index());
     assertThat(List.of(now.unread() - old.unread(), now.mentions() - old.mentions()))
@@ -137,7 +140,7 @@ final class ReadingCheck {
         .isEqualTo(
             List.of(
                 isNews && before.room(id).isJoined() && grows ? 1 : 0,
-                isNews && BellCheck.isMention(message.cause()) ? 1 : 0));
+                isNews && !isListed && BellCheck.isMention(message.cause()) ? 1 : 0));
   }
 
   /** Notes that the user is about to mark a conversation as read. */
