@@ -60,6 +60,7 @@ final class Badges {
     return switch (event.type()) {
       case CHAT ->
           event.root().isPresent() && (hasCause || model.reader().is(event.user()))
+                  || isNewDirect(model, event.conversation())
               ? stale(model)
               : guestMentioned(model, event);
       case MESSAGE_EDIT ->
@@ -69,6 +70,13 @@ final class Badges {
       case ROOM_ADD, ROOM_CHANGE, ROOM_DELETE -> stale(model);
       case ROOM_TOPIC, MESSAGE_CHANGE, REACTION_ADD, REACTION_DELETE -> model;
     };
+  }
+
+  /** The nodes list a direct conversation, and so its level, only after its first message. */
+  private static boolean isNewDirect(Model model, ConversationId id) {
+    return id.isDirect()
+        && model.chat().has(id)
+        && model.chat().room(id).main().reading().cursor() < 0;
   }
 
   /** The nodes count nothing for guests, so their mentions in threads are listed here. */

@@ -72,6 +72,14 @@ class OwnRoomsTest {
   }
 
   @Test
+  void a_direct_conversation_that_was_muted_before_its_first_message_gets_no_badge() {
+    ann.levels.put("@bob", "nothing");
+    ann.connect().chatter("@bob", 1).settle();
+    assertThat(c.listed()).contains("@bob");
+    assertThat(ann.badge("@bob")).isZero();
+  }
+
+  @Test
   void leaving_a_private_room_asks_first() {
     ann.privateRooms.add("secret");
     ann.connect().enter("/room secret").enter("/leave");

@@ -182,7 +182,8 @@ record StaysInPlace(View view, Model before, Model after) {
             ? frame.rows() - 2
             : Layout.of(model).timelineTop() + port.height() - port.notices().size();
     for (int row = 1; row < end; row++) {
-      String[] panes = frame.row(row).split("\\|", -1);
+      // The sidebar's hint would make its row look like a quote.
+      String[] panes = frame.row(row).replace("more: Tab", "").split("\\|", -1);
       String text = model.chat().place().isThread() ? panes[panes.length - 1] : panes[0];
       for (Line line : lines) {
         if (line.isSaid()
