@@ -3,6 +3,7 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.http.HttpFixture.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -141,6 +142,8 @@ class ImportsTest extends HttpTest {
 
   @Test
   void a_preview_reports_what_is_left_of_the_daily_file_allowance() {
+    // As a leader does at its start. The rules of 0.3.0 don't record uploads.
+    node.apply(new CleanUp().encoded());
     administer("PUT", "/v1/accounts/ann/role", "{\"role\":\"owner\"}");
     assertThat(ann.put("/v1/files/f1?name=a.txt", "content").status()).isEqualTo(200);
 

@@ -57,7 +57,9 @@ class ExamplesTest {
     assertThat(snapshot.rooms()).extracting(Room::topic).containsExactly("", "what breaks");
     assertThat(
             snapshot.unread().orElseThrow().entries().entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().unread())))
+                .collect(
+                    Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().unread().messageCount())))
         .isEqualTo(
             Map.of(
                 ConversationId.GENERAL,

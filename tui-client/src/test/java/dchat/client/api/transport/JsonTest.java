@@ -84,8 +84,8 @@ class JsonTest {
         """;
     var entries = Json.snapshot(tree(snapshot)).unread().orElseThrow().entries();
     assertThat(entries).containsOnlyKeys(ConversationId.room("ops"), ConversationId.direct("bob"));
-    assertThat(entries.get(ConversationId.room("ops")).unread()).isOne();
-    assertThat(entries.get(ConversationId.direct("bob")).unread()).isEqualTo(3);
+    assertThat(entries.get(ConversationId.room("ops")).unread().messageCount()).isOne();
+    assertThat(entries.get(ConversationId.direct("bob")).unread().messageCount()).isEqualTo(3);
   }
 
   @Test
