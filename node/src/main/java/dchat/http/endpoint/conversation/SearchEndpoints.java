@@ -82,6 +82,7 @@ public final class SearchEndpoints extends Endpoint {
 
   private HttpResponse reportUse(Request request, Caller member) {
     request.parameters();
+    await(request.optionalFields());
     services.presence().use(member.id());
     return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
   }
