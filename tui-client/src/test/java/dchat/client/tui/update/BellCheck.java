@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks that the bell rings exactly when the manual says so. The client learns of settings late,
@@ -122,10 +123,13 @@ final class BellCheck {
       return false;
     }
     if (isEdit(event)) {
+      // A thread's page may be ahead of the stream, so the room's copy of a root decides.
       return isMention(event.cause())
           && room(model, event).stream()
-              .flatMap(room -> room.places().values().stream())
+              .flatMap(
+                  room -> Stream.concat(Stream.of(room.main()), room.places().values().stream()))
               .flatMap(place -> place.message(event.id()).stream())
+              .limit(1)
               .noneMatch(line -> isMention(line.cause()));
     }
     Level level = level(model, event);
