@@ -146,6 +146,11 @@ public final class ClusterClient implements AutoCloseable {
     return chat.get();
   }
 
+  /** Returns the id of the chat in that node's latest answer. */
+  public Optional<String> chatAt(URI node) {
+    return chats.of(node);
+  }
+
   /** Accepts only nodes of this chat, unless the client already uses another one. */
   public void expect(Optional<String> id) {
     chat.updateAndGet(known -> known.or(() -> id));

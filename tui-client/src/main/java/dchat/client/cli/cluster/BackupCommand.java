@@ -217,7 +217,7 @@ public final class BackupCommand implements Callable<Integer> {
     return survey
         .best()
         .filter(best -> !local && warnings(false, survey).isEmpty())
-        .flatMap(best -> client.chats().of(best.from()));
+        .flatMap(best -> client.chatAt(best.from()));
   }
 
   private int addBackup(ClusterClient client, BackupRotation rotation, BackupRetention retention)
