@@ -195,7 +195,9 @@ class RealTerminalTest {
     for (int i = 1; i <= 40; i++) {
       cluster.say("bob", "line " + i + ".");
     }
-    terminal.awaitText("line 40.").type("\u001b[<64;30;9M".repeat(3)).awaitText("older lines, End");
+    // They have arrived after the last key, so they are unread.
+    terminal.awaitText("line 40.").awaitText("unread above").press("End");
+    terminal.type("\u001b[<64;30;9M".repeat(3)).awaitText("older lines, End");
     assertThat(terminal.screen()).doesNotContain("line 40.");
     assertThat(terminal.isReportingMouse()).isTrue();
     terminal.type("\u001b[<0;30;9M");
