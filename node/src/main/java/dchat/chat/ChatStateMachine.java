@@ -14,6 +14,7 @@ import dchat.chat.snapshot.SnapshotRows;
 import dchat.chat.snapshot.SnapshotTables;
 import dchat.raft.StateMachine;
 import dchat.raft.log.LogEntry;
+import dchat.storage.Database;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -39,6 +40,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   private final DataSource reader;
   private final ChatListener listener;
   private final PartRecovery recovery;
+  private final Runnable requireSpace;
 
   /** Empty after a failure, until the next batch opens the tables again. */
   private Optional<ChatTables> tables = Optional.empty();
@@ -57,20 +59,28 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
 
   /** Opens the stored state of a replica without peers. */
   public ChatStateMachine(DataSource dataSource, DataSource reader, ChatListener listener) {
-    this(dataSource, reader, listener, PartRecovery.NONE);
+    this(dataSource, reader, listener, PartRecovery.NONE, () -> {});
   }
 
   /**
    * Opens the stored state.
    *
-   * @param dataSource a migrated chat database; one connection is kept for writing
-   * @param reader connections to the same database for snapshots
+   * @param database a migrated chat database; one connection is kept for writing
    * @param listener notified of every batch after its commit
    * @param recovery supplies snapshots with the parts of files that are damaged here
    * @throws ChatStorageException if the tables can't be read
    */
-  public ChatStateMachine(
-      DataSource dataSource, DataSource reader, ChatListener listener, PartRecovery recovery) {
+  public ChatStateMachine(Database database, ChatListener listener, PartRecovery recovery) {
+    this(database.writer(), database.snapshots(), listener, recovery, database::requireSpace);
+  }
+
+  private ChatStateMachine(
+      DataSource dataSource,
+      DataSource reader,
+      ChatListener listener,
+      PartRecovery recovery,
+      Runnable requireSpace) {
+    this.requireSpace = requireSpace;
     this.recovery = recovery;
     this.dataSource = dataSource;
     this.reader = reader;
@@ -336,6 +346,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
           inSnapshotTables(tables -> request = Optional.of(tables.requestParts()));
           return;
         }
+        requireSpace.run();
         List<SnapshotRows.Row> rows = SnapshotRows.decode(chunk);
         mayHaveReceivedParts = true;
         inSnapshotTables(tables -> tables.insert(rows));

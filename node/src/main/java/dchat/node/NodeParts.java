@@ -300,10 +300,7 @@ final class NodeParts {
     CheckedFiles files = new CheckedFiles(data.chat(), exchange, onDatabaseDamaged);
     ChatStateMachine stateMachine =
         new ChatStateMachine(
-            data.chat().writer(),
-            data.chat().snapshots(),
-            ChatListener.all(feed, activeUsers, search, auditLines, files),
-            files);
+            data.chat(), ChatListener.all(feed, activeUsers, search, auditLines, files), files);
     context.spawn(
         exchange.serve(stateMachine::historyId, files::ownCopy),
         PartExchange.NAME,

@@ -41,6 +41,13 @@ public sealed interface Database permits SqliteDatabase, PostgresDatabase {
   }
 
   /**
+   * Call it before each step of background work that makes this database grow.
+   *
+   * @throws StorageException if the rest of the disk must be left to the journal
+   */
+  default void requireSpace() {}
+
+  /**
    * Returns the version of the last migration. The same version has the same tables on SQLite and
    * PostgreSQL.
    */

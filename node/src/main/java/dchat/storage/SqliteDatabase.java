@@ -92,6 +92,20 @@ public final class SqliteDatabase implements Database {
   }
 
   @Override
+  public void requireSpace() {
+    // Less than uploads leave free, so that a node can copy a peer whose disk has the same size.
+    long reserve = Math.min(FreeSpace.reserve(file.toFile().getTotalSpace()) / 2, 128 << 20);
+    long lacking = reserve - file.toFile().getUsableSpace();
+    if (lacking > 0) {
+      try (UnusedPages unused = unusedPages()) {
+        if (unused.bytes() < lacking) {
+          throw new StorageException("the disk of " + file + " is almost full. Free some space");
+        }
+      }
+    }
+  }
+
+  @Override
   public String schemaVersion() {
     return schemaVersion;
   }

@@ -240,6 +240,7 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
       if (damaged) {
         renew();
       }
+      data.search().requireSpace();
       if (purging != Purging.MERGE) {
         update(busy);
       }
