@@ -16,10 +16,13 @@ import dchat.chat.snapshot.BackupFile;
 import dchat.chat.snapshot.RestoredAccess;
 import dchat.export.Exported;
 import dchat.node.restore.Restoration;
+import dchat.node.restore.RestoreCommand;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Incremental backups of real tables restore and export like full ones. */
 @Tag("gate")
@@ -208,6 +212,14 @@ class IncrementalBackupTest {
 
     List<String> parts = restoredParts(BackupFile.check(BackupContent.of(backup), true));
     assertThat(parts).hasSize(6).filteredOn(node.rows("chat_file_part")::contains).hasSize(3);
+
+    var out = new ByteArrayOutputStream();
+    Path data = folder.resolve("new chat");
+    new CommandLine(new RestoreCommand(new PrintStream(out, true, StandardCharsets.UTF_8)))
+        .execute(backup.toString(), "--data", data.toString(), "--skip-damaged-files");
+    assertThat(out.toString(StandardCharsets.UTF_8))
+        .contains("a.txt (id a)", "--data '" + data + "'")
+        .doesNotContain("b.txt");
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -16,8 +17,13 @@ import java.util.stream.Collectors;
  * nothing.
  */
 public final class BackupFile {
+  // Of chat_file.
+  private static final int ID_COLUMN = 1;
+  private static final int NAME_COLUMN = 6;
+
   private final BackupContent content;
   private final Set<Long> skipped;
+  private final Set<String> skippedNames = new TreeSet<>();
   private final long restoredBytes;
 
   private BackupFile(BackupContent content, List<StoredFile> skipped, long restoredBytes) {
@@ -53,8 +59,9 @@ public final class BackupFile {
     return restoredBytes;
   }
 
-  public int skippedFiles() {
-    return skipped.size();
+  /** Returns the names and ids of the files that {@link #writeTo} has skipped. */
+  public List<String> skippedFiles() {
+    return List.copyOf(skippedNames);
   }
 
   public Path path() {
@@ -90,6 +97,9 @@ public final class BackupFile {
   /** Nodes treat a part with a checksum but no bytes as damaged. */
   private void writeIfSkipped(StateMachine.SnapshotWriter writer, SnapshotRows.Row row) {
     List<Object> cells = row.cells();
+    if (row.table().equals("chat_file") && skipped.contains(cells.getFirst())) {
+      skippedNames.add("%s (id %s)".formatted(cells.get(NAME_COLUMN), cells.get(ID_COLUMN)));
+    }
     if (row.table().equals("chat_file_checksum") && skipped.contains(cells.getFirst())) {
       byte[] empty =
           SnapshotRows.encode(

@@ -175,10 +175,9 @@ public final class Restoration {
     out.printf(
         "restored cluster %s up to entry %d, backed up by %s at %s, into %s%n",
         header.cluster(), header.index(), header.node(), madeAt, data);
-    if (backup.skippedFiles() > 0) {
-      out.println(
-          "shared files that were skipped and can't be downloaded: " + backup.skippedFiles());
-    }
+    backup
+        .skippedFiles()
+        .forEach(file -> out.println("skipped a missing or damaged file: " + file));
     out.println(
         "policy: "
             + restored.policy().values().entrySet().stream()

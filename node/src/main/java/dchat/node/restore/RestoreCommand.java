@@ -1,6 +1,7 @@
 package dchat.node.restore;
 
 import dchat.backup.BackupHeader;
+import dchat.node.config.ShellWords;
 import dchat.node.config.StartException;
 import dchat.storage.WorkFolder;
 import java.io.IOException;
@@ -118,7 +119,7 @@ public final class RestoreCommand implements Callable<Integer> {
   private void printHowToStart(BackupHeader header) {
     out.println(
         "start it as the first node of a new cluster: dchat node --id node0 --data "
-            + data
+            + ShellWords.quoted(data)
             + " --cluster-name NEW, with NEW other than "
             + header.cluster());
     out.println("on a server that 'dchat setup' manages, use 'dchat setup --restore' instead");

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
+import dchat.node.config.ShellWords;
 import dchat.node.setup.SetupFiles.Content;
 import dchat.node.setup.SetupFiles.Reader;
 import dchat.service.OutboundProxy;
@@ -88,7 +89,7 @@ final class CopiedSettings {
       }
       missing.add(
           "nightly backups. Mount their disk, then run: sudo dchat setup --backups "
-              + SetupFiles.quoted(folder));
+              + ShellWords.quoted(folder));
     }
     return given.map(this::withMembersKind);
   }

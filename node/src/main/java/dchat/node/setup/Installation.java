@@ -4,6 +4,7 @@ import dchat.http.api.AdminToken;
 import dchat.io.DurableFile;
 import dchat.node.config.FirstStartMarker;
 import dchat.node.config.NodeSettings;
+import dchat.node.config.ShellWords;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.config.StartException.InTheWay;
 import dchat.node.inspect.InspectCommand;
@@ -257,7 +258,7 @@ final class Installation {
     if (!machine.startsService()) {
       out.println("Configured. Start the node with this command:");
       out.println();
-      out.println("  dchat node --config " + SetupFiles.quoted(machine.config()));
+      out.println("  dchat node --config " + ShellWords.quoted(machine.config()));
       out.println();
       return;
     }

@@ -1,5 +1,6 @@
 package dchat.node.setup;
 
+import dchat.node.config.ShellWords;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.config.StartException.InTheWay;
 import dchat.node.setup.SetupFiles.Content;
@@ -210,7 +211,7 @@ public record SetupBackups(Optional<Path> folder, String incremental) {
   void explain(PrintStream out) {
     out.println(
         folder
-            .map(path -> "Run this every night: dchat backup --into " + SetupFiles.quoted(path))
+            .map(path -> "Run this every night: dchat backup --into " + ShellWords.quoted(path))
             .orElse("Without the package's service, DChat makes no backups by itself."));
   }
 }

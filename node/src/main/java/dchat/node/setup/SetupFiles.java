@@ -129,15 +129,6 @@ final class SetupFiles {
     return differs;
   }
 
-  /** Returns a path as people have to type it in a shell. */
-  static String quoted(Path path) {
-    return quoted(path.toString());
-  }
-
-  static String quoted(String text) {
-    return text.matches("[\\w@%+=:,./-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-  }
-
   /** Returns what went wrong, in a few words. */
   static String reason(Exception e) {
     return e instanceof FileSystemException f && f.getReason() != null

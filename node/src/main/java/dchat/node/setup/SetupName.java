@@ -7,6 +7,7 @@ import dchat.acme.AcmeSettings;
 import dchat.http.api.HttpSettings;
 import dchat.node.config.NodeConfig;
 import dchat.node.config.NodeSettings;
+import dchat.node.config.ShellWords;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.setup.SetupFiles.Content;
 import dchat.node.setup.SetupFiles.Reader;
@@ -115,8 +116,8 @@ record SetupName(
                 ca ->
                     (ca.directory().toString().equals(AcmeSettings.LETS_ENCRYPT)
                             ? " --acme"
-                            : " --acme-url " + SetupFiles.quoted(ca.directory().toString()))
-                        + ca.ca().map(file -> " --acme-ca " + SetupFiles.quoted(file)).orElse("")
+                            : " --acme-url " + ShellWords.quoted(ca.directory().toString()))
+                        + ca.ca().map(file -> " --acme-ca " + ShellWords.quoted(file)).orElse("")
                         + " --accept-terms")
             .or(
                 () ->
@@ -124,8 +125,8 @@ record SetupName(
                         pair ->
                             " --certificate %s --key %s"
                                 .formatted(
-                                    SetupFiles.quoted(pair.certificate()),
-                                    SetupFiles.quoted(pair.key()))))
+                                    ShellWords.quoted(pair.certificate()),
+                                    ShellWords.quoted(pair.key()))))
             .orElse("");
     boolean needsPort = acme.isPresent() ? port != HTTPS : port == HTTPS;
     return (needsPort ? " --http-port " + port : "")
