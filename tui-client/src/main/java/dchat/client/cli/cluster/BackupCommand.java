@@ -7,6 +7,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.cluster.ClusterCalls;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.files.Downloads;
+import dchat.client.api.files.FileUsage;
 import dchat.client.cli.common.AdminTokenOption;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.DurationConverter;
@@ -190,14 +191,22 @@ public final class BackupCommand implements Callable<Integer> {
           return addBackup(client, rotation, retention);
         } catch (UnusableBackup e) {
           return Answers.fail(spec, "no backup: " + e.getMessage(), ExitCode.FAILED);
-        } catch (IOException e) {
-          if (!(e instanceof DiskFull)
-              || !rotation.makeRoom(isRetry ? Optional.empty() : healthyChat(client), retention)) {
-            throw new IOException(e.getMessage() + ". " + rotation.spaceAdvice(), e);
+        } catch (DiskFull e) {
+          if (!rotation.makeRoom(isRetry ? Optional.empty() : healthyChat(client), retention)) {
+            long needed = Math.max(rotation.freeBytes(), neededBytes(client, rotation));
+            throw new IOException(e.getMessage() + ". " + rotation.spaceAdvice(needed), e);
           }
         }
       }
     }
+  }
+
+  private static long neededBytes(ClusterClient client, BackupRotation rotation)
+      throws IOException {
+    Optional<String> chat = client.survey(LOOK).best().flatMap(best -> client.chatAt(best.from()));
+    Outcome<FileUsage> usage = client.call(FileUsage.call(), CONFIRM_WITHIN, progress -> {});
+    return rotation.neededBytes(
+        chat.orElse(""), usage instanceof Outcome.Done(FileUsage files) ? files.bytes() : 0);
   }
 
   private boolean isIncremental(Path folder) throws IOException {

@@ -296,18 +296,33 @@ final class BackupRotation implements AutoCloseable {
     // The first run fetches all files, which says nothing about the next night.
     boolean isFirst = added.size() == BackupContent.of(published).files().size();
     long growth = isFirst ? 0 : added.stream().mapToLong(StoredFile::bytes).sum();
-    if (freeBytes() < 2 * (Files.size(published) + growth)) {
-      warn("the disk is nearly full. " + spaceAdvice());
+    long needed = Files.size(published) + growth;
+    if (freeBytes() < 2 * needed) {
+      warn("the disk is nearly full. " + spaceAdvice(needed));
     }
   }
 
-  String spaceAdvice() {
+  /** Estimates the next backup from the last one of its kind, and the size of the chat's files. */
+  long neededBytes(String chat, long fileBytes) throws IOException {
+    for (DatedBackup last : backupsOf(chat).reversed()) {
+      if (last.isIncremental() == isIncremental) {
+        long own = Files.size(last.file());
+        long stored =
+            BackupContent.of(last.file()).files().stream().mapToLong(StoredFile::bytes).sum();
+        return own + Math.max(0, fileBytes - (isIncremental ? stored : own));
+      }
+    }
+    return fileBytes;
+  }
+
+  String spaceAdvice(long neededBytes) {
     return String.format(
         Locale.ROOT,
-        "%s has %,d bytes free. Each backup needs room before old ones are deleted, and the first"
-            + " is about as large as the chat. Enlarge the disk, or keep fewer backups%s",
+        "%s has %,d bytes free, and the next backup needs more than %,d before old ones are"
+            + " deleted. Enlarge the disk, or keep fewer backups%s",
         folder,
         freeBytes(),
+        neededBytes,
         isIncremental
             ? ""
             : ". To store each shared file only once, add --incremental (package: to"
@@ -315,7 +330,7 @@ final class BackupRotation implements AutoCloseable {
                 + " backup.incremental=true)");
   }
 
-  private long freeBytes() {
+  long freeBytes() {
     return folder.toFile().getUsableSpace();
   }
 

@@ -268,7 +268,9 @@ class BackupRotationTest {
             .setErr(new PrintWriter(err));
     var onlyNewest = new BackupRetention(1, 0, 0, 0);
     try (var rotation = new BackupRotation(command.getCommandSpec(), folder, false, () -> {})) {
-      assertThat(rotation.spaceAdvice()).contains("add --incremental");
+      assertThat(rotation.neededBytes("chat-1", 0)).isEqualTo(backup("chat", 3).length);
+      assertThat(rotation.spaceAdvice(rotation.neededBytes("chat-1", 5_000_000)))
+          .contains("needs more than 5,000,000", "add --incremental");
       Files.write(folder.resolve(SECOND), Arrays.copyOf(backup("chat", 2), 1000));
       assertThat(rotation.makeRoom(Optional.of("chat-1"), onlyNewest)).isFalse();
       assertThat(files()).hasSize(3);
