@@ -4597,6 +4597,7 @@ components:
         begins: {type: string, format: date-time}
         messages: {type: integer}
         people: {type: integer, description: who have written the messages or sent the files}
+        attachments: {type: integer, description: files of those messages; missing if they have none}
         rooms: {type: integer, description: deleted rooms}
         files: {type: integer}
     PolicyPreview:

@@ -21,12 +21,13 @@ public final class Forecast {
           + " chat_event r WHERE r.thread = e.log_index AND r.type = 'chat' AND r.text IS NOT NULL"
           + " AND r.at >= :before)";
 
-  private static final String IN_ROOM =
-      "SELECT author FROM chat_event e WHERE conversation = :room AND " + EXPIRES;
+  private static final String IN_ROOM = "chat_event e WHERE conversation = :room AND " + EXPIRES;
 
   private static final String BY_POLICY =
-      "SELECT author FROM chat_event e JOIN chat_conversation c ON c.id = e.conversation WHERE"
-          + " c.state <> 'deleted' AND c.retention IS NULL AND "
+      """
+      chat_event e JOIN chat_conversation c ON c.id = e.conversation
+      WHERE c.state <> 'deleted' AND c.retention IS NULL AND
+      """
           + EXPIRES;
 
   private final ReadOnlyJdbi reading;
@@ -35,8 +36,8 @@ public final class Forecast {
     reading = history.reading();
   }
 
-  /** How many messages are concerned, and how many people have written them. */
-  public record Messages(long count, long people) {}
+  /** How many messages are concerned, and how many authors and files they have. */
+  public record Messages(long count, long people, long attachments) {}
 
   /**
    * What a shorter period erases.
@@ -45,9 +46,15 @@ public final class Forecast {
    * @param former the value that cancels the change
    * @param count of messages, deleted rooms or files
    * @param people who have written the messages or sent the files
+   * @param attachments the files that are erased with the messages
    */
   public record Erasure(
-      String setting, String former, long beginsAtMillis, long count, long people) {}
+      String setting,
+      String former,
+      long beginsAtMillis,
+      long count,
+      long people,
+      long attachments) {}
 
   private record Shortened(OptionalInt former, int days, long beginsAtMillis) {
     long before() {
@@ -60,7 +67,8 @@ public final class Forecast {
           former.isPresent() ? former.getAsInt() + "d" : "forever",
           beginsAtMillis,
           messages.count(),
-          messages.people());
+          messages.people(),
+          messages.attachments());
     }
   }
 
@@ -155,12 +163,17 @@ public final class Forecast {
   }
 
   private static Messages messages(
-      Handle handle, String authors, long before, Map<String, Object> values) {
+      Handle handle, String events, long before, Map<String, Object> values) {
     return handle
-        .createQuery("SELECT count(*), count(DISTINCT author) FROM (" + authors + ") AS written")
+        .createQuery(
+            """
+            SELECT count(*), count(DISTINCT author),
+              sum((SELECT count(*) FROM chat_file f WHERE f.message = e.log_index)) FROM
+            """
+                + events)
         .bind("before", before)
         .bindMap(values)
-        .map((row, context) -> new Messages(row.getLong(1), row.getLong(2)))
+        .map((row, context) -> new Messages(row.getLong(1), row.getLong(2), row.getLong(3)))
         .one();
   }
 
@@ -170,7 +183,7 @@ public final class Forecast {
             "SELECT count(*) FROM chat_conversation WHERE state = 'deleted' AND deleted_at <"
                 + " :before")
         .bind("before", before)
-        .map((row, context) -> new Messages(row.getLong(1), 0))
+        .map((row, context) -> new Messages(row.getLong(1), 0, 0))
         .one();
   }
 
@@ -180,7 +193,7 @@ public final class Forecast {
             "SELECT count(*), count(DISTINCT account) FROM chat_file"
                 + " WHERE message > 0 AND at < :before")
         .bind("before", before)
-        .map((row, context) -> new Messages(row.getLong(1), row.getLong(2)))
+        .map((row, context) -> new Messages(row.getLong(1), row.getLong(2), 0))
         .one();
   }
 

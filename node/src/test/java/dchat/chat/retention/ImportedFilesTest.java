@@ -55,6 +55,19 @@ class ImportedFilesTest {
   }
 
   @Test
+  void the_preview_of_a_retention_counts_the_files_that_go_with_the_messages() throws SQLException {
+    importFiles(LogCommand.LATEST_FORMAT);
+    people.cleanUp();
+    people.accepted(new ChangePolicy(People.ADMINISTRATOR, Map.of("retention", "365d")));
+    var policy = node.chat.view().moderation().founded().orElseThrow();
+    assertThat(new Forecast(node.queries).of(policy, policy, people.now))
+        .extracting(Forecast.Erasure::attachments)
+        .containsExactly(2L);
+    passThreeDays();
+    assertThat(node.rows("chat_file")).hasSize(1);
+  }
+
+  @Test
   void the_upgrade_itself_erases_no_file() throws SQLException {
     importFiles(LogCommand.RULES_OF_0_6_0);
     keepFilesForAYear();

@@ -62,7 +62,11 @@ public final class Warnings {
     }
     return erasure.files().isPresent()
         ? count(erasure.files().get(), "file", "files") + authors(erasure.people())
-        : messages(erasure.messages(), erasure.people());
+        : messages(erasure.messages(), erasure.people())
+            + erasure
+                .attachments()
+                .map(files -> " and " + count(files, "attached file", "attached files"))
+                .orElse("");
   }
 
   private static String messages(long messages, long people) {

@@ -99,6 +99,9 @@ public final class PreviewEndpoints extends Endpoint {
             .put("setting", erasure.setting())
             .put("former", erasure.former())
             .put("begins", Json.time(erasure.beginsAtMillis()));
+    if (erasure.attachments() > 0) {
+      json.put("attachments", erasure.attachments());
+    }
     return switch (erasure.setting()) {
       case Retention.DELETED_ROOMS -> json.put("rooms", erasure.count());
       case Retention.FILES -> json.put("files", erasure.count()).put("people", erasure.people());

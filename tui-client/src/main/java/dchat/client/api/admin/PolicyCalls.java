@@ -31,6 +31,7 @@ public final class PolicyCalls {
       Instant begins,
       Optional<Long> rooms,
       Optional<Long> files,
+      Optional<Long> attachments,
       long messages,
       long people) {}
 

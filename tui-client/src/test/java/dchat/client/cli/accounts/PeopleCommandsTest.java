@@ -301,10 +301,11 @@ class PeopleCommandsTest {
         .respond(
             "/v1/policy/preview",
             "{\"erasures\":[{\"setting\":\"retention\",\"former\":\"forever\",\"begins\":"
-                + "\"2026-12-18T09:00:00Z\",\"messages\":12345,\"people\":12}]}");
+                + "\"2026-12-18T09:00:00Z\",\"messages\":12345,\"people\":12,\"attachments\":7}]}");
     assertThat(dchat("policy", "set", "retention=1d")).isEqualTo(2);
     assertThat(err.toString())
-        .contains("this erases 12,345 messages by 12 people for good", "add --yes");
+        .contains(
+            "this erases 12,345 messages by 12 people and 7 attached files for good", "add --yes");
     assertThat(cluster.node(0).requests()).noneMatch(request -> request.method().equals("PATCH"));
 
     assertThat(dchat("policy", "set", "retention=1d", "--yes")).isZero();
