@@ -61,11 +61,6 @@ class Cluster(abc.ABC):
                 process_group=0,
             )
 
-    def stop(self, site):
-        self._processes[site].terminate()
-        self._processes[site].wait(60)
-        del self._processes[site]
-
     def kill(self, site):
         self._processes[site].kill()
         self._processes.pop(site).wait()

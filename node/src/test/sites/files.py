@@ -5,10 +5,7 @@ import os
 import typing
 import uuid
 
-from waiting import Failure
-
 MIB = 1 << 20
-USUAL_SIZE = 20 * MIB
 
 
 class File(typing.NamedTuple):
@@ -27,21 +24,6 @@ def send(cluster, site, file, content, bot):
     """Uploads the file and posts it. Returns the last response."""
     response = cluster.client.call(site, "PUT", f"/v1/files/{file.id}?name=random.bin", content, bot, timeout=300)
     return cluster.put_message(site, file.id, {"files": [file.id]}, bot) if response.ok else response
-
-
-def store(cluster, size, file_size=USUAL_SIZE):
-    """Sends files of this total size to the leader, and returns them."""
-    stored = []
-    for offset in range(0, size, file_size):
-        file, content = random_file(min(file_size, size - offset))
-        bot = cluster.bot()
-        for _ in range(5):
-            if (response := send(cluster, cluster.leader(), file, content, bot)).ok:
-                break
-        else:
-            raise Failure(f"five attempts to upload a file failed, the last with {response}")
-        stored.append(file)
-    return stored
 
 
 def is_intact(cluster, site, file):

@@ -42,9 +42,6 @@ class Line:
         )
 
 
-UNLIMITED = Line(rtt_ms=0, jitter_ms=0, mbit=100_000, loss_percent=0)
-
-
 def address(site):
     return f"10.77.0.{site + 1}"
 
@@ -90,15 +87,6 @@ class Network:
         self._lines.stdin.flush()
 
     @contextlib.contextmanager
-    def changed_to(self, line):
-        usual = self.line
-        self._set(line)
-        try:
-            yield
-        finally:
-            self._set(usual)
-
-    @contextlib.contextmanager
     def inside(self, site):
         """Sockets and processes that this thread creates in the block belong to the site."""
         _check(_libc.setns(self._namespaces[site], _CLONE_NEWNET))
@@ -106,18 +94,6 @@ class Network:
             yield
         finally:
             _check(_libc.setns(self._home, _CLONE_NEWNET))
-
-    def received(self, site):
-        """Returns the bytes that have come from other sites, with IP and TCP headers."""
-        return self._counters(site)[0]
-
-    def sent(self, site):
-        return self._counters(site)[8]
-
-    def _counters(self, site):
-        with self.inside(site):
-            table = pathlib.Path("/proc/thread-self/net/dev").read_text()
-        return [int(number) for number in table.split(f"{_DEVICE}:")[1].splitlines()[0].split()]
 
     def close(self):
         self._lines.kill()

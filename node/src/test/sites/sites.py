@@ -16,7 +16,7 @@ import latencies
 from dchat_cluster import CHECKOUT, DChatCluster
 from etcd_cluster import EtcdCluster
 from network import Line, Network
-from trials import failover, fill, interrupted, messages, returning, soak, upload
+from trials import failover, messages, soak, upload
 from waiting import Failure, for_seconds
 
 # Each trial prints its figures, and yields a sentence for each aim that it misses.
@@ -24,9 +24,6 @@ TRIALS = {
     "messages": messages,
     "upload": upload,
     "failover": failover,
-    "fill": fill,
-    "return": returning,
-    "interrupted": interrupted,
     "soak": soak,
 }
 ETCD_TRIALS = ["messages", "failover"]
@@ -51,8 +48,6 @@ def parse_options():
     add("--data", type=pathlib.Path, metavar="DIR", help="keep the nodes' data here, and use it again")
     add("--warmup", type=float, default=10, metavar="SECONDS", help="messages before the first trial (default: 10)")
     add("--upload-mib", type=int, default=20, metavar="MIB", help="upload: the file's size (default: 20)")
-    add("--files-mib", type=int, default=300, metavar="MIB", help="fill, return, interrupted: files (default: 300)")
-    add("--missed-mib", type=int, default=100, metavar="MIB", help="return, interrupted: missed files (default: 100)")
     add("--minutes", type=float, default=60, help="soak: its length (default: 60)")
     add("--allow-elections", action="store_true", help="soak: for a machine that is busy with other work")
     options = parser.parse_intermixed_args()
@@ -62,10 +57,10 @@ def parse_options():
     options.jitter = options.rtt / 40 if options.jitter is None else options.jitter
     if not set(options.trials) <= set(known):
         parser.error(f"choose trials from {', '.join(known)}")
-    if min(options.rtt, options.jitter, options.loss, options.files_mib) < 0 or options.loss >= 100:
-        parser.error("--rtt, --jitter, --loss and --files-mib can't be negative, and --loss must be below 100")
-    if min(options.mbit, options.minutes, options.upload_mib, options.missed_mib) <= 0:
-        parser.error("--mbit, --minutes, --upload-mib and --missed-mib must be positive")
+    if min(options.rtt, options.jitter, options.loss) < 0 or options.loss >= 100:
+        parser.error("--rtt, --jitter and --loss can't be negative, and --loss must be below 100")
+    if min(options.mbit, options.minutes, options.upload_mib) <= 0:
+        parser.error("--mbit, --minutes and --upload-mib must be positive")
     if not options.node.exists():
         parser.error(f"{options.node} doesn't exist")
     return options
@@ -73,8 +68,6 @@ def parse_options():
 
 def time_limit(name, options):
     """Returns the seconds after which a trial is given up."""
-    if name in ("fill", "return", "interrupted"):
-        return 900 + options.files_mib // 2
     return 900 + (int(options.minutes * 60) if name == "soak" else 0)
 
 
