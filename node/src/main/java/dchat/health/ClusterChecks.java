@@ -151,7 +151,7 @@ final class ClusterChecks {
           Finding.of(
               kind(),
               "The chat still works, but one more failure would stop it: " + reason,
-              "Don't restart or upgrade another node until then.",
+              "Don't restart or upgrade a working node until this warning clears.",
               !canLoseOne(facts, isNotLongAway, facts.seen().brokenFor(periods.absence()))));
     }
 
