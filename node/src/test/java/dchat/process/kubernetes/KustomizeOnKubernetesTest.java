@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Updates an installation from the Kustomize folders of version 0.3.0 to today's, while people
+ * Updates an installation from the Kustomize folders of the previous release to today's, while people
  * write. Needs {@code -Ddchat.image.tar=FILE}, and {@code -Ddchat.old.image.tar=FILE} with the
- * image {@code dchat-node:0.3.0}.
+ * image {@code dchat-node:previous}.
  */
 @Tag("processes")
 @Timeout(2400)
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("kubernetes")
 class KustomizeOnKubernetesTest {
   private static final String NAMESPACE = "dchat";
-  private static final String OLD_VERSION = "3020de52";
+  private static final String PREVIOUS_RELEASE = "3b85a65e";
 
   private static final String OVERLAY =
       """
@@ -66,7 +66,7 @@ class KustomizeOnKubernetesTest {
 
   @Test
   void an_older_installation_is_updated_with_its_data() throws Exception {
-    cluster.step("install 0.3.0", this::installOldVersion);
+    cluster.step("install the previous release", this::installOldVersion);
     whileWriting("update", this::update);
     whileWriting("apply 5", () -> apply("", "dev", 5));
     whileWriting("apply 3", () -> apply("", "dev", 3));
@@ -95,8 +95,8 @@ class KustomizeOnKubernetesTest {
         kubectl create secret generic dchat-tls --from-file=tls.crt=keys/dchat.pem \
         --from-file=tls.key=keys/dchat-key.pem --from-file=ca.crt=keys/ca.pem
         """
-            .formatted(OLD_VERSION, temp));
-    apply("", "0.3.0", 3);
+            .formatted(PREVIOUS_RELEASE, temp));
+    apply("", "previous", 3);
     people = People.register(chat);
     people.awaitMore();
   }
