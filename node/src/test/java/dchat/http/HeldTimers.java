@@ -23,7 +23,7 @@ public final class HeldTimers extends LightArrayRevolverScheduler {
     super(config, log, threads);
   }
 
-  static ActorTestKit kit() {
+  public static ActorTestKit kit() {
     return ActorTestKit.create(
         "held-timers",
         ConfigFactory.parseString(
@@ -33,7 +33,7 @@ public final class HeldTimers extends LightArrayRevolverScheduler {
   }
 
   /** Returns the task that {@code start} schedules. */
-  static Runnable taskOf(ActorTestKit kit, Runnable start) {
+  public static Runnable taskOf(ActorTestKit kit, Runnable start) {
     var timers = (HeldTimers) kit.system().classicSystem().scheduler();
     timers.held.remove();
     start.run();

@@ -81,23 +81,23 @@ import org.apache.pekko.util.ByteString;
  * A node's HTTP API on a real socket, with a real chat and a fake Raft. The fake records requests
  * and returns the responses that the test sets.
  */
-final class HttpFixture implements AutoCloseable {
-  static final long T0 = 1_700_000_000_123L;
+public final class HttpFixture implements AutoCloseable {
+  public static final long T0 = 1_700_000_000_123L;
   static final Member NODE0 = member("node0", 9000);
   static final Member NODE1 = member("node1", 9001);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  final List<RaftActor.Propose> proposed = new CopyOnWriteArrayList<>();
+  public final List<RaftActor.Propose> proposed = new CopyOnWriteArrayList<>();
   final AtomicReference<RaftStatus> status = new AtomicReference<>(leading(1, 0));
 
   /** Raft's response to a proposal; empty for none. */
-  volatile Function<RaftActor.Propose, Optional<RaftActor.ProposeReply>> raft = this::commit;
+  public volatile Function<RaftActor.Propose, Optional<RaftActor.ProposeReply>> raft = this::commit;
 
   /** The node's clock, which decides when sessions expire. */
-  volatile long nowMillis = T0;
+  public volatile long nowMillis = T0;
 
   /** Entries carry this time, plus their index. */
-  volatile long logMillis = T0;
+  public volatile long logMillis = T0;
 
   volatile List<RaftActor.PeerProgress> progress = List.of();
   volatile Timing timing = new Timing(Duration.ofMillis(300), Duration.ofMillis(500), Map.of());
@@ -114,7 +114,7 @@ final class HttpFixture implements AutoCloseable {
   final AtomicReference<Optional<String>> diskFailure = new AtomicReference<>(Optional.empty());
 
   /** Requests to Raft about reads and members. The responses are set below; empty for none. */
-  final List<RaftActor.Request> asked = new CopyOnWriteArrayList<>();
+  public final List<RaftActor.Request> asked = new CopyOnWriteArrayList<>();
 
   volatile Function<RaftActor.ReadIndex, Optional<RaftActor.ReadReply>> readIndex =
       ask -> Optional.of(ready());
@@ -134,26 +134,26 @@ final class HttpFixture implements AutoCloseable {
   volatile Consumer<String> toPeers = text -> {};
 
   final PeerCalls peers = new PeerCalls("test", status::get, (to, text) -> toPeers.accept(text));
-  final PublicHistory queries;
-  final ChatStateMachine chat;
-  final EventFeed<ByteString> feed;
+  public final PublicHistory queries;
+  public final ChatStateMachine chat;
+  public final EventFeed<ByteString> feed;
   final SearchIndex search;
   final Presence presence = new Presence(() -> Instant.ofEpochMilli(nowMillis));
   final RecordingMeter meter = new RecordingMeter();
-  final HttpServer server;
+  public final HttpServer server;
 
   /** The configured admin token, or one that was created in the data folder. */
-  final Optional<AdminToken> adminToken;
+  public final Optional<AdminToken> adminToken;
 
   final HealthWatch watch;
-  final Services services;
+  public final Services services;
   private final NodeData data;
   private final ActorTestKit kit;
   private final ActorRef<RaftActor.Command> raftActor;
   private final HttpClient client =
       HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NEVER).build();
 
-  HttpFixture(ActorTestKit kit, Path folder, String... overrides) throws Exception {
+  public HttpFixture(ActorTestKit kit, Path folder, String... overrides) throws Exception {
     this(kit, NewData.in(folder), folder, overrides);
   }
 
@@ -161,7 +161,8 @@ final class HttpFixture implements AutoCloseable {
    * @param data is closed with this node, unless it is on a PostgreSQL server that tests share
    * @param folder contains the admin token
    */
-  HttpFixture(ActorTestKit kit, NodeData data, Path folder, String... overrides) throws Exception {
+  public HttpFixture(ActorTestKit kit, NodeData data, Path folder, String... overrides)
+      throws Exception {
     this.kit = kit;
     this.data = data;
     queries = new PublicHistory(data.chat().reader());
@@ -250,7 +251,7 @@ final class HttpFixture implements AutoCloseable {
             .withFallback(ConfigFactory.load()));
   }
 
-  static HttpSettings settings(String... overrides) {
+  public static HttpSettings settings(String... overrides) {
     Config defaults = ConfigFactory.load().getConfig("dchat.http");
     String testSettings = "host = 127.0.0.1\nport = 0\nevents.heartbeat-interval = 100 ms\n";
     return HttpSettings.from(
@@ -354,7 +355,7 @@ final class HttpFixture implements AutoCloseable {
   }
 
   /** Commits and applies the command if this node leads. Otherwise names the leader. */
-  Optional<RaftActor.ProposeReply> commit(RaftActor.Propose propose) {
+  public Optional<RaftActor.ProposeReply> commit(RaftActor.Propose propose) {
     if (!status.get().isLeader() && !propose.forward()) {
       return Optional.of(new RaftActor.NotLeader(status.get().leader()));
     }
@@ -363,7 +364,7 @@ final class HttpFixture implements AutoCloseable {
     return Optional.of(new RaftActor.Committed(index, result));
   }
 
-  synchronized byte[] apply(byte[] command) {
+  public synchronized byte[] apply(byte[] command) {
     RaftStatus before = status.get();
     long index = chat.lastAppliedIndex() + 1;
     byte[] result =
@@ -390,7 +391,7 @@ final class HttpFixture implements AutoCloseable {
   }
 
   /** Applies a command without an HTTP request. */
-  void apply(ChatCommand command) {
+  public void apply(ChatCommand command) {
     apply(CommandCodec.encode(command));
   }
 
@@ -400,7 +401,7 @@ final class HttpFixture implements AutoCloseable {
     chat.apply(List.of(new LogEntry(index, term, T0, LogEntry.Kind.NO_OP, new byte[0])));
   }
 
-  void awaitIndexed() {
+  public void awaitIndexed() {
     Await.until(
         "every message is indexed for search",
         Duration.ofSeconds(20),
@@ -514,7 +515,7 @@ final class HttpFixture implements AutoCloseable {
   }
 
   /** A response and its JSON. */
-  record Reply(HttpResponse<String> response) {
+  public record Reply(HttpResponse<String> response) {
     int status() {
       return response.statusCode();
     }
@@ -523,7 +524,7 @@ final class HttpFixture implements AutoCloseable {
       return response.body();
     }
 
-    JsonNode json() {
+    public JsonNode json() {
       try {
         return JSON.readTree(response.body());
       } catch (IOException e) {

@@ -12,15 +12,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test against a node's HTTP interface. The node is closed after each test. */
-abstract class HttpTest {
+public abstract class HttpTest {
   /** Shared by all these tests, because its start takes longer than most of them. */
   static final ActorTestKit KIT = HttpFixture.kit();
 
-  @TempDir Path folder;
-  HttpFixture node;
+  @TempDir protected Path folder;
+  public HttpFixture node;
 
   /** Starts the node. If it ran already, it restarts with its data. */
-  HttpFixture start(String... settings) throws Exception {
+  public HttpFixture start(String... settings) throws Exception {
     closeNode();
     node = new HttpFixture(KIT, openData(), folder, settings);
     return node;

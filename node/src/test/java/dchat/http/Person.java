@@ -11,10 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A member who uses the API with a session. */
-record Person(HttpFixture node, String name, String token) {
-  static final String PASSWORD = "correct horse battery";
+public record Person(HttpFixture node, String name, String token) {
+  public static final String PASSWORD = "correct horse battery";
 
-  static Person registered(HttpFixture node, String name) {
+  public static Person registered(HttpFixture node, String name) {
     Reply made = ask(node, "POST", "/v1/accounts", credentials(name, PASSWORD));
     assertThat(made.status()).as(made.body()).isEqualTo(201);
     return signedIn(node, name);
@@ -43,7 +43,7 @@ record Person(HttpFixture node, String name, String token) {
     return ask(node, method, path, body, "Authorization", "Bearer " + token);
   }
 
-  Reply get(String path) {
+  public Reply get(String path) {
     return node.get(path, "Authorization", "Bearer " + token);
   }
 
@@ -84,7 +84,7 @@ record Person(HttpFixture node, String name, String token) {
     }
   }
 
-  Reply say(String id, String text) {
+  public Reply say(String id, String text) {
     return ask(
         "POST",
         "/chat",

@@ -21,12 +21,12 @@ import java.util.TreeMap;
  * Sends HTTP requests over one connection, on the caller's thread. The JDK's client passes each
  * request between several threads, which matters in a test with a million requests.
  */
-final class PlainClient implements AutoCloseable {
+public final class PlainClient implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int TIMEOUT_MILLIS = 60_000;
 
-  record Answer(int status, Map<String, String> headers, String body) {
-    JsonNode json() {
+  public record Answer(int status, Map<String, String> headers, String body) {
+    public JsonNode json() {
       try {
         return JSON.readTree(body);
       } catch (IOException e) {
@@ -34,7 +34,7 @@ final class PlainClient implements AutoCloseable {
       }
     }
 
-    Optional<String> header(String name) {
+    public Optional<String> header(String name) {
       return Optional.ofNullable(headers.get(name));
     }
   }
@@ -43,15 +43,15 @@ final class PlainClient implements AutoCloseable {
   private Socket socket = new Socket();
   private InputStream in;
 
-  PlainClient(InetSocketAddress server) {
+  public PlainClient(InetSocketAddress server) {
     this.server = server;
   }
 
-  Answer ask(String method, String path, Optional<String> token, String body) {
+  public Answer ask(String method, String path, Optional<String> token, String body) {
     return ask(method, path, token, Map.of(), body);
   }
 
-  Answer ask(
+  public Answer ask(
       String method,
       String path,
       Optional<String> token,

@@ -30,12 +30,12 @@ import org.slf4j.LoggerFactory;
  * A test of a node with a provider. Olga owns the chat, and example.org is admitted. No test may
  * leave a secret in the node's log or in the replicated one.
  */
-abstract class SsoTest extends HttpTest {
+public abstract class SsoTest extends HttpTest {
   static final String ORIGIN = "http://127.0.0.1:9000";
-  static final String STATE = "state-of-the-page";
+  public static final String STATE = "state-of-the-page";
 
   final List<String> log = new CopyOnWriteArrayList<>();
-  FakeProvider provider;
+  public FakeProvider provider;
   PopulatedChat chat;
   AccessChecks checks;
 
@@ -70,7 +70,7 @@ abstract class SsoTest extends HttpTest {
     assertThat(String.join("\n", written)).doesNotContain(provider.secrets());
   }
 
-  final void restart(String settings) throws Exception {
+  protected final void restart(String settings) throws Exception {
     start(provider.settings(), settings);
     changeLeader();
   }
@@ -84,17 +84,17 @@ abstract class SsoTest extends HttpTest {
             ForkJoinPool.commonPool());
   }
 
-  final Person olga() {
+  public final Person olga() {
     return new Person(node, "olga", "token-olga");
   }
 
-  final void policy(String key, String value) {
+  protected final void policy(String key, String value) {
     Reply reply = olga().patch("/v1/policy", Json.object().put(key, value).toString());
     assertThat(reply.status()).as(reply.body()).isEqualTo(200);
   }
 
   /** Lets time pass, and then runs the leader's checks. */
-  final void after(Duration time) {
+  public final void after(Duration time) {
     node.nowMillis += time.toMillis();
     node.logMillis += time.toMillis();
     checks.run();
@@ -129,13 +129,13 @@ abstract class SsoTest extends HttpTest {
   }
 
   /** Makes this person the next one at the provider. */
-  final void atProvider(String name, String... groups) {
+  public final void atProvider(String name, String... groups) {
     provider.signInAs(
         "id-" + name,
         Map.of("email", name + "@example.org", "email_verified", true, "groups", List.of(groups)));
   }
 
-  static ObjectNode newFlow() {
+  public static ObjectNode newFlow() {
     return Json.object().put("origin", ORIGIN).put("verifier", new Tokens().next());
   }
 
@@ -145,7 +145,7 @@ abstract class SsoTest extends HttpTest {
   }
 
   /** Returns what the page sends after its return from the provider. */
-  final ObjectNode visit() {
+  public final ObjectNode visit() {
     ObjectNode flow = newFlow();
     return withCode(flow, begin(flow));
   }
@@ -175,7 +175,7 @@ abstract class SsoTest extends HttpTest {
         node, reply.json().path("name").asText(), reply.json().path("token").asText());
   }
 
-  final Person signIn(String name, String... groups) {
+  public final Person signIn(String name, String... groups) {
     atProvider(name, groups);
     return signedIn(finish(visit()));
   }

@@ -5,11 +5,11 @@ import dchat.chat.account.OneTimeCodes;
 import dchat.chat.command.TwoFactorCommand.Secret;
 
 /** Plays the authenticator app, and makes answers about it the same in each run. */
-final class TotpExamples {
+public final class TotpExamples {
   private TotpExamples() {}
 
   /** Returns the code for the secret in an answer. */
-  static String code(JsonNode answer, long atMillis) {
+  public static String code(JsonNode answer, long atMillis) {
     var secret = new Secret(answer.path("secret").asText());
     return OneTimeCodes.at(secret, atMillis / OneTimeCodes.STEP_MILLIS);
   }

@@ -1,0 +1,93 @@
+package dchat.http.leak;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.http.PlainClient.Answer;
+import dchat.http.leak.LeakModel.Message;
+import dchat.http.leak.LeakModel.Place;
+import dchat.http.leak.LeakModel.Way;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds what gives a hidden room or message away without its text: names, ids and counts. */
+record LeakTraces(LeakModel model, String reader) {
+  /** This room is never public, and no other room gets its name. */
+  static final String SECRET_ROOM = "staffroom";
+
+  /** Checks any response or stream for what the reader never had access to. */
+  List<String> inText(Way way, String request, String answer) {
+    List<String> found = new ArrayList<>();
+    if (reader.equals(LeakModel.ADMINISTRATOR)) {
+      return found;
+    }
+    if (answer.contains(SECRET_ROOM)
+        && !request.contains(SECRET_ROOM)
+        && model.places.stream().noneMatch(it -> it.key.equals(SECRET_ROOM) && knows(it, way))) {
+      found.add("the name of a private room");
+    }
+    if (way != Way.REPORTS
+        && model.messages.stream()
+            .filter(
+                it -> isFromClosedTime(it) && !it.author.equals(reader) && !request.contains(it.id))
+            .filter(it -> !it.versions.getFirst().formerReaders.contains(reader))
+            .anyMatch(it -> answer.contains("\"id\":\"" + it.id + '"'))) {
+      found.add("the id of a hidden message");
+    }
+    return found;
+  }
+
+  /** Checks the response to a GET request against the reader's present access. */
+  List<String> inResponse(String route, String path, Answer reply) {
+    List<String> found = new ArrayList<>();
+    if (reply.status() != 200 || reader.equals(LeakModel.ADMINISTRATOR)) {
+      return found;
+    }
+    boolean listsRooms =
+        List.of("/v1/rooms", "/v1/unread", "/v1/hooks", "/v1/restrictions", "/v1/files")
+            .contains(route);
+    for (Place room : model.places.stream().filter(it -> !it.isDirect && !it.isDeleted).toList()) {
+      boolean isShown =
+          (path + "/").startsWith(room.path(reader) + "/")
+              || listsRooms && reply.body().contains('"' + room.name + '"');
+      if (isShown && !model.enters(reader, room)) {
+        found.add("a room that the reader can't enter");
+      } else if (isShown && listsRooms && countsTooMany(room, reply.json())) {
+        found.add("the number of hidden messages");
+      }
+    }
+    if (List.of("/v1/unread", "/v1/threads").contains(route) && listsHidden(reply.json())) {
+      found.add("the index of a hidden message");
+    }
+    if ("/v1/activity".equals(route)
+        && !reply.json().path("more").asBoolean()
+        && reply.json().path("unread").asInt() > reply.json().path("items").size()) {
+      found.add("the number of hidden mentions");
+    }
+    return found;
+  }
+
+  /** A person's export includes their bans. */
+  private boolean knows(Place room, Way way) {
+    return room.insiders.contains(reader) || way == Way.EXPORT && room.everBanned.contains(reader);
+  }
+
+  private boolean listsHidden(JsonNode answer) {
+    List<JsonNode> indexes = new ArrayList<>(answer.findValues("messageIndex"));
+    answer.findValues("unreadIndexes").forEach(list -> list.forEach(indexes::add));
+    return model.messages.stream()
+        .filter(it -> isFromClosedTime(it) || !model.enters(reader, it.place))
+        .anyMatch(it -> indexes.stream().anyMatch(index -> index.asLong() == it.index));
+  }
+
+  private boolean countsTooMany(Place room, JsonNode answer) {
+    long known = model.messagesOf(room).filter(it -> !isFromClosedTime(it)).count();
+    return answer.path("rooms").findParents("conversationId").stream()
+        .anyMatch(
+            it ->
+                it.path("conversationId").asLong() == room.id
+                    && it.path("unread").asLong() > known);
+  }
+
+  private boolean isFromClosedTime(Message message) {
+    return message.versions.getFirst().isFromPrivateTime && !message.place.members.contains(reader);
+  }
+}
