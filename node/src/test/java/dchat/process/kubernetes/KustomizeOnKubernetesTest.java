@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Updates an installation from the Kustomize folders of the previous release to today's, while people
- * write. Needs {@code -Ddchat.image.tar=FILE}, and {@code -Ddchat.old.image.tar=FILE} with the
- * image {@code dchat-node:previous}.
+ * Updates an installation from the Kustomize folders of the previous release to today's, while
+ * people write. Needs {@code -Ddchat.image.tar=FILE}, and {@code -Ddchat.old.image.tar=FILE} with
+ * the image {@code dchat-node:previous}.
  */
 @Tag("processes")
 @Timeout(2400)
