@@ -43,16 +43,22 @@ public final class ActivityHistory {
       SELECT conversation, thread, count(*) AS mentions, min(message) AS first_message,
         max(log_index) AS last_item, string_agg(CASE WHEN place <= :most THEN
           log_index || ' ' || CASE WHEN cause = 'added' THEN 0 ELSE message END END, ',') AS items
-      FROM (SELECT y.conversation, y.thread, y.message, y.log_index, y.cause, %s AS place
+      FROM (SELECT y.conversation, y.thread, y.message, y.log_index, y.cause,
+          row_number() OVER (PARTITION BY y.conversation, y.thread ORDER BY y.message) AS place
         FROM %s AND %s AND y.thread IS %s) AS unread
       GROUP BY conversation, thread
       """;
 
-  private static final String PLACE =
-      "row_number() OVER (PARTITION BY y.conversation, y.thread ORDER BY y.message)";
+  public static final String UNREAD_BY_CONVERSATION = UNREAD.formatted(ITEMS, IS_UNREAD, "NULL");
+  public static final String UNREAD_BY_THREAD = UNREAD.formatted(ITEMS, IS_UNREAD, "NOT NULL");
 
-  public static final String UNREAD_BY_THREAD =
-      UNREAD.formatted(PLACE, ITEMS, IS_UNREAD, "NOT NULL");
+  /** Needs only the index. Listing the items reads and sorts them all, and a bot may have many. */
+  public static final String COUNT_BY_CONVERSATION =
+      """
+      SELECT y.conversation, count(*) AS mentions, min(y.message) AS first_message, NULL AS items
+      FROM %s AND %s AND y.thread IS NULL GROUP BY y.conversation
+      """
+          .formatted(ITEMS, IS_UNREAD);
 
   private static final String MESSAGES =
       EventRows.MESSAGES
@@ -102,11 +108,6 @@ public final class ActivityHistory {
                   + UnreadThreads.countItems(handle, account)
                   + Reminders.countUnread(handle, account));
         });
-  }
-
-  /** Listing the items sorts them all, and a bot may never read its own. */
-  public static String unreadByConversation(boolean listsItems) {
-    return UNREAD.formatted(listsItems ? PLACE : "CAST(NULL AS INT)", ITEMS, IS_UNREAD, "NULL");
   }
 
   private static String stored(String which) {

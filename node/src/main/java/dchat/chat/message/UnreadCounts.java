@@ -126,7 +126,9 @@ public final class UnreadCounts {
             Subscriptions.level(":me"),
             read,
             indexes,
-            ActivityHistory.unreadByConversation(!"NULL".equals(indexes)),
+            "NULL".equals(indexes)
+                ? ActivityHistory.COUNT_BY_CONVERSATION
+                : ActivityHistory.UNREAD_BY_CONVERSATION,
             Visibility.ALL_KNOWN + condition);
   }
 
