@@ -125,7 +125,7 @@ record Errands(Simulation simulation, RandomUser user) {
         .noneMatch(
             one ->
                 one.equals(thread)
-                    && !simulation.reading.waitsForMention(model().chat().shown())
+                    && !simulation.reading.waitsForMention(model().chat().place())
                     && !isFirstUnreadCutOff());
     if (model().pane().draft().isEmpty() && simulation.random.nextInt(3) == 0) {
       enter("/unfollow");

@@ -8,6 +8,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.rooms.Unread;
 import dchat.client.api.rooms.UnreadSet.Mention;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.tui.input.Key;
@@ -32,6 +33,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Checks that a message becomes read if it was on the screen, and only then. */
 final class ReadingCheck {
@@ -227,25 +229,45 @@ final class ReadingCheck {
     return Viewport.of(c.view.timeline(), model.focus(place)).shown();
   }
 
-  /** A marker must not pass an unread mention, also in a reply that was sent to the room, too. */
-  boolean waitsForMention(PlaceState state) {
-    return state.mentions() > 0
-        || simulation.counts().entries().values().stream()
-            .flatMap(entry -> entry.unread().mentions().stream())
-            .anyMatch(mention -> state.loaded().has(mention.message()));
+  /**
+   * Returns whether a marker at the first unread message would read an earlier mention that the
+   * leader has as unread. A conversation has the mentions of replies that were also sent to it.
+   */
+  boolean waitsForMention(Place place) {
+    PlaceState state = c.model.chat().in(place);
+    Unread counts = simulation.counts();
+    Stream<Mention> inRoom =
+        counts
+            .entries()
+            .getOrDefault(place.conversation(), Unread.Entry.UNJOINED)
+            .unread()
+            .allMentions()
+            .filter(one -> !place.isThread() || isReply(state, one.message()));
+    Stream<Mention> inThread =
+        counts.threads().stream()
+            .filter(thread -> place.equals(Place.of(thread.conversation(), thread.id())))
+            .flatMap(thread -> thread.unread().allMentions());
+    long first = state.firstUnread(c.model.reader()).orElse(0);
+    return Stream.concat(inRoom, inThread).anyMatch(one -> one.index() < first);
+  }
+
+  private static boolean isReply(PlaceState thread, long index) {
+    return thread.lines().stream()
+        .anyMatch(line -> line.index() == index && line.root().isPresent());
   }
 
   /** Neither a mention nor the first unread message stays unread while the user looks at it. */
   void checkAtRest() {
     Chat chat = c.model.chat();
-    if (!simulation.isLookingAt(c.model)
-        || chat.currentRoom().gone().isPresent()
-        || chat.currentRoom().places().values().stream()
-            .anyMatch(place -> place.reading().phase() == Reading.Phase.HELD)) {
+    if (!simulation.isLookingAt(c.model) || chat.currentRoom().gone().isPresent()) {
       return;
     }
     Set<News> unread = unread();
     for (Pane pane : c.model.visible()) {
+      PlaceState state = chat.in(pane.place());
+      if (state.reading().phase() == Reading.Phase.HELD) {
+        continue;
+      }
       List<Long> shown =
           shown(c.model, pane.place()).stream()
               .filter(line -> line.isOnlyInThread() == pane.place().isThread())
@@ -259,9 +281,8 @@ final class ReadingCheck {
                   news.isMention()
                       && news.since() <= simulation.witnessed()
                       && shown.contains(news.index()));
-      PlaceState state = chat.in(pane.place());
       if (state.unread() > 0
-          && !waitsForMention(state)
+          && !waitsForMention(pane.place())
           && state.loaded().covers(state.reading().seen() + 1)) {
         assertThat(shown)
             .as("3: the screen is read")

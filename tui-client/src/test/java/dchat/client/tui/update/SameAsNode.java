@@ -149,9 +149,8 @@ record SameAsNode(Simulation simulation) {
   }
 
   /**
-   * A followed thread looks new if it has unread replies. An edit that mentions the user makes them
-   * follow without any event for the root, which stays new for earlier replies that they haven't
-   * seen.
+   * A followed thread looks new if it has unread replies. Unseen replies from before the user
+   * followed it may keep it new, although the nodes don't count them.
    */
   private void checkRoots(Conversation room, List<Line> stored) {
     for (Line root : stored) {
@@ -171,10 +170,17 @@ record SameAsNode(Simulation simulation) {
               line ->
                   line.root().isPresent()
                       && line.user().equals(simulation.colleague.name)
+                      && mayPrecedeFollowing(line)
                       && !simulation.reading.wasSeenInThread(line));
     } else {
       assertThat(isNew).as("2: new replies to %s", stored.id()).isEqualTo(hasUnread);
     }
+  }
+
+  /** A reply that reaches a follower has a cause. An earlier one gets it only from an edit. */
+  private static boolean mayPrecedeFollowing(Line reply) {
+    return reply.cause().isEmpty()
+        || BellCheck.isMention(reply.cause()) && reply.details().is(MessageDetails.EDITED);
   }
 
   /** Nothing is missing or outdated between the first and the last message that are loaded. */
