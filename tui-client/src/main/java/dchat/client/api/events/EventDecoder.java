@@ -60,7 +60,8 @@ final class EventDecoder {
           throw new SessionOverException(Json.text(data, "code"), Json.text(data, "detail"));
       case "typing", "thread-typing" -> listener.accept(Json.typing(data, reader));
       case "read" -> onPersonal(data, Json.read(data));
-      case "preferences" -> onPersonal(data, new StreamEvent.PreferencesChanged());
+      case "preferences" ->
+          onPersonal(data, new StreamEvent.PreferencesChanged(data.path("index").asLong()));
       case "reminder" ->
           onEvent(
               data,

@@ -50,7 +50,7 @@ public sealed interface StreamEvent {
   record Read(ConversationId conversation, long marker, boolean back) implements StreamEvent {}
 
   /** The signed-in user's rooms, stars, levels, pause, saved messages or Activity have changed. */
-  record PreferencesChanged() implements StreamEvent {}
+  record PreferencesChanged(long index) implements StreamEvent {}
 
   /**
    * The time has come that the signed-in user has set for a message.

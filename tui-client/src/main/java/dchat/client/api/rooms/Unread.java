@@ -28,16 +28,12 @@ public record Unread(
     QuietHours quietHours,
     List<UnreadThread> threads,
     OptionalLong activity) {
-  /** Creates the answer of a node without threads. */
-  public Unread(long cursor, Map<ConversationId, Entry> entries, Optional<Instant> pausedUntil) {
-    this(cursor, entries, pausedUntil, QuietHours.NONE, List.of(), OptionalLong.empty());
-  }
-
   /**
    * One conversation.
    *
    * @param marker the messages after this index are unread
    * @param level empty if the node doesn't know levels and mentions
+   * @param joinIndex the log index at which the user last joined; 0 if unknown
    * @param conversationId see {@link Room}
    */
   public record Entry(
@@ -46,10 +42,11 @@ public record Unread(
       Optional<Level> level,
       boolean starred,
       boolean joined,
+      long joinIndex,
       OptionalLong conversationId) {
     /** A room that isn't listed. */
     public static final Entry UNJOINED =
-        new Entry(UnreadSet.EMPTY, 0, Optional.empty(), false, false, OptionalLong.empty());
+        new Entry(UnreadSet.EMPTY, 0, Optional.empty(), false, false, 0, OptionalLong.empty());
   }
 
   /** Reads the answer of {@link AttentionCalls#unread}, or that part of a snapshot. */
@@ -80,6 +77,7 @@ public record Unread(
         Json.optional(node, "level").flatMap(Level::named),
         node.path("starred").asBoolean(),
         node.path("joined").asBoolean(true),
+        node.path("joinIndex").asLong(),
         Json.number(node, "conversationId"));
   }
 

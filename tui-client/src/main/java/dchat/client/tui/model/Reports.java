@@ -112,12 +112,17 @@ public final class Reports {
     UnreadThreads threads = UnreadThreads.of(unread);
     all.replaceAll((id, now) -> ThreadChanges.reported(now, threads, reader));
     all.replaceAll(
-        (id, now) ->
-            chat.has(id) && !chat.isOpen(id) && now.isJoined() != chat.room(id).isJoined()
-                ? now.reloaded()
-                : now);
+        (id, now) -> chat.has(id) ? withoutGap(chat.room(id), now, chat.isOpen(id)) : now);
     return chat.conversations(chat.conversations().only(all.values()))
         .attention(chat.attention().told(Optional.of(unread)));
+  }
+
+  /** The stream leaves out unjoined rooms. Another device may leave and join between reports. */
+  private static Conversation withoutGap(Conversation old, Conversation now, boolean isOpen) {
+    if (old.isJoined() != now.isJoined()) {
+      return isOpen ? now : now.reloaded();
+    }
+    return now.reloadedIfJoinedAfter(old.main().reading().cursor());
   }
 
   /** Applies the counts, also of people who have just begun to write. */

@@ -9,11 +9,11 @@ import java.util.Optional;
  *
  * @param level empty for guests
  */
-public record Subscription(boolean joined, boolean starred, Optional<Level> level) {
+public record Subscription(boolean joined, boolean starred, Optional<Level> level, long joinIndex) {
   /** Guests have all public rooms. */
-  static final Subscription USUAL = new Subscription(true, false, Optional.empty());
+  static final Subscription USUAL = new Subscription(true, false, Optional.empty(), 0);
 
   static Subscription of(Unread.Entry entry) {
-    return new Subscription(entry.joined(), entry.starred(), entry.level());
+    return new Subscription(entry.joined(), entry.starred(), entry.level(), entry.joinIndex());
   }
 }

@@ -208,8 +208,8 @@ public final class Update {
               .then(Update::readRole)
               .then(Posting::recheck);
       case StreamEvent.Read read -> Step.of(Badges.onRead(model, read));
-      case StreamEvent.PreferencesChanged p ->
-          Lists.reload(Badges.stale(model), Source.Saved.class);
+      case StreamEvent.PreferencesChanged(long index) ->
+          Lists.reload(Badges.stale(OwnRooms.reloadJoinedAt(model, index)), Source.Saved.class);
       case StreamEvent.Reminded(long index, long message) ->
           Reminders.onDue(Badges.stale(model.chat(model.chat().passed(index))), message);
       case StreamEvent.SessionOver over -> SessionEnd.onSessionOver(model, over);

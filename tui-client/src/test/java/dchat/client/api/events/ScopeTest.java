@@ -94,13 +94,13 @@ class ScopeTest {
                 .endsWith(
                     new StreamEvent.Read(ConversationId.room("ops"), 8, false),
                     new StreamEvent.Read(ConversationId.direct("bob"), 3, true),
-                    new StreamEvent.PreferencesChanged()));
+                    new StreamEvent.PreferencesChanged(9)));
   }
 
   @Test
   void another_room_is_added_without_an_interruption() throws IOException {
     open(true, frame("preferences", "{\"index\":9}"));
-    eventually(PATIENCE, () -> assertThat(events).contains(new StreamEvent.PreferencesChanged()));
+    eventually(PATIENCE, () -> assertThat(events).contains(new StreamEvent.PreferencesChanged(9)));
     events.clear();
     stream.changeScope(new Scope.Joined(Set.of(ConversationId.room("ops"))));
     eventually(PATIENCE, () -> assertThat(events).isNotEmpty());

@@ -47,6 +47,7 @@ final class Account {
   final Set<String> joined = new HashSet<>(Set.of("general"));
   final Map<String, String> levels = new HashMap<>();
   final Map<String, Long> markers = new HashMap<>();
+  final Map<String, Long> joinIndexes = new HashMap<>();
   final Set<String> starred = new HashSet<>();
   final Set<String> privateRooms = new HashSet<>();
 
@@ -252,7 +253,7 @@ final class Account {
       default -> {}
     }
     index++;
-    c.stream(new StreamEvent.PreferencesChanged());
+    c.stream(new StreamEvent.PreferencesChanged(0));
     return Json.object().put("index", index);
   }
 
@@ -308,6 +309,7 @@ final class Account {
         ObjectNode entry = body.withArray(id.isDirect() ? "dms" : "rooms").addObject();
         entry.put(id.isDirect() ? "user" : "room", id.name()).put("joined", isIn);
         entry.put("unread", id.isDirect() ? count : Math.min(1, count)).put("marker", marker(id));
+        entry.put("joinIndex", joinIndexes.getOrDefault(id.key(), 0L));
         entry.put("level", levels.getOrDefault(id.key(), Level.usual(id).wireName()));
         entry.put("mentions", items.size()).put("starred", starred.contains(id.key()));
         items.stream().limit(1).forEach(first -> entry.put("firstMention", first.index()));

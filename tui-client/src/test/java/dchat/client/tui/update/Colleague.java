@@ -114,6 +114,17 @@ final class Colleague {
     return List.copyOf(indexes.subList(first, indexes.size()));
   }
 
+  /** The reader leaves a public room on another device, misses a message, and joins again. */
+  void postWhileReaderIsOut(Runnable stream) {
+    Where where = places.get(2 + random.nextInt(places.size() - 2));
+    if (!where.isPrivate) {
+      cluster.change(reader, AttentionCalls.setJoined(where.id, false));
+      post(where, Optional.empty(), Optional.empty());
+      stream.run();
+      cluster.change(reader, AttentionCalls.setJoined(where.id, true));
+    }
+  }
+
   private ConversationId seenBy(String user, Where where) {
     return where.id.isDirect() && user.equals(reader) ? ConversationId.direct(name) : where.id;
   }

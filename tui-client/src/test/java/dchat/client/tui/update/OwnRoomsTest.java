@@ -63,6 +63,25 @@ class OwnRoomsTest {
   }
 
   @Test
+  void a_room_has_no_gap_after_another_device_has_left_and_rejoined_it() {
+    ann.chatter("ops", 1).connect().enter("/room ops").joined.remove("ops");
+    ann.joinIndexes.put("ops", ann.post("ops", "meanwhile", Optional.empty()));
+    ann.joined.add("ops");
+    c.stream(new StreamEvent.PreferencesChanged(0));
+    ann.settle();
+    assertThat(c.texts("ops")).containsExactly("line 1.", "meanwhile");
+  }
+
+  @Test
+  void a_room_is_loaded_again_if_the_counts_report_a_join_before_the_stream_does() {
+    ann.joinIndexes.put("ops", 9L);
+    ann.connect().enter("/room ops");
+    c.commands.clear();
+    c.stream(new StreamEvent.PreferencesChanged(9));
+    assertThat(c.requests(Request.Page.class)).hasSize(1);
+  }
+
+  @Test
   void being_added_to_a_private_room_rings_once_and_says_by_whom() {
     ann.connect().addedTo("war").enter("/star");
     assertThat(c.requested(Cmd.Notify.class))

@@ -64,6 +64,7 @@ final class RandomUser {
                   Ingredient.REMINDERS,
                   Ingredient.RESIZING,
                   Ingredient.OTHER_DEVICE,
+                  Ingredient.REJOINING,
                   Ingredient.ABSENCE,
                   Ingredient.COVERS,
                   Ingredient.SETTINGS,
@@ -122,6 +123,7 @@ final class RandomUser {
           simulation.idle();
         }
       }
+      case REJOINING -> simulation.colleague.postWhileReaderIsOut(simulation::fetchLatest);
       case COVERS -> cover();
       case SETTINGS -> changeSetting();
       case REJECTIONS -> tidyOutbox();

@@ -376,7 +376,7 @@ class ReadingTest {
   @Test
   void counts_from_before_the_first_direct_message_do_not_double_it() {
     ann.connect();
-    c.stream(new StreamEvent.PreferencesChanged());
+    c.stream(new StreamEvent.PreferencesChanged(0));
     ObjectNode counts = Json.object().put("cursor", 1);
     counts.withArray("rooms").addObject().put("room", "general").put("level", "mentions");
     ann.mention("@bob", "@ann hello");
@@ -410,7 +410,7 @@ class ReadingTest {
 
   @Test
   void a_room_that_is_opened_before_its_counts_arrive_skips_nothing() {
-    ann.connect().c.stream(new StreamEvent.PreferencesChanged());
+    ann.connect().c.stream(new StreamEvent.PreferencesChanged(0));
     Reply without = new Reply(ann.unread(), false);
     ann.add("plans").chatter("plans", 60);
     c.answer(new Request.Api<>(AttentionCalls.unread()), new Outcome.Done<>(without));

@@ -96,7 +96,7 @@ final class RealCluster implements SimulationCluster, AutoCloseable {
     return switch (type) {
       case "snapshot" -> Optional.of(Json.snapshot(data));
       case "read" -> Optional.of(Json.read(data));
-      case "preferences" -> Optional.of(new StreamEvent.PreferencesChanged());
+      case "preferences" -> Optional.of(new StreamEvent.PreferencesChanged(index));
       case "end" ->
           Optional.of(new StreamEvent.Heartbeat("node", Optional.of("node"), 1, index, index));
       default -> Json.event(data, reader).map(StreamEvent.Happened::new);

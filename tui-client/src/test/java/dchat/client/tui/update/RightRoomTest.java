@@ -159,8 +159,8 @@ class RightRoomTest {
   void a_new_account_with_the_name_of_a_deleted_one_can_be_reached_after_one_refusal() {
     // Nodes keep listing the conversation with the deleted account.
     var entry =
-        new Unread.Entry(UnreadSet.EMPTY, 0, Optional.empty(), false, true, OptionalLong.of(3));
-    var counts = new Unread(0, Map.of(ConversationId.direct("bob"), entry), Optional.empty());
+        new Unread.Entry(UnreadSet.EMPTY, 0, Optional.empty(), false, true, 0, OptionalLong.of(3));
+    var counts = TestClient.report(0, Map.of(ConversationId.direct("bob"), entry));
     var snapshot = new StreamEvent.Snapshot(0, List.of(), List.of(), Optional.of(counts));
     c.stream(snapshot).enter("/dm bob").enter("a secret").answered("id-1", CHANGED);
     c.pass(Duration.ofSeconds(5)).stream(snapshot).enter("welcome");

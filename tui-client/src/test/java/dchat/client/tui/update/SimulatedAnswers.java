@@ -317,7 +317,7 @@ record SimulatedAnswers(SimulatedNode node) {
               .put("marker", isDirect ? conv.marker : Math.max(conv.marker, read))
               .put("mentions", items.size());
       if (!node.isOld) {
-        list(entry, unread, isDirect ? 100 : 1, items);
+        list(entry, unread, isDirect ? 100 : 1, items).put("joinIndex", conv.joinIndex);
       }
       items.stream().limit(1).forEach(first -> entry.put("firstMention", first.index));
     }
@@ -410,7 +410,7 @@ record SimulatedAnswers(SimulatedNode node) {
       return Optional.empty();
     }
     if ("preferences".equals(type)) {
-      return Optional.of(new StreamEvent.PreferencesChanged());
+      return Optional.of(new StreamEvent.PreferencesChanged(entry.index()));
     }
     if ("reminder".equals(type)) {
       return entry.post().map(post -> new StreamEvent.Reminded(entry.index(), post.index));

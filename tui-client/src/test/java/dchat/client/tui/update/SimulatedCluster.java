@@ -36,10 +36,14 @@ final class SimulatedCluster implements SimulationCluster {
     nodes.forEach(node -> node.isOld = isOld);
   }
 
-  /** Older nodes count a thread's mentions as new replies, and don't say where they are. */
+  /**
+   * Older nodes count a thread's mentions as new replies, and don't say where they are. Nor do they
+   * report when a room was joined.
+   */
   @Override
   public boolean supports(Ingredient ingredient) {
-    return ingredient != Ingredient.THREADS || !nodes.getFirst().isOld;
+    return ingredient != Ingredient.THREADS && ingredient != Ingredient.REJOINING
+        || !nodes.getFirst().isOld;
   }
 
   private Outcome<Reply> commit(Function<SimulatedNode, Outcome<Reply>> entry) {

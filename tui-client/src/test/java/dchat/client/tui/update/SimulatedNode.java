@@ -60,6 +60,7 @@ final class SimulatedNode {
     boolean isJoined = true;
     boolean isStarred;
     String level;
+    long joinIndex;
     long marker;
 
     /** Joining moves only {@link #marker}, so a lower read marker still reads earlier mentions. */
@@ -441,6 +442,7 @@ final class SimulatedNode {
     conv.marker = isIn ? index : conv.marker;
     if (!conv.isPrivate) {
       conv.isJoined = isIn;
+      conv.joinIndex = isIn ? index : conv.joinIndex;
       return preferences();
     }
     conv.isReadable = isIn;

@@ -202,8 +202,7 @@ final class Simulation {
     for (int i = random.nextInt(4); i >= 0; i--) {
       pass(Duration.ofSeconds(random.nextInt(40)));
       colleague.act();
-      cluster.catchUp(streamNode, Long.MAX_VALUE);
-      fetch();
+      fetchLatest();
       receive(Integer.MAX_VALUE);
       respond();
     }
@@ -348,6 +347,11 @@ final class Simulation {
     for (int i = 0; i < STEPS && !responses.isEmpty(); i++) {
       respond();
     }
+  }
+
+  void fetchLatest() {
+    cluster.catchUp(streamNode, Long.MAX_VALUE);
+    fetch();
   }
 
   /** Moves the node's new events onto the connection. */

@@ -14,6 +14,7 @@ import dchat.client.api.cluster.VerificationStatus;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.rooms.QuietHours;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
 import dchat.client.api.rooms.UnreadSet;
@@ -154,8 +155,15 @@ public final class TestClient {
                     Optional.empty(),
                     false,
                     true,
+                    0,
                     OptionalLong.empty())));
-    return new Unread(cursor, entries, Optional.empty());
+    return report(cursor, entries);
+  }
+
+  /** Returns the answer of a node without threads. */
+  static Unread report(long cursor, Map<ConversationId, Unread.Entry> entries) {
+    return new Unread(
+        cursor, entries, Optional.empty(), QuietHours.NONE, List.of(), OptionalLong.empty());
   }
 
   public TestClient heartbeat(Optional<String> leader) {

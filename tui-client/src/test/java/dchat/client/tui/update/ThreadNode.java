@@ -216,7 +216,7 @@ final class ThreadNode {
       case Request.Marker(Place place, long upTo, var conversationId) -> {
         markers.merge(place.thread().orElse(place.key()), upTo, Math::max);
         c.reply(query, new Reply(Json.object(), false)).stream(
-            new StreamEvent.PreferencesChanged());
+            new StreamEvent.PreferencesChanged(0));
       }
       case Request.Api<?>(Call<?> call)
           when delaysCounts && call.path().startsWith("/v1/unread") -> {

@@ -120,7 +120,7 @@ class ThreadReadingTest {
     node.connect();
     reloadWithDelay();
     node.markers.put(root, last);
-    c.stream(new StreamEvent.PreferencesChanged());
+    c.stream(new StreamEvent.PreferencesChanged(0));
     node.settle().releasePages();
     assertThat(c.screen()).contains("2 replies, last");
   }
@@ -132,7 +132,7 @@ class ThreadReadingTest {
     node.connect().press(THREAD);
     reloadWithDelay();
     node.press(Key.control('x')).press(Key.ofChar("u")).press(Key.Name.ESCAPE);
-    c.stream(new StreamEvent.PreferencesChanged());
+    c.stream(new StreamEvent.PreferencesChanged(0));
     node.settle().releasePages();
     assertThat(c.screen()).contains("2 replies (new)");
   }
@@ -195,7 +195,7 @@ class ThreadReadingTest {
     node.followed.add(root);
     node.connect();
     node.markers.put(root, node.event(node.reply(root, "only on db1")).index());
-    c.stream(new StreamEvent.PreferencesChanged());
+    c.stream(new StreamEvent.PreferencesChanged(0));
     node.settle();
     assertThat(c.screen()).contains("1 reply, last").doesNotContain("1!");
   }
@@ -440,7 +440,7 @@ class ThreadReadingTest {
 
   private void listMentions(int count) {
     node.mentions.put(root, count);
-    c.stream(new StreamEvent.PreferencesChanged());
+    c.stream(new StreamEvent.PreferencesChanged(0));
     node.settle();
   }
 
@@ -474,7 +474,8 @@ class ThreadReadingTest {
     replies(40);
     long mention = node.event(node.reply(root, "@ann look")).index();
     replies(40);
-    node.connect().press(THREAD).c.stream(new StreamEvent.PreferencesChanged()).press(Key.Name.END);
+    node.connect().press(THREAD).c.stream(new StreamEvent.PreferencesChanged(0))
+        .press(Key.Name.END);
     assertThat(c.model.chat().shown().reading().seen()).isEqualTo(mention - 1);
   }
 
