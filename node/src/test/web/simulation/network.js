@@ -151,7 +151,9 @@ export class Network {
   /** Sends the page up to so many events, and the sign of life that tells it that it is online. */
   push(most) {
     for (const stream of this.streams.filter(({ isOpen, reader }) => isOpen && reader)) {
-      stream.waiting.push(...stream.node.events.filter(({ id }) => id > stream.position).filter(stream.carries));
+      const { events } = stream.node;
+      const fresh = events.slice(events.findLastIndex(({ id }) => id <= stream.position) + 1);
+      stream.waiting.push(...fresh.filter(stream.carries));
       stream.position = Math.max(stream.position, stream.node.index);
       const frame = ({ id, type, data }) => `id: ${id}\nevent: ${type}\ndata: ${JSON.stringify(data)}\n\n`;
       stream.reader({ value: stream.waiting.splice(0, most).map(frame).join('') + SIGN_OF_LIFE });

@@ -23,6 +23,23 @@ const isUnseenEdit = ({ index, message }, seen) => index !== message.index && in
 const causeOf = ({ user, text, quoted }) =>
   user === READER ? undefined : text.includes(`@${READER}`) ? 'mention' : quoted?.user === READER ? 'reply' : undefined;
 
+/** Declares the fields that are set later, because objects of one shape are much faster to read. */
+class Message {
+  reactions = {};
+  replies = [];
+  cause;
+  deleted;
+  editedAt;
+  unreportedAt;
+  pinned;
+  followed;
+  following;
+  marker;
+  threadVersion;
+  /** The cached result of `line`. */
+  stated;
+}
+
 export class SimulatedNode {
   index = 1;
   /** Rooms, deleted ones too, and the direct conversation with bob. */
@@ -47,7 +64,7 @@ export class SimulatedNode {
 
   add(fields) {
     const conversation = { formerNames: [], messages: [], items: [], marker: 0, since: 0, readable: true, ...fields };
-    Object.assign(conversation, { joined: true, topic: '', level: fields.direct ? 'all' : 'mentions' });
+    Object.assign(conversation, { byId: new Map(), joined: true, topic: '', level: fields.direct ? 'all' : 'mentions' });
     this.conversations.push(conversation);
     return conversation;
   }
@@ -60,8 +77,8 @@ export class SimulatedNode {
   /** Answers a request. A change gets the next index. */
   request({ user, method, path, body = {} }) {
     const [route, search] = path.split('?');
-    const query = Object.fromEntries(new URLSearchParams(search));
-    const [, , resource, name, ...rest] = route.split('/').map(decodeURIComponent);
+    const query = search ? Object.fromEntries(new URLSearchParams(search)) : {};
+    const [, , resource, name, ...rest] = decodeURIComponent(route).split('/');
     if (method !== 'GET') this.index++;
     if (route === '/chat') return this.inConversation(user, 'PUT', this.named(body.room), ['messages', body.id], body);
     if (resource === 'messages') return this.find(Number(name));
@@ -88,7 +105,7 @@ export class SimulatedNode {
     if (part === 'members') return this.admit(where, user, method === 'PUT');
     if (part === 'read-marker') return this.read(where, body);
     if (!id) return ok({ ...this.page(this.history(where, query), query), conversationId: where.id });
-    const message = where.messages.find((one) => one.id === id);
+    const message = where.byId.get(id);
     if (method === 'PUT' && !action) return message ? ok({ index: message.index }) : this.post(where, user, id, body);
     const root = message?.root ?? message;
     if (action === 'replies' || action === 'read-marker') {
@@ -192,12 +209,13 @@ export class SimulatedNode {
 
   post(where, user, id, { text, replyTo, thread, files, alsoInRoom, conversationId = where.id }) {
     if (conversationId !== where.id) return refused(409, 'conversation-changed');
-    const [quoted, root] = [replyTo, thread].map((wanted) => where.messages.find((one) => one.id === wanted));
+    const [quoted, root] = [replyTo, thread].map((wanted) => where.byId.get(wanted));
     if (replyTo && (!quoted || quoted.deleted)) return refused(404, 'unknown-message');
     if (thread && (!root || (root.deleted && !hasReplies(root)))) return refused(404, 'unknown-thread');
     const { index } = this;
-    const message = { index, id, where, user, text, quoted, root, alsoInRoom, reactions: {}, replies: [] };
+    const message = Object.assign(new Message(), { index, id, where, user, text, quoted, root, alsoInRoom });
     Object.assign(message, { firstText: text, files: files?.map((file) => ({ id: file })) });
+    where.byId.set(id, message);
     this.byIndex.set(index, message);
     where.messages.push(message);
     this.notify(message);
@@ -227,6 +245,7 @@ export class SimulatedNode {
   }
 
   change(type, message, user, data) {
+    message.stated = undefined;
     const name = message.where.direct ? `dm_${type.replace('message_', '')}` : type;
     return this.emit(name, message.where, { ...this.place(message.where, user), message: message.id, ...data });
   }
@@ -239,7 +258,7 @@ export class SimulatedNode {
     const answer = this.change('message_edit', message, message.user, {
       text,
       at: AT,
-      cause: this.line(message).cause,
+      cause: this.newLine(message).cause,
     });
     // The stream leaves out this edit, although it changes the counts.
     return cause && !message.cause && !message.where.joined ? this.emit('preferences') : answer;
@@ -275,9 +294,9 @@ export class SimulatedNode {
     [...this.reminders.values()].filter(({ message }) => !message.deleted && this.readable().includes(message.where));
 
   find(index) {
-    const all = this.readable().flatMap(({ messages }) => messages);
-    const message = all.find((one) => one.index === index && !one.deleted);
-    return message ? ok(this.line(message)) : refused(404, 'unknown-message');
+    const message = this.messageAt(index);
+    const isReadable = message && !message.deleted && this.readable().includes(message.where);
+    return isReadable ? ok(this.line(message)) : refused(404, 'unknown-message');
   }
 
   read(where, { index: marker, conversationId = where.id, seen = Infinity }) {
@@ -322,6 +341,14 @@ export class SimulatedNode {
 
   /** Returns a message as the API states it now. */
   line(message) {
+    const { root, quoted, replies, following, where, stated } = message;
+    if (root || quoted || replies.length || following) return this.newLine(message);
+    // Any other message depends only on its room's name and on its own changes.
+    if (!stated || stated.room !== where.name) message.stated = this.newLine(message);
+    return message.stated;
+  }
+
+  newLine(message) {
     const { index, id, where, user, text, deleted, editedAt, quoted, root, alsoInRoom, reactions } = message;
     const line = { index, id, type: where.direct ? 'dm' : 'chat', at: AT, text, deleted };
     const { pinned, files, cause = message.followed ? 'thread' : undefined } = message;
@@ -462,7 +489,7 @@ export class SimulatedNode {
       }
       if (type === 'reminder' && !this.reminded().some(({ index, read }) => index === event.id && !read)) return [];
       if (where && (where.deleted || !where.readable) && !type.startsWith('room_')) return [];
-      const about = message ?? where?.messages.find(({ id }) => id === data.message);
+      const about = message ?? where?.byId.get(data.message);
       if (about && !type.endsWith('_delete') && !isStored(about)) return [];
       if (about?.root && data.root) data.root = this.rootOf(about.root);
       if (type === 'room_add' && where.deleted && !where.private)

@@ -109,7 +109,7 @@ export class Page {
       },
     };
     for (const [name, value] of Object.entries(globals))
-      Object.defineProperty(globalThis, name, { value, configurable: true });
+      Object.defineProperty(globalThis, name, { value, configurable: true, writable: true });
   }
 
   dispatch = (message, handlers) => {

@@ -14,10 +14,8 @@ export class Referee {
   ids = 0;
   /** The conversation in which each word was typed. */
   words = new Map();
-  /** Indexes of the messages that were on the screen. */
-  shown = new Set();
-  /** The texts that they had then, each after its index. */
-  shownTexts = new Set();
+  /** The texts with which each message was on the screen, by its index. */
+  shown = new Map();
   /** Indexes of the items of Activity that were clicked. */
   opened = new Set();
   /** Up to which index the reader has marked each conversation as read. */
@@ -63,8 +61,8 @@ export class Referee {
   }
 
   saw({ index, text }) {
-    this.shown.add(index);
-    this.shownTexts.add(`${index} ${text}`);
+    if (!this.shown.has(index)) this.shown.set(index, new Set());
+    this.shown.get(index).add(text);
   }
 
   /** Activity shows the text of an item. */
@@ -108,7 +106,7 @@ export class Referee {
         this.check(() => assert.ok(!read || this.opened.has(index), `read unseen: reminder ${index} by ${path}`));
       const passed = unread.filter(({ read }) => read);
       for (const { index, message, texts } of passed) {
-        const wasShown = texts.some((text) => this.shownTexts.has(`${message.index} ${text}`));
+        const wasShown = texts.some((text) => this.shown.get(message.index)?.has(text));
         this.check(() =>
           assert.ok(wasShown || index <= this.dismissedTo.get(message.where), `read unseen: mention ${index}`),
         );
@@ -227,8 +225,8 @@ export class Referee {
     const present = (list) =>
       list.filter(({ deleted, index }) => !deleted || this.node.summary(this.node.messageAt(index)).replies);
     assert.deepEqual(
-      present(lines).map((line) => looks(model, line)),
-      present(expected).map((line) => looks(null, line)),
+      present(lines).map((line) => (summaryOf(model, line) === line ? ownLooks(line) : looks(model, line))),
+      present(expected).map(ownLooks),
       `stale message: in ${name}`,
     );
     for (const line of lines.filter((one) => summaryOf(model, one).replies)) {
@@ -248,9 +246,8 @@ export class Referee {
       const { messages } = kind === 'direct' ? this.node.direct : this.node.named(name);
 
       const stated = (index) => this.node.line(this.node.messageAt(index));
-      const texts = (line) => looks(null, line);
       for (const line of lines) {
-        if (!line.deleted) assert.deepEqual(texts(line), texts(stated(line.index)), `stale copy: in ${key}`);
+        if (!line.deleted) assert.equal(ownLooks(line), ownLooks(stated(line.index)), `stale copy: in ${key}`);
         else assert.ok(!line.text && stated(line.index).deleted, `stale copy: deleted in ${key}`);
       }
       const latest = messages.slice(-Math.min(this.node.pageSize, MAX_LINES)).filter(({ deleted }) => !deleted);
@@ -337,6 +334,14 @@ export class Referee {
     this.count('mention in an unjoined room', !joined, number);
     return number;
   }
+}
+
+const knownLooks = new WeakMap();
+
+/** Most messages are the same objects at the next comparison. */
+function ownLooks(line) {
+  if (!knownLooks.has(line)) knownLooks.set(line, looks(null, line));
+  return knownLooks.get(line);
 }
 
 function looks(model, line) {

@@ -17,6 +17,7 @@ import { act } from './reader.js';
 import { Referee } from './referee.js';
 
 const STEPS = 400;
+const COPY_KEY = String(COPY);
 
 /** What the invariants are about. With --complete, the seeds must reach each of these. */
 const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoined room, message read, mention read,
@@ -91,7 +92,7 @@ async function simulate(seed, trace) {
     network.offline = dice.chance(0.2);
   }
 
-  const storedCopy = () => page.profile.items.get(String(COPY))?.[1];
+  const storedCopy = () => page.profile.items.get(COPY_KEY)?.[1];
   const use = () => (page.model.started || page.model.copiedAt) && act(page, dice, referee);
 
   function change(choose = randomChange) {
