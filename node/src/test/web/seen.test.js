@@ -108,3 +108,36 @@ test('idle people are listed apart, unless the node is too old to name them', ()
   assert.match(listed(['bob']), /^Here now, 1 carl .* Idle, 1 bob$/);
   assert.match(listed(undefined), /^Here now, 2 bob carl /);
 });
+
+const direct = (type, index, more) => [type, { index, from: 'bob', to: 'ann', ...more }];
+const UNREAD = [3, 4].map((index) => direct('dm', index, { id: `m${index}`, text: 'secret' }));
+
+test('a notification follows the edits and the deletion of its message while others are unread', async (t) => {
+  const page = loaded(t);
+  [page.model] = receive(page.model, ...UNREAD);
+  const indicate = indicators(page.current);
+  page.fire('message', { data: { shown: [{ tag: '@bob', chat: '@bob', line: { id: 'm4', index: 4 } }] } });
+  for (const event of [
+    direct('dm_edit', 5, { message: 'm4', text: 'corrected' }),
+    direct('dm_edit', 6, { message: 'm3', text: 'another message' }),
+    direct('dm_edit', 7, { message: 'm4', text: 'another conversation', from: 'carl' }),
+    direct('dm_delete', 8, { message: 'm4' }),
+  ]) {
+    [page.model] = receive(page.model, event);
+    indicate();
+  }
+  await settle();
+  assert.deepEqual(
+    page.toWorker.flatMap(({ revise }) => revise?.text ?? []),
+    ['corrected', 'Message deleted'],
+  );
+});
+
+test('a text that is deleted before its notification appears is never shown', async (t) => {
+  const page = loaded(t);
+  const [model, commands] = receive(page.model, ...UNREAD, direct('dm_delete', 5, { message: 'm4' }));
+  page.model = model;
+  notifier(page.current, () => {})(commands.findLast((command) => command.do === 'notify'));
+  await page.runTimers();
+  assert.equal(page.toWorker[0].news.text, 'Message deleted');
+});

@@ -241,3 +241,19 @@ test('a push adds to the number on the icon if it is a mention or a direct messa
   await send('message', { data: { badge: { count: 0, cursor: 11 } } });
   assert.deepEqual(phone.badges, [2, 3, 4, 0]);
 });
+
+for (const safari of [false, true]) {
+  test(`a revision silently replaces only an older text of its own message${safari ? ' in Safari' : ''}`, async () => {
+    const phone = browser({ safari });
+    const send = phone.start();
+    const revise = (id, revisedAt, text) => send('message', { data: { revise: { tag: '@ann', line: { id }, revisedAt, text } } });
+    await revise('m1', 8, 'dismissed');
+    await send('push', pushed('m2'));
+    await revise('m2', 10, 'corrected');
+    await revise('m2', 9, 'from a lagging tab');
+    await revise('m1', 11, 'replaced');
+    phone.clock.time += 31_000;
+    await listed(send);
+    assert.deepEqual([bodies(phone), phone.heard], [['corrected'], ['ann: text of m2']]);
+  });
+}

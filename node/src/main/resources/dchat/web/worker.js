@@ -62,6 +62,7 @@ addEventListener('message', (event) => {
   if (event.data.list) event.waitUntil(inTurn(() => list(event.source, event.data.isRetry)));
   if (event.data.opened) event.waitUntil(inTurn(async () => (await caches.open(SHOWN)).delete('/tap')));
   if (event.data.close) event.waitUntil(inTurn(() => closeRead(event.data.close)));
+  if (event.data.revise) event.waitUntil(inTurn(() => revise(event.data.revise)));
   if (event.data.badge) event.waitUntil(inTurn(() => keepBadge(event.data.badge)));
 });
 // Every push must show a notification. Safari ends the subscription after three that don't.
@@ -117,7 +118,7 @@ async function raiseBadge({ chat, cause = 'thread', index }) {
 }
 
 /** A push has no `tab`. */
-async function show({ chat, user, reminder, text = reminder ? 'A saved message' : 'New message', id, index, thread, cause }, tab) {
+async function show({ chat, user, reminder, text = reminder ? 'A saved message' : 'New message', id, index, thread, cause, revisedAt }, tab) {
   const pages = await clients.matchAll({ type: 'window' });
   // The focused tab gets the message too, and only it knows whether anybody has seen it.
   const focused = pages.filter((page) => page.focused);
@@ -134,7 +135,7 @@ async function show({ chat, user, reminder, text = reminder ? 'A saved message' 
   const { title, body, data } = shown ?? {
     title: (reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
     body: text.slice(0, 200),
-    data: { chat, line: { id, index }, thread, reminder },
+    data: { chat, line: { id, index }, thread, reminder, revisedAt },
   };
   if (!REPLACES) for (const one of earlier) one.close();
   await registration.showNotification(title, { body, tag, icon: ICON, data, ...(fresh ? { renotify: true } : { silent: true }) });
@@ -148,7 +149,8 @@ const REPLACES = 'renotify' in (globalThis.Notification?.prototype ?? {});
 const TAP_TIMEOUT = 30_000;
 
 const indexOf = ({ data }) => data?.line?.index ?? 0;
-const newestFirst = async (filter) => [...await registration.getNotifications(filter)].sort((a, b) => indexOf(b) - indexOf(a));
+const revisionOf = ({ data }) => data?.revisedAt ?? 0;
+const newestFirst = async (filter) => [...await registration.getNotifications(filter)].sort((a, b) => indexOf(b) - indexOf(a) || revisionOf(b) - revisionOf(a));
 
 /** Sends a page any tap that it has missed, and the newest notification of each tag. Closes the others. */
 async function list(page, isRetry) {
@@ -165,6 +167,16 @@ async function list(page, isRetry) {
 /** A newer message may have replaced the notification meanwhile. */
 async function closeRead({ tag, line }) {
   for (const shown of await registration.getNotifications({ tag })) if (indexOf(shown) <= (line?.index ?? 0)) shown.close();
+}
+
+/** Replaces the text of an edited or deleted message, unless its notification is gone or another tab was faster. */
+async function revise({ tag, line, text, revisedAt }) {
+  const [shown] = await newestFirst({ tag });
+  if (shown?.data?.line?.id !== line.id || revisionOf(shown) >= revisedAt) return;
+  const data = { ...shown.data, revisedAt };
+  if (!REPLACES) shown.close();
+  await registration.showNotification(shown.title, { body: text.slice(0, 200), tag, icon: ICON, data, silent: true });
+  for (const page of await clients.matchAll({ type: 'window' })) page.postMessage({ shown: [{ ...data, tag }] });
 }
 
 addEventListener('notificationclick', (event) => {

@@ -10,7 +10,7 @@ import { titleOf } from '../accounts/directory.js';
 import { conversationOf } from '../state/conversation.js';
 import { calls, hasUnread } from '../state/model.js';
 import { MAIN } from '../state/panes.js';
-import { closeNotifications, isObsolete, tellWorker, track } from './shown.js';
+import { closeNotifications, isObsolete, reviseNotifications, tellWorker, track } from './shown.js';
 
 /** A message that arrives on the screen is read a frame later, and shouldn't flash in the title. */
 const DELAY = 100;
@@ -28,6 +28,7 @@ export function indicators(current) {
     document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${place} – DChat`;
     showBadge(model);
     closeNotifications((one) => isObsolete(model, one));
+    reviseNotifications(model);
   }
   navigator.serviceWorker?.addEventListener('message', ({ data }) => {
     for (const one of data.shown ?? []) track(one);

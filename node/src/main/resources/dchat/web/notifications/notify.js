@@ -2,7 +2,7 @@
 /** Notifications about messages that nobody sees. Phones allow only a service worker to show them. */
 
 import { isSilent } from './push.js';
-import { isObsolete, tellWorker, track } from './shown.js';
+import { isObsolete, revisionOf, tellWorker, track } from './shown.js';
 import { noteInput } from '../page/attention.js';
 import { conversationOf, isGroup } from '../state/conversation.js';
 import { isLooking } from '../state/model.js';
@@ -13,7 +13,7 @@ import { openThread, panesOn } from '../state/panes.js';
 const TOGETHER = 400;
 
 /**
- * @typedef {{chat: Key, user: string, text: string, id: string, index: number, thread?: string, reminder?: number}} News
+ * @typedef {{chat: Key, user: string, text: string, id: string, index: number, thread?: string, reminder?: number, revisedAt?: number}} News
  * @typedef {(chat: Key, line: {id: string, index: number, thread?: string}) => void} Open
  */
 
@@ -43,9 +43,10 @@ export function notifier(model, open) {
     latest.delete(tagOf(news));
     const worker = (await navigator.serviceWorker?.getRegistration())?.active;
     if (isSeen(model(), news)) return;
+    const current = { ...news, ...revisionOf(model(), news.chat, news.id) };
     // The worker knows whether another tab has the focus, and what this browser has shown already.
-    if (worker) worker.postMessage({ news });
-    else showAlone(news, tapped);
+    if (worker) worker.postMessage({ news: current });
+    else showAlone(current, tapped);
   }
 }
 
@@ -64,7 +65,7 @@ function showAlone(news, open) {
   const user = (news.reminder ? 'Reminder: ' : '') + news.user;
   try {
     const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: tagOf(news) });
-    track({ tag: note.tag, chat, line: { id, index }, thread, reminder: news.reminder }, () => note.close());
+    track({ tag: note.tag, chat, line: { id, index }, thread, reminder: news.reminder, revisedAt: news.revisedAt }, note);
     note.onclick = () => {
       window.focus();
       open(chat, { id, index, thread });

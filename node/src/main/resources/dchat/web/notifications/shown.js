@@ -1,31 +1,54 @@
 // @ts-check
 /**
- * Closes notifications once their messages have been read, on any device.
+ * Closes notifications once their messages have been read, on any device, and updates their texts until then.
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Model } from '../state/model.js'
- * @typedef {{tag: string, chat?: Key, line?: {id: string, index: number}, thread?: string, reminder?: number}} Shown
+ * @typedef {{tag: string, chat?: Key, line?: {id: string, index: number}, thread?: string, reminder?: number, revisedAt?: number}} Shown
  */
 
 import { presentKey } from '../rooms/renaming.js';
+import { chatIn, isRevision } from '../state/lines.js';
 import { chatOf } from '../state/model.js';
 import { openThread } from '../state/panes.js';
 
-/** This browser's notifications, by tag. @type {Map<string, Shown & {close: () => void}>} */
+/** This browser's notifications, by tag. @type {Map<string, {one: Shown, own?: Notification}>} */
 const shown = new Map();
 
 /** @param {object} message */
 export const tellWorker = (message) =>
   navigator.serviceWorker?.ready.then(({ active }) => active?.postMessage(message));
 
-/** @param {Shown} one @param {() => void} close */
-export const track = (one, close = () => tellWorker({ close: one })) => shown.set(one.tag, { ...one, close });
+/** @param {Shown} one @param {Notification} [own] if the page has shown it without a worker */
+export const track = (one, own) => shown.set(one.tag, { one, own });
 
 /** @param {(one: Shown) => boolean} isDone */
 export function closeNotifications(isDone) {
-  for (const { tag, close } of [...shown.values()].filter(isDone)) {
-    shown.delete(tag);
-    close();
+  for (const { one, own } of shown.values()) {
+    if (!isDone(one)) continue;
+    shown.delete(one.tag);
+    if (own) own.close();
+    else tellWorker({ close: one });
+  }
+}
+
+/** Returns the text after a message's latest edit or its deletion. @param {Model} model @param {Key} chat @param {string} id */
+export function revisionOf(model, chat, id) {
+  const latest = model.journal.events.findLast(
+    (event) => event.data.message === id && isRevision(event) && chatIn(model, event.data) === presentKey(model, chat),
+  );
+  return latest && { text: latest.data.text ?? 'Message deleted', revisedAt: Number(latest.id) };
+}
+
+/** A notification also stands for earlier unread messages, so it outlasts the deletion of its own. @param {Model} model */
+export function reviseNotifications(model) {
+  for (const { one, own } of shown.values()) {
+    const revision = one.chat && one.line && revisionOf(model, one.chat, one.line.id);
+    if (!revision || revision.revisedAt <= (one.revisedAt ?? 0)) continue;
+    one.revisedAt = revision.revisedAt;
+    // Only a worker can tell whether it was dismissed, and a replacement would bring it back.
+    if (own) own.close();
+    else tellWorker({ revise: { ...one, ...revision } });
   }
 }
 
