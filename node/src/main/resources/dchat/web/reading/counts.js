@@ -112,8 +112,10 @@ export function withCounts(model, answer) {
     countedAt: cursor,
   };
   /** @type {Command[]} */ const commands = [];
-  // The answer may be ahead of the first message of a direct conversation.
-  for (const [key, { user, unread }] of entries) if (user && unread) next.chats[key] ??= newChat(key);
+  // A snapshot lists direct conversations only here. A later answer may be ahead of the first message of one.
+  for (const [key, { user, unread, lastIndex }] of entries)
+    if (user && (unread || !model.started))
+      next.chats[key] ??= { ...newChat(key), lastIndex: model.started ? 0 : lastIndex };
   for (const chat of Object.values(next.chats)) {
     const unlisted = personal && chat.kind === 'room' && { joined: false, marker: chat.marker, level: chat.level };
     // The answer may be ahead of a rename.

@@ -12,9 +12,6 @@
 
 export const MAX_UNREAD = 100;
 
-/** @param {Item} item */
-export const positionOf = (item) => item.messageIndex ?? item.index;
-
 /** A marker reads only these items. An edit may have come after its message was shown. @param {Item} item */
 export const isOriginal = (item) => item.index === item.messageIndex;
 
@@ -24,7 +21,7 @@ export const unreadSets = (unreadIndexes, mentionItems) => ({
   mentionItems,
   unread: unreadIndexes.length,
   mentions: mentionItems.length,
-  firstMention: mentionItems.length && positionOf(mentionItems[0]),
+  firstMention: mentionItems.length && (mentionItems[0].messageIndex ?? mentionItems[0].index),
 });
 
 /** Reads an entry of /v1/unread. Nodes before 0.7.0 send only numbers. @param {any} entry @param {number} cursor */

@@ -8,7 +8,7 @@ import { RECOUNT, countedHere, withArrival, withChange, withCounts } from '../re
 import { withStart } from '../reading/screen.js';
 import { joined, withLocalSaved } from '../rooms/preferences.js';
 import { goneWords, hasText, lost, placed } from '../composer/writing.js';
-import { GENERAL, conversationOf, directKey, roomKey } from './conversation.js';
+import { GENERAL, conversationOf, roomKey } from './conversation.js';
 import { recorded } from './journal.js';
 import { asLine, changedBy, chatIn, isInRoom } from './lines.js';
 import { MAIN, isOpen, openThread, panesOn, turned, withPane, withThread } from './panes.js';
@@ -166,9 +166,6 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
     // Replies have taken the place of the room's messages, so a page is read when it is opened.
     if (own.length < Math.min(all.length, SCREENFUL)) chats[key].lines = [];
   }
-  for (const { user, lastIndex } of livingFirst(unread?.dms ?? [])) {
-    chats[directKey(user)] ??= { ...newChat(directKey(user)), lastIndex };
-  }
   // Only a copy of the chat, such as a restored backup, knows this session. So the texts were meant for it.
   const same = model.me?.token && model.cluster && model.cluster !== clusterId;
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
@@ -201,9 +198,6 @@ function withUnlisted(next, chat, { chats, me }) {
   // A room may be archived, which only a node can tell.
   return direct ? panesOn(next, chat).reduce((rest, { id }) => turned(rest, id, GENERAL), next) : next;
 }
-
-/** An account may have the name of a deleted one. @param {any[]} directs */
-const livingFirst = (directs) => [...directs].sort((a, b) => Number(a.gone ?? false) - Number(b.gone ?? false));
 
 /** @param {Model} model @param {any} data @returns {Result} */
 function cluster(model, { leader, term, node, nodes: members, publicNodes, clusterId, commitIndex = Infinity, behind, atRisk }) {
