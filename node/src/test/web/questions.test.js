@@ -10,6 +10,7 @@ test('a question says how many messages and people are concerned', () => {
   assert.match(deletingWords(room), /^12,345 messages by 12 people disappear.*30 days/);
   assert.match(erasingWords({ setting: 'retention', former: 'forever', begins: '2026-12-23T17:00:00Z', messages: 1, people: 1 }), /^1 message by 1 person will be erased/);
   assert.match(erasingWords({ setting: 'rooms.keep-deleted', former: '30d', begins: '2026-12-23T17:00:00Z', rooms: 2 }), /^2 deleted rooms/);
+  assert.match(erasingWords({ setting: 'retention', former: 'forever', begins: '2026-12-23T17:00:00Z', messages: 3, people: 1, attachments: 7 }), /^3 messages by 1 person and 7 attached files will/);
 });
 
 test('the last member learns that leaving deletes the room', () => {

@@ -37,11 +37,13 @@ export const leavingWords = (room) =>
  * @prop {number} [people]
  * @prop {number} [rooms]
  * @prop {number} [files]
+ * @prop {number} [attachments]   files that are erased with the messages
  */
 
 /** @param {Erasure} erasure */
-export const erasingWords = ({ begins, messages = 0, people = 0, rooms, files }) =>
-  `${rooms !== undefined ? count(rooms, 'deleted room') : files !== undefined ? count(files, 'file') : written({ messages, people })} will be erased for good, beginning ${momentOf(begins)}.`;
+export const erasingWords = ({ begins, messages = 0, people = 0, rooms, files, attachments }) =>
+  `${rooms !== undefined ? count(rooms, 'deleted room') : files !== undefined ? count(files, 'file') : written({ messages, people })}`
+  + `${attachments ? ` and ${count(attachments, 'attached file')}` : ''} will be erased for good, beginning ${momentOf(begins)}.`;
 
 /** @typedef {{title: string, words: string, done: string}} Question */
 
