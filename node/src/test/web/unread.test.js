@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readingEffects } from './reading/reading-effects.js';
-import { MEMBER, after, line, opened, receive, shown, snapshot } from './sample.js';
+import { MEMBER, after, line, opened, receive, sent, shown, snapshot } from './sample.js';
 import { calls, isBold, withChat } from './state/model.js';
 import { update } from './state/update.js';
 import { IN_THREAD, markerIn } from './threads/replies.js';
@@ -125,4 +125,11 @@ test('a conversation loads past a page of own messages to its first unread one',
   const page = { type: 'page', chat: '#general', place: 'after', lines: [line(8, { user: 'ann' })], more: true };
   const [, commands] = update(started({ marker: 7, unread: 1, unreadIndexes: [9] }), page);
   assert.deepEqual(commands, [{ do: 'load', chat: '#general', newer: true }]);
+});
+
+test('a post joins its room even if the stream has left that room before it is stored', () => {
+  const model = after(started({ joined: false }), sent('hello', { who: 'ann' }), { type: 'open', chat: '#ops' });
+  const requests = (change) => update(model, { type: 'delivery', id: 'x1', change })[1].map(({ call }) => call.path);
+  assert.deepEqual(requests({ state: 'rejected' }), []);
+  assert.deepEqual(requests({ state: 'sent', index: 10 }), ['/v1/rooms/general/members/me']);
 });

@@ -11,6 +11,7 @@ import { GENERAL, conversationOf } from '../state/conversation.js';
 import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, panesOn, threadOf, threadOfDraft, threadPane, turned, withPane, withThread } from '../state/panes.js';
 import { caughtUp } from '../reading/screen.js';
 import { followRenames, sharedId } from '../rooms/renaming.js';
+import { joined } from '../rooms/preferences.js';
 import { findMissing } from '../rooms/archiving.js';
 import { withOpened } from '../threads/threads.js';
 /** @import { Key } from '../state/conversation.js' */
@@ -276,7 +277,10 @@ export const WRITING = {
     if (change.state === 'asking' && !isOpen(model, line.chat)) {
       return { ...withLine(model, id, change), notice: `Your message to ${line.chat} isn’t sent yet. Go there to confirm it.` };
     }
-    return withoutPassed(withLine(model, id, change));
+    const next = withoutPassed(withLine(model, id, change));
+    // The stream has an unjoined room's messages only while it is open, so joining can't wait for the event.
+    const joins = change.state === 'sent' && !line.kind && (!line.thread || line.alsoInRoom) && !chatOf(model, line.chat).gone;
+    return joins && chatOf(model, line.chat).joined === false ? joined(next, line.chat) : next;
   },
 
   /** Sends a refused line again, or one that the reader has written under another name. */
