@@ -78,8 +78,8 @@ export class Deliveries {
     for (const [id, { kind, index, isRefused, isOptional, isWithdrawn }] of this.meant) {
       const isShown = outbox.some((one) => one.id === id && one.state === 'rejected');
       assert.ok(index || isRefused || isOptional, `never sent: ${kind} ${id}`);
-      if (index && isRefused) continue;
-      assert.equal(isShown, Boolean(isRefused && !isWithdrawn && /post|edit/.test(kind)), `wrong rejection: ${id}`);
+      const isRejected = Boolean(isRefused && !index && !isWithdrawn && /post|edit/.test(kind));
+      assert.equal(isShown, isRejected, `wrong rejection: ${id}`);
     }
   }
 }

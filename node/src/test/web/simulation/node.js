@@ -30,7 +30,8 @@ class Message {
   cause;
   deleted;
   editedAt;
-  unreportedAt;
+  /** The texts that edits have replaced without an event, and when. */
+  unreported = [];
   pinned;
   followed;
   following;
@@ -38,6 +39,24 @@ class Message {
   threadVersion;
   /** The cached result of `line`. */
   stated;
+}
+
+class Conversation {
+  formerNames = [];
+  messages = [];
+  byId = new Map();
+  items = [];
+  marker = 0;
+  since = 0;
+  readable = true;
+  joined = true;
+  topic = '';
+  name;
+  direct;
+  private;
+  deleted;
+  joinIndex;
+  hasLevel;
 }
 
 export class SimulatedNode {
@@ -63,8 +82,7 @@ export class SimulatedNode {
   }
 
   add(fields) {
-    const conversation = { formerNames: [], messages: [], items: [], marker: 0, since: 0, readable: true, ...fields };
-    Object.assign(conversation, { byId: new Map(), joined: true, topic: '', level: fields.direct ? 'all' : 'mentions' });
+    const conversation = Object.assign(new Conversation(), fields, { level: fields.direct ? 'all' : 'mentions' });
     this.conversations.push(conversation);
     return conversation;
   }
@@ -252,7 +270,8 @@ export class SimulatedNode {
 
   edit(message, text) {
     const { cause } = message;
-    Object.assign(message, { text, editedAt: AT, unreportedAt: message.where.joined ? 0 : Date.now() });
+    const unreported = message.where.joined ? [] : [...message.unreported, { text: message.text, at: Date.now() }];
+    Object.assign(message, { text, editedAt: AT, unreported });
     this.notify(message);
     if (message.root && message.cause) this.follow(message.root, this.index - 1);
     const answer = this.change('message_edit', message, message.user, {

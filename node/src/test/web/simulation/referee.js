@@ -10,6 +10,9 @@ import { Deliveries, effectOf } from './deliveries.js';
 import { MAX_UNREAD, READER, keyOf } from './node.js';
 import { contentOf } from './writer.js';
 
+/** The stream has no edits of unjoined rooms, so a page polls each minute. The simulated clock jumps by up to 5 s. */
+const QUOTE_POLL = 65_000;
+
 export class Referee {
   ids = 0;
   /** The conversation in which each word was typed. */
@@ -163,11 +166,12 @@ export class Referee {
         assert.ok(!mentions.some((item) => item.message === message), `not read: mention ${index}`);
       }
     }
-    // The stream has no edits of other rooms, so a page polls for them each minute.
-    const isDue = (index) => Date.now() - (this.node.messageAt(index).unreportedAt ?? 0) > 65_000;
-    for (const index of page.links().filter(isDue)) {
+    for (const index of page.links()) {
       const { text } = this.node.find(index).data;
-      assert.equal(page.model.quotes.get(index)?.line?.text || undefined, text, `stale message: link to ${index}`);
+      const quoted = page.model.quotes.get(index)?.line?.text || undefined;
+      const awaitsPoll = (old) => old.text === quoted && Date.now() - old.at <= QUOTE_POLL;
+      if (!text || !this.node.messageAt(index).unreported.some(awaitsPoll))
+        assert.equal(quoted, text, `stale message: link to ${index}`);
       this.count('forwarded message', text);
     }
   }
@@ -203,15 +207,20 @@ export class Referee {
       const inRoom = where.messages.filter(({ root, alsoInRoom }) => !root || alsoInRoom);
       this.checkPart(model, chat.key, chat, inRoom, chat.key === main.chat && main);
       const thread = chat.key === main.chat && openThread(model);
-      const root = thread && !thread.gone && !thread.problem && where.messages.find(({ id }) => id === thread.id);
+      const root = thread && where.byId.get(thread.id);
       if (!root) continue;
+      assert.ok(!thread.gone || (root.deleted && !this.node.summary(root).replies), `missing thread: ${root.id}`);
+      // After a failed request, the pane shows the error and a button to try again.
+      if (thread.problem) continue;
       this.checkPart(model, `thread ${thread.id}`, thread, root.replies, thread);
       assert.deepEqual(looks(model, thread.root), looks(null, this.node.line(root)), `stale message: root ${root.id}`);
     }
     assert.equal(model.link.phase, 'live', 'stuck: not connected');
     assert.equal(model.fallback, null, 'stuck: in the offline copy');
-    // A reaction that changes nothing has no event, so it stays until the next one.
-    const waiting = model.outbox.filter(({ state, index }) => state !== 'rejected' && !(index > model.cursor));
+    // A stored change stays until the next event if it has none: it has changed nothing, or is in an unjoined room.
+    const hasEvent = (index) => this.node.events.some(({ id, joined }) => id === index && joined);
+    const isStored = ({ index }) => index > model.cursor && !hasEvent(index);
+    const waiting = model.outbox.filter((one) => one.state !== 'rejected' && !isStored(one));
     assert.deepEqual(waiting, [], 'stuck: the outbox');
   }
 
@@ -231,8 +240,11 @@ export class Referee {
     );
     for (const line of lines.filter((one) => summaryOf(model, one).replies)) {
       const root = this.node.messageAt(line.index);
-      if (root.following && isFollowing(model, line))
-        assert.equal(hasNew(model, line), this.node.threadCounts(root).length > 0, `wrong badges: thread ${root.id}`);
+      const isUnread = this.node.threadCounts(root).length > 0;
+      // Nodes don't count replies that arrived while the reader wasn't following, but a page marks them as new.
+      const hasUncounted =
+        !isFollowing(model, line) && root.replies.some((one) => one.user !== READER && !one.followed);
+      if (isUnread || !hasUncounted) assert.equal(hasNew(model, line), isUnread, `wrong badges: thread ${root.id}`);
     }
   }
 
