@@ -133,3 +133,8 @@ test('a post joins its room even if the stream has left that room before it is s
   assert.deepEqual(requests({ state: 'rejected' }), []);
   assert.deepEqual(requests({ state: 'sent', index: 10 }), ['/v1/rooms/general/members/me']);
 });
+
+test('an older node is asked again when a message arrives that its number was ahead of', () => {
+  const model = after(started({ marker: 7 }), counts({ marker: 9, unread: 1 }, { cursor: 10 }), shown(2, 7));
+  assert.equal(asks(receive(model, ['chat', line(10)])), true);
+});

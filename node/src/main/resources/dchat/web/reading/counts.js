@@ -184,7 +184,10 @@ export function withArrival(before, key, line) {
   if (!counts(model, line) || line.index <= chat.marker) return [model, []];
   const next = line.index > model.countedAt ? added(model, chat, line) : chat;
   const first = isWatching(model, key) && !calls ? { awaitsPaint: true } : { newAfter: line.index - 1 };
-  return [withChat(model, key, { ...next, ...(!chat.unread && first) }), notification(model, chat, line, calls)];
+  const commands = notification(model, chat, line, calls);
+  // An older node's number included this message, and may have been cleared before it arrived.
+  if (chat.lacksIndexes && line.index <= model.countedAt) commands.push(RECOUNT);
+  return [withChat(model, key, { ...next, ...(!chat.unread && first) }), commands];
 }
 
 /** Applies a marker, an edit or a deletion from the stream. @param {Model} model @param {any} data @param {StreamEvent} event @returns {Result} */
