@@ -54,7 +54,6 @@ public final class HttpListener {
   private final ActorSystem<?> system;
   private final ServerSettings settings;
   private final LongSupplier nanoTime;
-  private final boolean isEncrypted;
   private final Flow<HttpRequest, HttpResponse, NotUsed> handler;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
   private final BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> tls;
@@ -81,7 +80,6 @@ public final class HttpListener {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.handler = handler;
-    isEncrypted = engines.isPresent();
     // Only the Scala API lets requests know that they came over HTTPS.
     http =
         cast(
@@ -150,7 +148,7 @@ public final class HttpListener {
             BidiFlow.fromGraph(new LastResponse(connection.closing()))
                 .atop(http)
                 .atop(watching(connection))
-                .atop(isEncrypted ? tls.atop(limitingRecords()) : tls)
+                .atop(tls)
                 .atop(
                     BidiFlow.fromGraph(
                         new OrderlyClose(
@@ -168,12 +166,6 @@ public final class HttpListener {
             Flow.of(SslTlsOutbound.class).via(deadlinePassed.<SslTlsOutbound>flow()),
             () -> connection.responded().complete(Done.getInstance())),
         framing());
-  }
-
-  private static BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed>
-      limitingRecords() {
-    Flow<ByteString, ByteString, NotUsed> bytes = Flow.create();
-    return BidiFlow.fromFlows(bytes, bytes.takeWhile(new TlsRecordLimit()::allows));
   }
 
   private Flow<SslTlsInbound, SslTlsInbound, NotUsed> framing() {

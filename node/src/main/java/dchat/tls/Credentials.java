@@ -253,13 +253,24 @@ public final class Credentials {
    * host}.
    */
   public SSLEngine clientEngine(String host, int port) {
-    SSLEngine engine = current.context().createSSLEngine(host, port);
+    SSLEngine engine = verifyingEngine(current.context(), host, port);
+    engine.setEnabledProtocols(protocols());
+    return explaining(engine, host + ":" + port);
+  }
+
+  /** Returns an engine for a call to another program, which trusts the JDK's CAs. */
+  public static SSLEngine defaultClientEngine(String host, int port)
+      throws GeneralSecurityException {
+    return new RecordLimitingEngine(verifyingEngine(SSLContext.getDefault(), host, port));
+  }
+
+  private static SSLEngine verifyingEngine(SSLContext context, String host, int port) {
+    SSLEngine engine = context.createSSLEngine(host, port);
     engine.setUseClientMode(true);
     SSLParameters parameters = engine.getSSLParameters();
-    parameters.setProtocols(protocols());
     parameters.setEndpointIdentificationAlgorithm("HTTPS");
     engine.setSSLParameters(parameters);
-    return explaining(engine, host + ":" + port);
+    return engine;
   }
 
   /**
@@ -269,7 +280,7 @@ public final class Credentials {
   private SSLEngine explaining(SSLEngine engine, String other) {
     return switch (use) {
       case PEERS -> new ExplainingEngine(engine, other, warnings::warn);
-      case CLIENTS -> engine;
+      case CLIENTS -> new RecordLimitingEngine(engine);
     };
   }
 

@@ -18,6 +18,7 @@ import dchat.tls.TlsFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -28,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -157,6 +159,16 @@ class ThroughProxyTest {
   }
 
   @Test
+  void an_oversized_tls_record_ends_the_call() {
+    assertThat(results.get("oversized.test")).contains("TLS record");
+  }
+
+  @Test
+  void a_target_needs_a_certificate_for_its_name() {
+    assertThat(results.get("other.test")).contains("No subject alternative DNS name");
+  }
+
+  @Test
   void a_variable_for_other_programs_is_ignored() {
     assertThat(results).containsEntry("socks", "Optional.empty");
     assertThat(output).contains("HTTPS_PROXY is ignored");
@@ -214,6 +226,11 @@ class ThroughProxyTest {
           .write(
               ("HTTP/1.1 " + status + "\r\nContent-Length: 0\r\n\r\n")
                   .getBytes(StandardCharsets.US_ASCII));
+      if (wanted.startsWith("oversized")) {
+        client.getInputStream().skipNBytes(1);
+        client.getOutputStream().write(Arrays.copyOf(new byte[] {22, 3, 3, 0x70, 0}, 30_000));
+        return client.getInputStream().transferTo(OutputStream.nullOutputStream());
+      }
       Thread.startVirtualThread(
           () -> untilClosed(() -> target.getInputStream().transferTo(client.getOutputStream())));
       return client.getInputStream().transferTo(target.getOutputStream());
@@ -240,6 +257,7 @@ class ThroughProxyTest {
           HttpSettings.from(
               http(
                   "hooks.allowed-targets = [\"https://named.test\", \"https://denied.test\","
+                      + " \"https://oversized.test\", \"https://other.test\","
                       + " \"https://endless.test\", \"https://*.any.test\"]"));
       OutboundProxy proxy = settings.outboundProxy();
       proxy.log();
@@ -260,7 +278,15 @@ class ThroughProxyTest {
       var system = ActorSystem.create(Behaviors.empty(), "calls");
       var client = new TargetClient(system, settings.hookTargets(), proxy, Runnable::run);
       for (String host :
-          List.of("named", "denied", "endless", "public.any", "private.any", "unknown.any")) {
+          List.of(
+              "named",
+              "denied",
+              "endless",
+              "public.any",
+              "private.any",
+              "unknown.any",
+              "other",
+              "oversized")) {
         print(host + ".test", () -> post(client, URI.create("https://" + host + ".test")));
       }
       Runtime.getRuntime().halt(0);

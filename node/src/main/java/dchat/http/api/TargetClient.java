@@ -3,6 +3,7 @@ package dchat.http.api;
 import dchat.net.ProxyRules;
 import dchat.service.ClientSockets;
 import dchat.service.OutboundProxy;
+import dchat.tls.Credentials;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -18,6 +19,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.impl.engine.client.HttpsProxyGraphStage;
 import org.apache.pekko.http.javadsl.ClientTransport;
+import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.OutgoingConnection;
 import org.apache.pekko.http.javadsl.OutgoingConnectionBuilder;
@@ -97,6 +99,8 @@ public final class TargetClient {
         Http.get(ClientSockets.of(system))
             .connectionTo(url.getHost())
             .toPort(AllowedTargets.port(url))
+            .withCustomHttpsConnectionContext(
+                ConnectionContext.httpsClient(Credentials::defaultClientEngine))
             .withClientConnectionSettings(
                 ClientConnectionSettings.create(ClientSockets.of(system))
                     .withUserAgentHeader(Optional.of(UserAgent.create("DChat")))
@@ -135,20 +139,24 @@ public final class TargetClient {
                             : CompletableFuture.completedFuture(server.get().address()))
                 .connectTo(host, port, settings, classic)
                 .limitWeighted(MAX_RECEIVED_BYTES, bytes -> (long) bytes.size());
-        if (server.isEmpty()) {
-          return socket;
-        }
-        // Given the name, the proxy would look it up again, and might get a private address.
-        CompletionStage<String> target =
-            allowed.names(url)
-                ? CompletableFuture.completedFuture(host)
-                : lookUp(url).thenApply(checked -> literal(checked.getAddress()));
-        return Flow.completionStageFlow(
-                target.thenApply(
-                    to -> tunnel(server.get(), to, port, settings).join(socket, Keep.right())))
-            .mapMaterializedValue(connected -> connected.thenCompose(Function.identity()));
+        return server.isEmpty()
+            ? socket
+            : Flow.completionStageFlow(
+                    proxyTarget(url, host)
+                        .thenApply(
+                            to ->
+                                tunnel(server.get(), to, port, settings)
+                                    .join(socket, Keep.right())))
+                .mapMaterializedValue(connected -> connected.thenCompose(Function.identity()));
       }
     };
+  }
+
+  /** Given a name, the proxy would look it up again, and might get a private address. */
+  private CompletionStage<String> proxyTarget(URI url, String host) {
+    return allowed.names(url)
+        ? CompletableFuture.completedFuture(host)
+        : lookUp(url).thenApply(checked -> literal(checked.getAddress()));
   }
 
   /** Pekko's public transport for proxies opens its own socket, which has no limit. */

@@ -102,6 +102,21 @@ final class AwkwardBytes {
     return new Stretched("%x\r\n%s".formatted(size, "a".repeat(size)), "a", "\r\n0\r\n\r\n");
   }
 
+  /** Returns a TLS or SSL 2 record of any length, which may come after a valid greeting. */
+  Stretched tlsRecord() {
+    int length = random.nextInt(1 << (15 + random.nextInt(2)));
+    String header =
+        random.nextInt(5) == 0
+            ? twoBytes(0x8000 | length) + "\1\3\3"
+            : (char) (20 + random.nextInt(4)) + "\3\3" + twoBytes(length);
+    String before = random.nextBoolean() ? plain(clientHello()) : "";
+    return new Stretched(before + header + "a".repeat(length), "a", "");
+  }
+
+  private static String twoBytes(int number) {
+    return new String(new char[] {(char) (number >> 8), (char) (number & 0xff)});
+  }
+
   /** Its random parts differ between runs. */
   private static String clientHello() {
     try {

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * No bytes stop a node, whether they arrive at one of its ports or answer one of its calls. A
- * member can post meanwhile. Afterwards the node has its threads, descriptors and heap back, and
- * its log is short.
+ * member can post meanwhile. Afterwards the node is idle, has its threads, descriptors and heap
+ * back, and has a short log.
  *
  * <p>{@code -Ddchat.bytes.first} and {@code -Ddchat.bytes.seeds} choose the seeds of the long run.
  * {@code -Ddchat.bytes.minutes} ends it earlier, and {@code -Ddchat.bytes.verbose=true} prints each
@@ -100,6 +100,10 @@ class AwkwardBytesTest {
         }
       }
       assertThat(failures).isEmpty();
+      if (withTls) {
+        sendTlsRecords(chat, new Random(first));
+      }
+      node.awaitIdle();
       Usage after = awaitUsage(node, before);
       System.out.printf(
           "seeds %d to %d, TLS %s: from %s to %s, %d lines of log%n",
@@ -155,6 +159,24 @@ class AwkwardBytesTest {
       chat.post("hello");
     }
     node.awaitQuiet(longest);
+  }
+
+  /** Most seeds use a real TLS client, whose records are all valid. */
+  private static void sendTlsRecords(Surroundings chat, Random random) throws IOException {
+    ExposedNode node = chat.node();
+    var bytes = new AwkwardBytes(random, List.of(), text -> text);
+    List<Transmission> records =
+        Stream.generate(() -> Transmission.of(bytes.tlsRecord(), random))
+            .limit(DIFFERENT_MESSAGES)
+            .toList();
+    for (InetSocketAddress port :
+        Stream.concat(Stream.of(node.clientPort()), node.otherPorts().stream()).toList()) {
+      var crowd = new Crowd(port, Optional.empty(), records, false);
+      try (crowd) {
+        node.awaitIdle();
+        chat.post("hello");
+      }
+    }
   }
 
   private static Usage awaitUsage(ExposedNode node, Usage before) {

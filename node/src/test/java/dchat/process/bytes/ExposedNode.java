@@ -211,6 +211,11 @@ final class ExposedNode implements AutoCloseable {
                 || System.nanoTime() - begun > longest.toNanos());
   }
 
+  /** Fails if a thread never stops working. */
+  void awaitIdle() {
+    awaitQuiet(TIMEOUT.multipliedBy(2));
+  }
+
   /** Returns whether a thread is running or wants to. The JIT compilers stay busy for minutes. */
   private boolean isWorking() {
     try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid(), "task"))) {
