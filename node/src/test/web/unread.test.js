@@ -138,3 +138,14 @@ test('an older node is asked again when a message arrives that its number was ah
   const model = after(started({ marker: 7 }), counts({ marker: 9, unread: 1 }, { cursor: 10 }), shown(2, 7));
   assert.equal(asks(receive(model, ['chat', line(10)])), true);
 });
+
+test('an open thread leaves its root unread after that was marked so, until the conversation is opened again', () => {
+  const tell = (model, message) => update(model, { pane: 'thread/m2', ...message }, IN_THREAD);
+  const page = { type: 'page', place: 'latest', root: lines[0], lines: [], marker: 2 };
+  const [open] = tell(after(started(EDITED), { type: 'thread', thread: 'm2' }), page);
+  for (const model of [open, tell(open, shown(2, 2))[0]]) {
+    const marked = after(model, { type: 'mark-unread', chat: '#general', line: lines[0] });
+    assert.deepEqual(tell(marked, shown(2, 2))[1], []);
+    assert.equal(tell(after(marked, { type: 'open', chat: '#general' }), shown(2, 2))[1][0].do, 'read-items');
+  }
+});

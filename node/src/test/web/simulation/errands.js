@@ -76,6 +76,7 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle }
     else tell({ type: 'mark-unread', chat: chat.key, line });
     await calmDown();
     assert.equal((node.messageAt(line.index).root ?? here).marker, line.index - 1, 'not unread: the marked message');
+    assert.ok(!here.items.some(({ read, message }) => read && message?.id === line.id), 'not unread: its mention');
   }
 
   async function markRead() {

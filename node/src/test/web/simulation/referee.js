@@ -163,6 +163,8 @@ export class Referee {
             `not read: thread ${root.id}`,
           );
         assert.ok(first !== message, `not read: message ${index}`);
+        // What was marked as unread in the conversation stays so in its open thread.
+        if (page.model.panes[MAIN].held && (!root || message.alsoInRoom)) continue;
         assert.ok(!mentions.some((item) => item.message === message), `not read: mention ${index}`);
       }
     }

@@ -17,7 +17,7 @@ import { directKey, roomKey } from '../state/conversation.js';
 import { eventsAfter } from '../state/journal.js';
 import { asLine, chatIn, isArrival, isInRoom, isRevision } from '../state/lines.js';
 import { chatOf, isFollowed, isOther, isWatching, newChat, reloaded, withChat, withoutLines } from '../state/model.js';
-import { isOpen, panesOn, withPane } from '../state/panes.js';
+import { isOpen, panesOn, withPane, withThread } from '../state/panes.js';
 import { withThreadCounts } from '../threads/threads.js';
 import { MAX_UNREAD, isOriginal, setsIn, unreadAfter, unreadSets } from './unread.js';
 
@@ -208,5 +208,5 @@ export function withChange(model, data, event) {
 export function withMarkerBack(model, key, marker) {
   const next = withChat(model, key, { ...countedHere(model, chatOf(model, key), marker), seenTo: 0, newAfter: marker });
   const held = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: true, noted: null }), next);
-  return { ...held, marks: { ...held.marks, [key]: marker } };
+  return { ...withThread(held, { noted: null }), marks: { ...held.marks, [key]: marker } };
 }

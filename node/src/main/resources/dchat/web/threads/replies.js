@@ -12,7 +12,7 @@ import { counts, covers } from '../reading/counts.js';
 import { READING, hasSkipped, scrolledTo, shownItems } from '../reading/screen.js';
 import { unreadSets } from '../reading/unread.js';
 import { withoutKnown } from '../state/events.js';
-import { replayed } from '../state/lines.js';
+import { isInRoom, replayed } from '../state/lines.js';
 import { NOTHING_UNREAD, chatOf, isLooking, reloaded, withPage } from '../state/model.js';
 import { MAIN, draftKey, newPane, openThread, threadPane, withThread } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf, withKnown, withSummary, withoutRead } from './threads.js';
@@ -128,7 +128,8 @@ const HANDLERS = {
       ...chatOf(next, chat.key).mentionItems.filter((item) => item.messageIndex ?? item.isPlaceholder),
       ...(next.unreadThreads.find(({ id }) => id === thread.id)?.mentionItems ?? []),
     ];
-    const [noted, request] = shownItems(next, { ...chat, ...unreadSets([], mentionItems) }, thread);
+    const lines = model.panes[MAIN].held ? chat.lines.filter((line) => !isInRoom(line)) : chat.lines;
+    const [noted, request] = shownItems(next, { ...chat, lines, ...unreadSets([], mentionItems) }, thread);
     return request ? [withThread(next, { noted }), [...commands, request]] : [next, commands];
   },
 
