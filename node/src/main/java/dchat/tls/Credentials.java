@@ -261,7 +261,7 @@ public final class Credentials {
   /** Returns an engine for a call to another program, which trusts the JDK's CAs. */
   public static SSLEngine defaultClientEngine(String host, int port)
       throws GeneralSecurityException {
-    return new RecordLimitingEngine(verifyingEngine(SSLContext.getDefault(), host, port));
+    return new LimitingEngine(verifyingEngine(SSLContext.getDefault(), host, port));
   }
 
   private static SSLEngine verifyingEngine(SSLContext context, String host, int port) {
@@ -280,7 +280,7 @@ public final class Credentials {
   private SSLEngine explaining(SSLEngine engine, String other) {
     return switch (use) {
       case PEERS -> new ExplainingEngine(engine, other, warnings::warn);
-      case CLIENTS -> new RecordLimitingEngine(engine);
+      case CLIENTS -> new LimitingEngine(engine);
     };
   }
 

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLException;
  * certificate. Pekko logs nothing about that, and no trust manager is asked in these cases. The JDK
  * only tells them apart in the messages of its exceptions.
  */
-final class ExplainingEngine extends RecordLimitingEngine {
+final class ExplainingEngine extends LimitingEngine {
   private static final String ALERT = "Received fatal alert: ";
   private static final String NO_TLS = "nrecognized SSL message";
 

@@ -58,6 +58,31 @@ class CredentialsTest {
   }
 
   @Test
+  void key_updates_are_refused_only_if_their_answers_pile_up() throws Exception {
+    Credentials keys = peer(authority.issue(folder, "one"));
+    for (boolean clientAsks : new boolean[] {true, false}) {
+      Side client = new Side(keys.clientEngine(HOST, 1));
+      Side server = new Side(keys.serverEngine());
+      handshake(client.engine, server.engine);
+      Side asking = clientAsks ? client : server;
+      Side answering = clientAsks ? server : client;
+      for (int i = 0; i < 200; i++) {
+        asking.engine.beginHandshake();
+        asking.turn(answering);
+        answering.turn(asking);
+      }
+      for (int i = 0; i < 200; i++) {
+        asking.engine.beginHandshake();
+        asking.send(answering);
+      }
+      assertThatExceptionOfType(SSLException.class)
+          .isThrownBy(answering::receive)
+          .withMessageContaining("without reading");
+      assertThat(answering.engine.isInboundDone()).isTrue();
+    }
+  }
+
+  @Test
   void a_node_of_another_authority_is_refused_as_server_and_as_client() throws Exception {
     Credentials own = peer(authority.issue(folder, "own"));
     Credentials foreign =

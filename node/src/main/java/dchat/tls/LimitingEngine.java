@@ -10,19 +10,32 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
 
 /**
- * Refuses oversized TLS records. Every engine that Pekko gets must be one of these: the JDK waits
- * for records of up to 32 KiB, which don't fit into the buffer of Pekko's TLS stage, and that stage
- * then spins for ever.
+ * Adds two limits that Pekko's TLS stage lacks. Every engine that Pekko gets must be one of these.
+ *
+ * <ul>
+ *   <li>The JDK waits for records of up to 32 KiB. They don't fit into the stage's buffer, so it
+ *       would spin for ever.
+ *   <li>The stage keeps reading while it can't write. The JDK queues an answer of about 1 kB for
+ *       each key update, which would fill the heap.
+ * </ul>
  *
  * <p>All other calls go to the wrapped engine, except those for ALPN, which nodes don't use.
  */
-sealed class RecordLimitingEngine extends SSLEngine permits ExplainingEngine {
+sealed class LimitingEngine extends SSLEngine permits ExplainingEngine {
   /** With the header (RFC 5246, section 6.2.3). Pekko's buffer is a little larger. */
   private static final int MAX_RECORD_BYTES = 5 + (1 << 14) + 2048;
 
+  private static final int MAX_UNANSWERED_AS_SERVER = 256;
+
+  /** Leaves room for session tickets that arrive early. */
+  private static final int MAX_UNANSWERED_AS_CLIENT = 4 << 10;
+
   private final SSLEngine engine;
 
-  RecordLimitingEngine(SSLEngine engine) {
+  /** Bytes of control messages since the engine last had nothing to send. */
+  private int unanswered;
+
+  LimitingEngine(SSLEngine engine) {
     super(engine.getPeerHost(), engine.getPeerPort());
     this.engine = engine;
   }
@@ -30,9 +43,18 @@ sealed class RecordLimitingEngine extends SSLEngine permits ExplainingEngine {
   @Override
   public SSLEngineResult unwrap(ByteBuffer from, ByteBuffer[] to, int offset, int length)
       throws SSLException {
+    boolean isEstablished = engine.getHandshakeSession() == null;
     SSLEngineResult result = engine.unwrap(from, to, offset, length);
     if (result.getStatus() == Status.BUFFER_UNDERFLOW && from.remaining() >= MAX_RECORD_BYTES) {
       throw closed(new SSLException("it sent an oversized TLS record"));
+    }
+    if (isEstablished
+        && result.bytesProduced() == 0
+        && result.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+      unanswered += result.bytesConsumed();
+      if (unanswered > (getUseClientMode() ? MAX_UNANSWERED_AS_CLIENT : MAX_UNANSWERED_AS_SERVER)) {
+        throw closed(new SSLException("it sent TLS key updates without reading the answers"));
+      }
     }
     return result;
   }
@@ -53,7 +75,11 @@ sealed class RecordLimitingEngine extends SSLEngine permits ExplainingEngine {
   @Override
   public SSLEngineResult wrap(ByteBuffer[] from, int offset, int length, ByteBuffer to)
       throws SSLException {
-    return engine.wrap(from, offset, length, to);
+    SSLEngineResult result = engine.wrap(from, offset, length, to);
+    if (result.getHandshakeStatus() != HandshakeStatus.NEED_WRAP) {
+      unanswered = 0;
+    }
+    return result;
   }
 
   @Override
