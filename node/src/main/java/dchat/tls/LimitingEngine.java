@@ -30,6 +30,8 @@ sealed class LimitingEngine extends SSLEngine permits ExplainingEngine {
   /** Leaves room for session tickets that arrive early. */
   private static final int MAX_UNANSWERED_AS_CLIENT = 4 << 10;
 
+  private static final String NO_CIPHER_YET = "SSL_NULL_WITH_NULL_NULL";
+
   private final SSLEngine engine;
 
   /** Bytes of control messages since the engine last had nothing to send. */
@@ -43,7 +45,7 @@ sealed class LimitingEngine extends SSLEngine permits ExplainingEngine {
   @Override
   public SSLEngineResult unwrap(ByteBuffer from, ByteBuffer[] to, int offset, int length)
       throws SSLException {
-    boolean isEstablished = engine.getHandshakeSession() == null;
+    boolean isEstablished = !engine.getSession().getCipherSuite().equals(NO_CIPHER_YET);
     SSLEngineResult result = engine.unwrap(from, to, offset, length);
     if (result.getStatus() == Status.BUFFER_UNDERFLOW && from.remaining() >= MAX_RECORD_BYTES) {
       throw closed(new SSLException("it sent an oversized TLS record"));
