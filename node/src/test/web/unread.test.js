@@ -149,3 +149,10 @@ test('an open thread leaves its root unread after that was marked so, until the 
     assert.equal(tell(after(marked, { type: 'open', chat: '#general' }), shown(2, 2))[1][0].do, 'read-items');
   }
 });
+
+test('a late page from before a join is dropped, because the stream may have left out what followed it', () => {
+  const left = after(started({ joined: false }), { type: 'open', chat: '#ops' });
+  const page = { type: 'page', chat: '#general', place: 'latest', lines, since: 9 };
+  for (const join of [{ type: 'join', chat: '#general' }, counts({ joinIndex: 12 }, { cursor: 12 })])
+    assert.deepEqual(general(after(left, join, page)).lines, []);
+});

@@ -7,7 +7,7 @@ import { isInRoom, replayed } from './lines.js';
 import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from './model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
 import { GENERAL, conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
-import { MAIN, openThread, panesOn, turned, withPane } from './panes.js';
+import { MAIN, isOpen, openThread, panesOn, turned, withPane } from './panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
 import { RECOUNT, counts, withCounts } from '../reading/counts.js';
 import { READING, withNewLine, withStart } from '../reading/screen.js';
@@ -132,7 +132,9 @@ const HANDLERS = {
     // The reader has left an archived room meanwhile.
     if (!old) return model;
     const lines = replayed(model, chat, page, isInRoom);
-    if (!lines || (edge && !old.lines.some(({ index }) => index === edge))) return reloaded(model, chat);
+    // The stream leaves out a room that is neither open nor joined.
+    const hasGap = model.personal && old.kind === 'room' && !isOpen(model, chat) && page.since < (old.joinIndex ?? Infinity);
+    if (!lines || hasGap || (edge && !old.lines.some(({ index }) => index === edge))) return reloaded(model, chat);
     const known = old.kind === 'direct' && page.conversationId ? withChat(model, chat, { conversationId: page.conversationId }) : model;
     // The stream reports when a room's name changes hands, but not when an account's does.
     if (isOther(old, page)) {
