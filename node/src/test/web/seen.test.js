@@ -141,3 +141,26 @@ test('a text that is deleted before its notification appears is never shown', as
   await page.runTimers();
   assert.equal(page.toWorker[0].news.text, 'Message deleted');
 });
+
+test('without a worker, an edit replaces a notification unless it was dismissed', async (t) => {
+  const page = loaded(t);
+  const notes = [];
+  const value = class {
+    static permission = 'granted';
+    constructor(title, options) {
+      notes.push(Object.assign(this, options));
+    }
+    close() {}
+  };
+  Object.defineProperty(globalThis, 'Notification', { value });
+  delete navigator.serviceWorker;
+  [page.model] = receive(page.model, ...UNREAD);
+  notifier(page.current, () => {})({ chat: '@bob', ...UNREAD[1][1] });
+  await page.runTimers();
+  for (const index of [5, 6]) {
+    [page.model] = receive(page.model, direct('dm_edit', index, { message: 'm4', text: `edit ${index}` }));
+    indicators(page.current)();
+    notes.at(-1).onclose?.();
+  }
+  assert.deepEqual([notes.length, notes.at(-1).body, notes.at(-1).silent], [2, 'edit 5', true]);
+});

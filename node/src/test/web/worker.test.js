@@ -257,3 +257,10 @@ for (const safari of [false, true]) {
     assert.deepEqual([bodies(phone), phone.heard], [['corrected'], ['ann: text of m2']]);
   });
 }
+
+test('an edit does not reveal a text that the push has left out', async () => {
+  const phone = browser();
+  await phone.start()('push', pushed('m1', { text: undefined }));
+  await phone.start()('message', { data: { revise: { tag: '@ann', line: { id: 'm1' }, revisedAt: 8, text: 'secret' } } });
+  assert.deepEqual(bodies(phone), ['New message']);
+});

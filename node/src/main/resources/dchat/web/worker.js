@@ -118,7 +118,7 @@ async function raiseBadge({ chat, cause = 'thread', index }) {
 }
 
 /** A push has no `tab`. */
-async function show({ chat, user, reminder, text = reminder ? 'A saved message' : 'New message', id, index, thread, cause, revisedAt }, tab) {
+async function show({ chat, user, reminder, text, id, index, thread, cause, revisedAt }, tab) {
   const pages = await clients.matchAll({ type: 'window' });
   // The focused tab gets the message too, and only it knows whether anybody has seen it.
   const focused = pages.filter((page) => page.focused);
@@ -134,8 +134,8 @@ async function show({ chat, user, reminder, text = reminder ? 'A saved message' 
   const [shown] = fresh ? [] : earlier;
   const { title, body, data } = shown ?? {
     title: (reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
-    body: text.slice(0, 200),
-    data: { chat, line: { id, index }, thread, reminder, revisedAt },
+    body: text?.slice(0, 200) ?? (reminder ? 'A saved message' : 'New message'),
+    data: { chat, line: { id, index }, thread, reminder, revisedAt, hasText: text !== undefined },
   };
   if (!REPLACES) for (const one of earlier) one.close();
   await registration.showNotification(title, { body, tag, icon: ICON, data, ...(fresh ? { renotify: true } : { silent: true }) });
@@ -172,7 +172,8 @@ async function closeRead({ tag, line }) {
 /** Replaces the text of an edited or deleted message, unless its notification is gone or another tab was faster. */
 async function revise({ tag, line, text, revisedAt }) {
   const [shown] = await newestFirst({ tag });
-  if (shown?.data?.line?.id !== line.id || revisionOf(shown) >= revisedAt) return;
+  // A push without text keeps it off the lock screen.
+  if (!shown?.data?.hasText || shown.data.line.id !== line.id || revisionOf(shown) >= revisedAt) return;
   const data = { ...shown.data, revisedAt };
   if (!REPLACES) shown.close();
   await registration.showNotification(shown.title, { body: text.slice(0, 200), tag, icon: ICON, data, silent: true });

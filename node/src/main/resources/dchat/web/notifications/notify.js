@@ -66,10 +66,10 @@ function showAlone(news, open) {
   try {
     const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: tagOf(news) });
     track({ tag: note.tag, chat, line: { id, index }, thread, reminder: news.reminder, revisedAt: news.revisedAt }, note);
-    note.onclick = () => {
+    note.onclick = function () {
       window.focus();
       open(chat, { id, index, thread });
-      note.close();
+      this.close();
     };
   } catch {
     // Phones allow this only to service workers, which need a trusted certificate.

@@ -20,7 +20,10 @@ export const tellWorker = (message) =>
   navigator.serviceWorker?.ready.then(({ active }) => active?.postMessage(message));
 
 /** @param {Shown} one @param {Notification} [own] if the page has shown it without a worker */
-export const track = (one, own) => shown.set(one.tag, { one, own });
+export function track(one, own) {
+  shown.set(one.tag, { one, own });
+  if (own) own.onclose = () => shown.get(one.tag)?.own === own && shown.delete(one.tag);
+}
 
 /** @param {(one: Shown) => boolean} isDone */
 export function closeNotifications(isDone) {
@@ -46,9 +49,10 @@ export function reviseNotifications(model) {
     const revision = one.chat && one.line && revisionOf(model, one.chat, one.line.id);
     if (!revision || revision.revisedAt <= (one.revisedAt ?? 0)) continue;
     one.revisedAt = revision.revisedAt;
-    // Only a worker can tell whether it was dismissed, and a replacement would bring it back.
-    if (own) own.close();
-    else tellWorker({ revise: { ...one, ...revision } });
+    if (own) {
+      const next = new Notification(own.title, { body: revision.text.slice(0, 200), tag: one.tag, silent: true });
+      track(one, Object.assign(next, { onclick: own.onclick }));
+    } else tellWorker({ revise: { ...one, ...revision } });
   }
 }
 
