@@ -29,6 +29,8 @@ export function readingEffects(world, spread) {
   let due = Infinity;
   /** The index of the latest change from this page, which the stream may not have reached. */
   let written = 0;
+  /** Counts that were requested before a change from this page would undo it on the screen. */
+  let changes = 0;
 
   /** @param {number} delay */
   function recount(delay) {
@@ -36,12 +38,11 @@ export function readingEffects(world, spread) {
     clearTimeout(timer);
     due = Date.now() + delay;
     timer = setTimeout(async () => {
-      const after = Math.max(model().cursor, written);
+      const [after, before] = [Math.max(model().cursor, written), changes];
       due = Infinity;
       written = 0;
       const answer = model().me?.token ? await ask(api.unread(), { after }) : OBSOLETE;
-      // Counts from before a change would undo it on the screen.
-      if (answer.ok && answer.data.cursor >= written)
+      if (answer.ok && before === changes)
         dispatch({ type: 'unread', ...answer.data, pending: markers.after(answer.data.cursor) });
       else if (answer.passing) recount(RETRY + spread());
     }, delay);
@@ -50,6 +51,7 @@ export function readingEffects(world, spread) {
   /** @param {import('../api/client.js').Outcome} outcome */
   function changed(outcome) {
     written = Math.max(written, (outcome.ok && outcome.data?.index) || 0);
+    changes++;
     recount(TOGETHER);
   }
 
