@@ -5,6 +5,7 @@ import { Nodes } from './api/nodes.js';
 import { firstModel } from './state/model.js';
 import { Outbox } from './composer/outbox.js';
 import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed } from './sample.js';
+import { itemsOf } from './storage/keeper.js';
 import { update } from './state/update.js';
 
 // A long wait mustn't keep this process alive.
@@ -178,4 +179,11 @@ test('a refused file says why, and can be sent again', async () => {
   assert.deepEqual([page.outbox[0].state, page.outbox[0].reason, requests.length], ['rejected', 'The disk is full.', 1]);
   const again = await deliver(after(page, { type: 'retry', id: 'x1' }), () => ok);
   assert.deepEqual(again.requests[0].body.files, ['f1']);
+});
+
+test('a message that may be stored is sent again after a reload, even if its files are refused now', async () => {
+  const { page } = await deliver(withFile('f1', 10), () => new Promise(() => {}), (now) => now.outbox[0].uploaded);
+  const reloaded = { ...page, outbox: [itemsOf(page)[0][1]] };
+  const again = await deliver(reloaded, () => ok, undefined, async () => outcomeOf(problem(507, 'The disk is full.')));
+  assert.deepEqual(again.page.outbox, []);
 });

@@ -116,7 +116,7 @@ export class Outbox {
    * Files go first: a message appears with everything that belongs to it.
    *
    * @param {Outgoing} line @param {import('../files/files.js').SharedFile[]} files @param {(change: Partial<Outgoing>) => void} report
-   * @returns {Promise<boolean>} whether the cluster has all of them
+   * @returns {Promise<boolean>} whether to send the message
    */
   async sendFiles(line, files, report) {
     const all = files.reduce((sum, file) => sum + file.size, 0);
@@ -130,12 +130,15 @@ export class Outbox {
       if (!answer.ok) {
         const { me } = this.model();
         const ended = answer.status === 401;
+        // The message may have been stored before a reload. Only sending it again can tell.
+        if (line.uploaded && !ended) return true;
         if (ended && answer !== OBSOLETE && me?.token) this.dispatch({ type: 'refused', detail: answer.reason });
         report(ended ? { state: 'waiting' } : { state: 'rejected', reason: answer.reason, progress: undefined });
         return false;
       }
       before += file.size;
     }
+    report({ uploaded: true });
     return true;
   }
 
@@ -185,7 +188,7 @@ export class Outbox {
       }
       // The stream has brought a new name while the old one was on its way.
       if (!answer.passing && this.model().outbox.some(({ id, chat }) => id === line.id && chat !== present.chat)) continue;
-      if (!answer.passing) return report(refusal(line, answer));
+      if (!answer.passing) return report({ ...refusal(line, answer), ...(line.files && { uploaded: false }) });
       const wait = Math.max(answer.wait > 1000 ? answer.wait : 0, paceOf(tries, this.nodes.all.length));
       if (answer.status === 0 || answer.status === 504) report({ state: 'unknown' });
       else if (answer.wait > WORTH_TELLING) report({ state: 'sending', reason: waitWords(answer) });
