@@ -147,6 +147,8 @@ export class Referee {
 
   /** Neither a mention nor the first unread message stays unread while the reader looks at it. */
   checkScreen(page) {
+    // A marker must not pass an unseen mention, unless it is from an edit. Older nodes don't say whether it is.
+    const positionOf = (item) => (this.node.listsIndexes ? item : item.message).index;
     for (const { chat, pane, screen } of page.isVisible ? page.views() : []) {
       for (const { index } of chat.gone || pane.held ? [] : (screen.lines ?? [])) {
         const message = this.node.messageAt(index);
@@ -155,7 +157,7 @@ export class Referee {
         const first =
           pane.id !== MAIN
             ? root && this.node.unreadIn(root)[0]
-            : where.joined && !mentions.some((item) => item.index < index) && this.node.news(where)[0];
+            : where.joined && !mentions.some((item) => positionOf(item) < index) && this.node.news(where)[0];
         if (pane.id !== MAIN && root?.marker >= root?.replies.at(-1).index)
           assert.equal(
             hasNew(page.model, openThread(page.model).root),
@@ -163,7 +165,7 @@ export class Referee {
             `not read: thread ${root.id}`,
           );
         assert.ok(first !== message, `not read: message ${index}`);
-        // What was marked as unread in the conversation stays so in its open thread.
+        // After "Mark as unread", none of the conversation's messages are read, not even in its open thread.
         if (page.model.panes[MAIN].held && (!root || message.alsoInRoom)) continue;
         assert.ok(!mentions.some((item) => item.message === message), `not read: mention ${index}`);
       }
@@ -212,8 +214,8 @@ export class Referee {
       const root = thread && where.byId.get(thread.id);
       if (!root) continue;
       assert.ok(!thread.gone || (root.deleted && !this.node.summary(root).replies), `missing thread: ${root.id}`);
-      // After a failed request, the pane shows the error and a button to try again.
-      if (thread.problem) continue;
+      if (thread.gone) continue;
+      assert.ok(!thread.problem, `stuck: thread ${root.id} has failed`);
       this.checkPart(model, `thread ${thread.id}`, thread, root.replies, thread);
       assert.deepEqual(looks(model, thread.root), looks(null, this.node.line(root)), `stale message: root ${root.id}`);
     }
@@ -244,8 +246,9 @@ export class Referee {
       const root = this.node.messageAt(line.index);
       const isUnread = this.node.threadCounts(root).length > 0;
       // Nodes don't count replies that arrived while the reader wasn't following, but a page marks them as new.
+      const isUnseen = ({ index }) => !this.shown.has(index) || index > (root.marker ?? 0);
       const hasUncounted =
-        !isFollowing(model, line) && root.replies.some((one) => one.user !== READER && !one.followed);
+        !isFollowing(model, line) && root.replies.some((one) => one.user !== READER && !one.followed && isUnseen(one));
       if (isUnread || !hasUncounted) assert.equal(hasNew(model, line), isUnread, `wrong badges: thread ${root.id}`);
     }
   }

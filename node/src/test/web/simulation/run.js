@@ -7,7 +7,7 @@
 
 import { COPY } from '../offline/copier.js';
 import { presented } from '../offline/reading.js';
-import { MAIN } from '../state/panes.js';
+import { MAIN, openThread } from '../state/panes.js';
 import { Dice, seedsIn } from './dice.js';
 import { runErrand } from './errands.js';
 import { Network, URLS, settle } from './network.js';
@@ -123,6 +123,14 @@ async function simulate(seed, trace) {
     network.isCalm = false;
   }
 
+  /** After a failed request, a thread shows the error and waits for "Try again". */
+  async function retryThread() {
+    const { problem, gone } = openThread(page.model) ?? {};
+    if (!problem || gone) return;
+    page.views()[1].tell({ type: 'reload' });
+    await calmDown();
+  }
+
   function compare() {
     referee.check(() => referee.checkWords(page.model));
     referee.check(() => referee.deliveries.checkAtRest(page.model));
@@ -160,6 +168,7 @@ async function simulate(seed, trace) {
     await step(dice.weighted(actions));
     if (done % betweenRests) continue;
     await calmDown();
+    await retryThread();
     compare();
     if (referee.problems.length || dice.chance(0.5)) continue;
     await runErrand({ page, network, referee, dice, calmDown, idle });
