@@ -121,9 +121,9 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
         .wanting(new Part.Around(index));
   }
 
-  /** Drops the messages and loads the newest ones, unless others are about to be loaded. */
+  /** Drops the messages and loads the newest ones, or those to which the reader is going. */
   Lines reloaded() {
-    return isJumping() ? this : latest(List.of()).wanting(new Part.Newest());
+    return isJumping() ? askingAgain() : latest(List.of()).wanting(new Part.Newest());
   }
 
   /** Returns whether the messages to which the reader has gone are still missing. */
@@ -177,7 +177,7 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     return wanted(Optional.of(new Wanted(part, State.ASKED)));
   }
 
-  /** Repeats a request whose answer won't arrive, because it was sent under another name. */
+  /** Repeats a request whose answer may be outdated, or is lost because of a rename. */
   Lines askingAgain() {
     return wanted(wanted.map(w -> new Wanted(w.part(), State.DUE)));
   }

@@ -82,6 +82,16 @@ class OwnRoomsTest {
   }
 
   @Test
+  void a_page_that_was_requested_before_a_gap_is_requested_again() {
+    ann.joinIndexes.put("ops", 9L);
+    ann.chatter("ops", 3).connect().c.commands.clear();
+    c.enter("/room ops");
+    Request.Page atFirstUnread = c.requests(Request.Page.class).getFirst();
+    c.stream(new StreamEvent.PreferencesChanged(9));
+    assertThat(c.requests(Request.Page.class)).containsExactly(atFirstUnread, atFirstUnread);
+  }
+
+  @Test
   void being_added_to_a_private_room_rings_once_and_says_by_whom() {
     ann.connect().addedTo("war").enter("/star");
     assertThat(c.requested(Cmd.Notify.class))
