@@ -156,3 +156,9 @@ test('a late page from before a join is dropped, because the stream may have lef
   for (const join of [{ type: 'join', chat: '#general' }, counts({ joinIndex: 12 }, { cursor: 12 })])
     assert.deepEqual(general(after(left, join, page)).lines, []);
 });
+
+test('the first unread direct message is read even if what lies between it and the marker is not loaded', () => {
+  const listed = started({}, { dms: [{ user: 'bob', marker: 1, unread: 1, unreadIndexes: [7] }] });
+  const model = after(withChat(listed, '@bob', { lines: [line(7)] }), { type: 'open', chat: '@bob', line: line(7) });
+  assert.equal(calls(after(model, shown(7, 7))), 0);
+});

@@ -164,7 +164,10 @@ export class Referee {
             mentions.some((item) => item.message.root === root && !item.message.alsoInRoom),
             `not read: thread ${root.id}`,
           );
-        assert.ok(first !== message, `not read: message ${index}`);
+        // Without all indexes of a direct conversation, only its loaded messages can show that none was skipped.
+        const isListed = !where.direct || (this.node.listsIndexes && this.node.news(where).length < MAX_UNREAD);
+        const isInDoubt = pane.id === MAIN && !isListed && chat.older && chat.lines[0].index > where.marker + 1;
+        assert.ok(first !== message || isInDoubt, `not read: message ${index}`);
         // After "Mark as unread", none of the conversation's messages are read, not even in its open thread.
         if (page.model.panes[MAIN].held && (!root || message.alsoInRoom)) continue;
         assert.ok(!mentions.some((item) => item.message === message), `not read: mention ${index}`);

@@ -168,7 +168,7 @@ function withEntry(model, chat, entry, pending) {
     ...(!chat.saving && { joined, starred, level }),
     joinIndex: joined ? Math.max(joinIndex, chat.joinIndex ?? model.countedAt) : undefined,
     lacksIndexes: unread > 0 && !entry.unreadIndexes,
-    marker,
+    marker: entry.user && unread && unread < MAX_UNREAD && entry.unreadIndexes ? unreadIndexes[0] - 1 : marker,
     seenTo,
     added: false,
   };
