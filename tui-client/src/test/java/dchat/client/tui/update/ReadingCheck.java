@@ -52,6 +52,9 @@ final class ReadingCheck {
   /** Up to here, the user may have skipped messages on purpose, but no mentions. */
   private final Map<String, Long> skipped = new HashMap<>();
 
+  /** The markers that a killed client hadn't sent, until it sends another one for that place. */
+  private final Map<String, Long> lost = new HashMap<>();
+
   /**
    * @param since the log index of the text that has to be seen
    */
@@ -174,6 +177,7 @@ final class ReadingCheck {
         request instanceof Request.Marker marker
             ? key(marker.place(), marker.conversationId())
             : "";
+    lost.remove(place);
     for (News news : passed) {
       if (news.index() > givenUp.getOrDefault(place, 0L)
           && (news.isMention() || news.index() > skipped.getOrDefault(place, 0L))) {
@@ -199,8 +203,14 @@ final class ReadingCheck {
     return all;
   }
 
-  boolean wasSeenInThread(Line reply) {
-    return reply.isOnlyInThread() && wasSeen(new News(reply.id(), reply.index(), 0, false));
+  void lose(Request.Marker marker) {
+    lost.put(key(marker.place(), marker.conversationId()), marker.index());
+  }
+
+  boolean wasReadInThread(Line reply) {
+    return reply.isOnlyInThread()
+        && reply.index() > lost.getOrDefault(reply.root().orElseThrow().id(), 0L)
+        && wasSeen(new News(reply.id(), reply.index(), 0, false));
   }
 
   private boolean wasSeen(News news) {

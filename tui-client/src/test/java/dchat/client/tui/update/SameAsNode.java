@@ -171,7 +171,7 @@ record SameAsNode(Simulation simulation) {
                   line.root().isPresent()
                       && line.user().equals(simulation.colleague.name)
                       && mayPrecedeFollowing(line)
-                      && !simulation.reading.wasSeenInThread(line));
+                      && !simulation.reading.wasReadInThread(line));
     } else {
       assertThat(isNew).as("2: new replies to %s", stored.id()).isEqualTo(hasUnread);
     }

@@ -441,6 +441,7 @@ final class Simulation {
     List<Request.Marker> markers = new ArrayList<>();
     if (isKilled) {
       pass(Duration.ofSeconds(1));
+      Marks.unsent(c.model).forEach(reading::lose);
     } else {
       store();
       markers.addAll(Marks.unsent(c.model));
