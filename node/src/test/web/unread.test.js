@@ -137,6 +137,8 @@ test('a post joins its room even if the stream has left that room before it is s
 test('an older node is asked again when a message arrives that its number was ahead of', () => {
   const model = after(started({ marker: 7 }), counts({ marker: 9, unread: 1 }, { cursor: 10 }), shown(2, 7));
   assert.equal(asks(receive(model, ['chat', line(10)])), true);
+  const [later] = receive(model, ['chat', line(10)], ['chat', line(11)]);
+  assert.deepEqual(update(later, shown(11, 11, { moved: true }))[1], [], 'no marker passes it meanwhile');
 });
 
 test('an open thread leaves its root unread after that was marked so, until the conversation is opened again', () => {

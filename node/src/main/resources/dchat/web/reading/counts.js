@@ -184,10 +184,11 @@ export function withArrival(before, key, line) {
   if (!counts(model, line) || line.index <= chat.marker) return [model, []];
   const next = line.index > model.countedAt ? added(model, chat, line) : chat;
   const first = isWatching(model, key) && !calls ? { awaitsPaint: true } : { newAfter: line.index - 1 };
-  const commands = notification(model, chat, line, calls);
-  // An older node's number included this message, and may have been cleared before it arrived.
-  if (chat.lacksIndexes && line.index <= model.countedAt) commands.push(RECOUNT);
-  return [withChat(model, key, { ...next, ...(!chat.unread && first) }), commands];
+  // An older node's number included this message, so it replaces a placeholder. All may have been cleared meanwhile.
+  const isEarly = chat.lacksIndexes && line.index <= model.countedAt;
+  const sets = isEarly && unreadSets([...chat.unreadIndexes.slice(1), line.index], chat.mentionItems);
+  const commands = [...notification(model, chat, line, calls), ...(isEarly ? [RECOUNT] : [])];
+  return [withChat(model, key, { ...next, ...sets, ...(!chat.unread && first) }), commands];
 }
 
 /** Applies a marker, an edit or a deletion from the stream. @param {Model} model @param {any} data @param {StreamEvent} event @returns {Result} */
