@@ -164,3 +164,10 @@ test('the first unread direct message is read even if what lies between it and t
   const model = after(withChat(listed, '@bob', { lines: [line(7)] }), { type: 'open', chat: '@bob', line: line(7) });
   assert.equal(calls(after(model, shown(7, 7))), 0);
 });
+
+test('the line above new messages stays when an older node has not yet received the marker', () => {
+  const model = started({ unread: 1 });
+  const read = after(model, shown(2, 7, { started: model.panes.main.start }));
+  const late = counts({ unread: 1 }, { pending: [{ chat: '#general', index: 7 }] });
+  assert.equal(general(after(read, late)).newAfter, 2);
+});

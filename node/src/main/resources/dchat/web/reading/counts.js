@@ -143,7 +143,8 @@ export function withCounts(model, answer) {
       counted = after;
       commands.push(...more);
     }
-    if (counted.unread && !chat.unread) counted.newAfter = counted.marker;
+    const mayBeRead = counted.lacksIndexes && counted.marker > entry.marker;
+    if (counted.unread && !chat.unread && !mayBeRead) counted.newAfter = counted.marker;
     next.chats[chat.key] = counted;
     if (isStale && wasLeft && isOpen(model, chat.key) && (chat.lines.length || chat.loading || !chat.older)) {
       const [emptied, loads] = reloaded(next, chat.key);
