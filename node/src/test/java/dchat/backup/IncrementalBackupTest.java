@@ -160,6 +160,13 @@ class IncrementalBackupTest {
   }
 
   @Test
+  void reusing_a_file_cancels_its_deletion_before_the_backup_has_a_name() throws Exception {
+    Path marker = Files.createFile(Path.of(firstStored(backUp()) + StoredFile.UNUSED));
+    backUp();
+    assertThat(marker).doesNotExist();
+  }
+
+  @Test
   void a_file_is_sent_again_while_a_part_has_no_checksum() throws Exception {
     begin("c");
     backUp();
