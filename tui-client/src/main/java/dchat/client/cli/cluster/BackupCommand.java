@@ -193,7 +193,7 @@ public final class BackupCommand implements Callable<Integer> {
           return Answers.fail(spec, "no backup: " + e.getMessage(), ExitCode.FAILED);
         } catch (DiskFull e) {
           if (!rotation.makeRoom(isRetry ? Optional.empty() : healthyChat(client), retention)) {
-            long needed = Math.max(rotation.freeBytes(), neededBytes(client, rotation));
+            long needed = neededBytes(client, rotation);
             throw new IOException(e.getMessage() + ". " + rotation.spaceAdvice(needed), e);
           }
         }

@@ -318,11 +318,11 @@ final class BackupRotation implements AutoCloseable {
   String spaceAdvice(long neededBytes) {
     return String.format(
         Locale.ROOT,
-        "%s has %,d bytes free, and the next backup needs more than %,d before old ones are"
-            + " deleted. Enlarge the disk, or keep fewer backups%s",
+        "%s has %,d bytes free. The next backup needs %s before old ones are deleted. Enlarge the"
+            + " disk, or keep fewer backups%s",
         folder,
         freeBytes(),
-        neededBytes,
+        neededBytes > 0 ? String.format(Locale.ROOT, "more than %,d bytes", neededBytes) : "room",
         isIncremental
             ? ""
             : ". To store each shared file only once, add --incremental (package: to"
@@ -330,7 +330,7 @@ final class BackupRotation implements AutoCloseable {
                 + " backup.incremental=true)");
   }
 
-  long freeBytes() {
+  private long freeBytes() {
     return folder.toFile().getUsableSpace();
   }
 
