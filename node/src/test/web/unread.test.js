@@ -171,3 +171,10 @@ test('the line above new messages stays when an older node has not yet received 
   const late = counts({ unread: 1 }, { pending: [{ chat: '#general', index: 7 }] });
   assert.equal(general(after(read, late)).newAfter, 2);
 });
+
+test('a lagging stream adds no messages from before a rejoin, because it skips those that follow them', () => {
+  const rejoined = after(started(), { type: 'open', chat: '#ops' }, counts({ joinIndex: 13 }, { cursor: 13 }));
+  const [model] = receive(rejoined, ['chat', line(10)], ['chat', line(14)]);
+  const indexes = general(model).lines.map(({ index }) => index);
+  assert.deepEqual(indexes, [14]);
+});
