@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The commands that go to unread messages, and mark messages as read or unread. */
 final class ReadCommands {
@@ -68,7 +69,15 @@ final class ReadCommands {
 
   /** {@code /read}. */
   static Step read(Model model, String argument) {
-    long upTo = model.chat().lastIndex();
+    Stream<PlaceState> places =
+        argument.isEmpty()
+            ? Stream.of(model.chat().shown())
+            : model.chat().ids().stream().map(id -> model.chat().room(id).main());
+    // The stream never delivers the messages that were posted before the user joined.
+    long upTo =
+        places
+            .flatMap(place -> place.reading().unread().messages().stream())
+            .reduce(model.chat().lastIndex(), Math::max);
     ConversationId here = model.chat().current();
     return argument.isEmpty()
         ? Step.of(

@@ -180,6 +180,21 @@ class ReadingTest {
     assertThat(c.model.listing().unread()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/read", "/read all"})
+  void read_includes_a_message_that_was_posted_before_rejoining(String command) {
+    ann.chatter("ops", 3).connect().enter("/room ops");
+    ann.joined.remove("ops");
+    long missed = ann.post("ops", "never streamed", Optional.empty());
+    ann.joined.add("ops");
+    ann.joinIndexes.put("ops", missed + 1);
+    c.stream(new StreamEvent.PreferencesChanged(0));
+    ann.settle();
+    c.press(Key.control('x')).type("u");
+    assertThat(ann.settle().marker(OPS)).isEqualTo(missed - 1);
+    assertThat(ann.enter(command).marker(OPS)).isEqualTo(missed);
+  }
+
   @Test
   void badges_agree_with_the_node_after_random_messages_keys_and_other_devices() {
     List<String> places = List.of("general", "ops", "far", "@bob");
