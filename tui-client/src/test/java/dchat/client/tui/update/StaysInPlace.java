@@ -54,13 +54,22 @@ record StaysInPlace(View view, Model before, Model after) {
         && Layout.of(before).equals(Layout.of(after))
         && isScrolledBack(after, shown(after))) {
       Map<String, Integer> was = rows(before, shown);
+      int shift = freedRows();
       rows(after, shown)
           .forEach(
               (id, row) ->
                   assertThat(row)
                       .as("4: %s stays in its row", id)
-                      .isEqualTo(was.getOrDefault(id, row)));
+                      .isEqualTo(was.containsKey(id) ? was.get(id) + shift : row));
     }
+  }
+
+  /** At the end of the loaded messages, the timeline moves down into rows that the outbox frees. */
+  private int freedRows() {
+    Viewport old = Viewport.of(view.timeline(), before);
+    int freed = Viewport.of(view.timeline(), after).height() - old.height();
+    boolean isAtEnd = old.scrolled(-1).anchored().pane().equals(old.anchored().pane());
+    return isAtEnd ? Math.max(0, freed) : 0;
   }
 
   private void checkResize(List<Line> shown) {
@@ -169,11 +178,24 @@ record StaysInPlace(View view, Model before, Model after) {
             >= 0;
   }
 
+  /** Returns the text by which a message is found. An edited draft may begin like another one. */
+  private static String start(Model model, Line line) {
+    String start = AFTER_DOT.split(line.text(), 2)[0];
+    boolean isAmbiguous =
+        model.chat().shown().lines().stream()
+            .anyMatch(
+                other ->
+                    other.isSaid()
+                        && other.index() < line.index()
+                        && other.text().startsWith(start));
+    return isAmbiguous ? line.text().split("\\s", 2)[0] : start;
+  }
+
   /** Returns the rows of the screen in which the texts of messages begin, by their ids. */
   private Map<String, Integer> rows(Model model, List<Line> lines) {
     Frame frame = view.draw(model);
     Map<String, String> starts = new HashMap<>();
-    lines.forEach(line -> starts.put(line.id(), AFTER_DOT.split(line.text(), 2)[0]));
+    lines.forEach(line -> starts.put(line.id(), start(model, line)));
     Map<String, Integer> rows = new HashMap<>();
     // The notices that cover the last rows may quote a message.
     Viewport port = Viewport.of(view.timeline(), model);
