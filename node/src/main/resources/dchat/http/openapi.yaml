@@ -2144,7 +2144,8 @@ paths:
       summary: Add a preview to your complete file, before you post it
       description: >-
         An upright JPEG that is smaller than the file, with at most 96 KiB and 1,280 pixels on each side. The node
-        removes its metadata. The first preview stays. If this call fails, post the file without one.
+        removes its metadata, except a video's `duration=SECONDS` in a leading comment. The first preview stays.
+        If this call fails, post the file without one.
       security: [{session: []}]
       requestBody: {required: true, content: {image/jpeg: {}}}
       responses:

@@ -503,6 +503,21 @@ class FilesTest extends HttpTest {
   }
 
   @Test
+  void a_preview_keeps_a_duration_but_no_other_comment() throws Exception {
+    String plain = SamplePreview.with("x");
+    for (String value : List.of("90", "9N")) {
+      String comment = SamplePreview.text("fffe000d") + "duration=" + value;
+      String sent = new StringBuilder(plain).insert(2, comment).toString();
+      upload(value, "a.mp4", bytes(1000));
+      ann.put("/v1/files/" + value + "/preview", sent);
+      ann.put("/v1/rooms/general/messages/" + value, "{\"files\":[\"" + value + "\"]}");
+
+      assertThat(download(bob, value + "/preview").body())
+          .isEqualTo(SamplePreview.encode(value.equals("90") ? sent : plain));
+    }
+  }
+
+  @Test
   void a_preview_is_a_whole_small_jpeg_and_does_not_make_its_file_a_picture() {
     upload("f1", "a.mp4", bytes(100));
     String path = "/v1/files/f1/preview";

@@ -2,8 +2,10 @@ package dchat.http.endpoint.file;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Removes the metadata of a JPEG by copying its other segments (ITU-T T.81, annex B). Nodes never
@@ -24,6 +26,9 @@ final class PreviewJpeg {
   /** Huffman tables, quantization tables and the restart interval. */
   private static final Set<Integer> TABLES = Set.of(0xffc4, 0xffdb, 0xffdd);
 
+  /** The only metadata that stays: a leading comment with a video's length in seconds. */
+  private static final Pattern DURATION = Pattern.compile("(?s)\\xff\\xfe..duration=\\d{1,6}");
+
   private PreviewJpeg() {}
 
   /** Returns empty unless the bytes begin with a complete JPEG. What follows it is dropped. */
@@ -42,7 +47,7 @@ final class PreviewJpeg {
       if (end > jpeg.length || !isNeeded && marker < FIRST_METADATA) {
         return Optional.empty();
       }
-      if (isNeeded) {
+      if (isNeeded || at == 2 && isDuration(jpeg, at, end)) {
         kept.write(jpeg, at, end - at);
       }
       frames += FRAMES.contains(marker) ? 1 : 0;
@@ -51,6 +56,10 @@ final class PreviewJpeg {
     }
     kept.write(jpeg, at, 2);
     return frames == 1 && hasScan ? Optional.of(kept.toByteArray()) : Optional.empty();
+  }
+
+  private static boolean isDuration(byte[] jpeg, int at, int end) {
+    return DURATION.matcher(new String(jpeg, at, end - at, StandardCharsets.ISO_8859_1)).matches();
   }
 
   private static int endOfSegment(byte[] jpeg, int at) {
