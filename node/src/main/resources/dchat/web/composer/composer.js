@@ -284,11 +284,12 @@ export function acceptFiles(take) {
     take(files, paneOf(event));
   };
   const isFiles = (/** @type {DragEvent} */ event) => Boolean(event.dataTransfer?.types.includes('Files'));
-  const show = (/** @type {boolean} */ dropping) => document.body.classList.toggle('dropping', dropping);
+  const show = (/** @type {string | false} */ target) =>
+    document.querySelectorAll('.pane').forEach((pane) => pane.classList.toggle('dropping', pane.getAttribute('data-pane') === target));
   ondragover = (event) => {
     if (!isFiles(event)) return;
     event.preventDefault();
-    show(true);
+    show(paneOf(event));
   };
   ondragleave = (event) => event.relatedTarget === null && show(false);
   ondrop = (event) => {

@@ -3,6 +3,8 @@
 
 import { Component, h } from '../preact.js';
 import { clean } from '../messages/text.js';
+import { AudioPlayer } from './audio-player.js';
+import { durationIn, durationWords } from './duration.js';
 import { Excerpt, hasExcerpt } from './excerpt.js';
 import { PICTURE_TYPE, isVideo, playableType } from './formats.js';
 import { MAX_AUTOMATIC_BYTES } from './previews.js';
@@ -11,9 +13,10 @@ import { icon } from '../page/icons.js';
 
 /** @typedef {import('./files.js').SharedFile} SharedFile */
 
-/** The largest picture in a conversation and beside a draft, in pixels of the screen. */
+/** The largest picture in a conversation, beside a draft and in a search result, in pixels of the screen. */
 const MOST = { width: 400, height: 300 };
 const SMALL = { width: 64, height: 40 };
+const THUMBNAIL = { width: 96, height: 64 };
 
 /** Large enough to click. */
 const MIN_SIDE = 24;
@@ -49,9 +52,22 @@ const kindOf = ({ name }) => name.match(/\.([a-z0-9]{1,8})$/i)?.[1].toUpperCase(
 export const isOnlyNames = (text, files) => text === files.map(({ name }) => name).join(', ');
 
 /** @param {{files: SharedFile[], actions: any}} props */
-export const Files = ({ files, actions }) =>
-  h('div', { class: 'files' }, files.map((file) => h(hasPicture(file) ? Picture : Other, { key: file.id, file, actions })),
+export function Files({ files, actions }) {
+  const tiles = files.filter(hasPicture).length > 1 ? files.filter(hasPicture) : [];
+  const single = (/** @type {SharedFile} */ file) => playableType(file).startsWith('audio/')
+    ? h(AudioPlayer, { key: file.id, file, size: sizeWords(file.size), actions })
+    : h(hasPicture(file) ? Picture : Other, { key: file.id, file, actions });
+  return h('div', { class: 'files' },
+    tiles.length > 0 && h('div', { class: `gallery of-${tiles.length}` }, tiles.map((file) => h(Picture, { key: file.id, file, actions, tile: true }))),
+    files.filter((file) => !tiles.includes(file)).map(single),
     files.length === 1 && hasExcerpt(files[0]) && h(Excerpt, { key: `excerpt ${files[0].id}`, file: files[0], actions }));
+}
+
+/** The first pictures of a message, for use inside a button. @param {{files: SharedFile[], actions: any}} props */
+export const Thumbnails = ({ files, actions }) =>
+  h('span', { class: 'thumbnails', 'aria-hidden': 'true' },
+    files.filter((file) => hasPicture(file) && (file.preview || file.size <= MAX_AUTOMATIC_BYTES)).slice(0, 3)
+      .map((file) => h(Picture, { key: file.id, file, actions, most: THUMBNAIL })));
 
 /** @extends {Component<{file: SharedFile, actions: any}, {received?: number}>} */
 class Other extends Component {
@@ -75,7 +91,7 @@ class Other extends Component {
 /**
  * Loads a preview, or else a small original, while it is near the screen.
  *
- * @extends {Component<{file: SharedFile, actions: any, most?: typeof MOST}>}
+ * @extends {Component<{file: SharedFile, actions: any, most?: typeof MOST, tile?: boolean}, {seconds?: number}>}
  */
 class Picture extends Component {
   /** @type {Source} */ source = new Source(this);
@@ -101,6 +117,11 @@ class Picture extends Component {
     return Math.max(0, -bottom, top - innerHeight);
   };
 
+  readDuration = async () => {
+    const { file, actions } = this.props;
+    if (isVideo(file)) this.setState({ seconds: await durationIn(await actions.content(file, { preview: true })) });
+  };
+
   /** @param {boolean} tapped */
   async load(tapped) {
     const { source, distance, props: { file } } = this;
@@ -108,8 +129,8 @@ class Picture extends Component {
     if ((!file.preview || source.failed) && isPicture(file) && (tapped || file.size <= MAX_AUTOMATIC_BYTES)) source.load({ distance });
   }
 
-  /** @param {{file: SharedFile, actions: any, most?: typeof MOST}} props */
-  render({ file, most = MOST }) {
+  /** @param {{file: SharedFile, actions: any, most?: typeof MOST, tile?: boolean}} props @param {{seconds?: number}} state */
+  render({ file, most = MOST, tile }, { seconds }) {
     const { url, failed } = this.source;
     const { width = 1, height = 1 } = file;
     const part = { width: Math.min(width, height * MAX_WIDENESS), height: Math.min(height, width * MAX_TALLNESS) };
@@ -117,14 +138,15 @@ class Picture extends Component {
     const [across, down] = [part.width, part.height].map((side) => Math.max(MIN_SIDE, Math.round(side * scale)));
     const name = clean(file.name);
     const inside = url
-      ? h('img', { src: url, alt: name, onError: () => this.source.drop(true) })
+      ? h('img', { src: url, alt: name, onLoad: this.readDuration, onError: () => this.source.drop(true) })
       : (failed || (!file.preview && file.size > MAX_AUTOMATIC_BYTES)) && h('span', null, h('b', null, name), `Load ${sizeWords(file.size)}`);
     const moves = isVideo(file) || (file.preview && file.type === 'image/gif');
     const onClick = () => { this.load(true); view(this.props); };
     const ref = (/** @type {HTMLElement | null} */ box) => { this.box = box; };
-    const style = { width: `${across}px`, aspectRatio: `${across} / ${down}` };
-    return h('button', { ref, class: `picture-box ${shapeOf(file)}`, style, title: name, 'aria-label': `${moves ? 'Play' : 'Show'} ${name}`, onClick },
-      inside, moves && h('span', { class: 'play' }, icon('play'), sizeWords(file.size)));
+    const style = tile ? {} : { width: `${across}px`, aspectRatio: `${across} / ${down}` };
+    if (most === THUMBNAIL) return h('span', { ref, class: `picture-box ${shapeOf(file)}`, style }, url && inside);
+    return h('button', { ref, class: `picture-box ${shapeOf(file)}`, style, title: `${name}, ${sizeWords(file.size)}`, 'aria-label': `${moves ? 'Play' : 'Show'} ${name}`, onClick },
+      inside, moves && h('span', { class: 'play' }, icon('play'), seconds ? durationWords(seconds) : sizeWords(file.size)));
   }
 }
 

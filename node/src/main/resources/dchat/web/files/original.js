@@ -3,10 +3,10 @@
 
 import { Component, h } from '../preact.js';
 import { clean } from '../messages/text.js';
-import { isVideo, playableType } from './formats.js';
+import { playableType } from './formats.js';
 import { Source } from './source.js';
 
-/** A picture, video or audio file in the viewer, with its preview until it has arrived. @extends {Component<Props>} */
+/** A picture or video in the viewer, with its preview until it has arrived. @extends {Component<Props>} */
 export class Original extends Component {
   state = { unsupported: false, soundOnly: false };
   /** @type {Source} */ preview = new Source(this);
@@ -37,7 +37,7 @@ export class Original extends Component {
     if (!src || !playableType(file))
       return (src || poster) && h('img', { src: src || poster, alt: clean(file.name), onError });
     const player = { src, poster, autoplay, controls: true, playsInline: true, onError, onLoadedMetadata: this.opened };
-    return h(isVideo(file) ? 'video' : 'audio', player);
+    return h('video', player);
   }
 
   status() {

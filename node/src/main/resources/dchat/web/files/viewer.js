@@ -1,20 +1,22 @@
 // @ts-check
 /**
- * Steps through a conversation's pictures, videos and audio. A tap, a click or two fingers zoom a picture,
- * and scrolling moves it.
+ * Steps through a conversation's pictures and videos. A tap, a click or two fingers zoom a picture,
+ * and dragging or scrolling moves it.
  *
- * @import { Model } from '../state/model.js'
+ * @import { Line, Model } from '../state/model.js'
  * @typedef {{file: import('./files.js').SharedFile, inThread: boolean, model: Model, actions: any}} Props
  * @typedef {{x: number, y: number}} Point
  */
 
 import { Component, h } from '../preact.js';
-import { clean } from '../messages/text.js';
-import { icon } from '../page/icons.js';
+import { faceOf, nameTag } from '../accounts/faces.js';
+import { clean, dayWords, timeOf } from '../messages/text.js';
+import { icon, iconButton } from '../page/icons.js';
 import { openThread } from '../state/panes.js';
 import { isPicture, shapeOf, sizeWords } from './attachments.js';
-import { playableType } from './formats.js';
+import { isVideo } from './formats.js';
 import { Original } from './original.js';
+import { panWithMouse } from './panning.js';
 
 const MAX_ZOOM = 12;
 const MIN_SWIPE = 60;
@@ -34,6 +36,12 @@ function fitted(file) {
   return `max(24px, min(${width}px, ${{ tall: across, wide: down, '': `${across}, ${down}` }[shapeOf(file)]}))`;
 }
 
+/** @param {Line | null | undefined} line */
+const viewableIn = (line) =>
+  line?.files && !line.deleted
+    ? line.files.filter((file) => isPicture(file) || isVideo(file)).map((file) => ({ file, line }))
+    : [];
+
 /** @extends {Component<Props>} */
 export class Viewer extends Component {
   zoom = 1;
@@ -42,15 +50,21 @@ export class Viewer extends Component {
   /** @type {Touch | null} */ swipeStart = null;
   file = this.props.file;
 
-  /** Returns the previous or next file among the loaded messages. @param {number} step */
-  neighbour(step) {
+  /** Returns the files of the loaded messages, or of the linked message that has this one. */
+  gallery() {
     const { model, actions, inThread } = this.props;
     const thread = inThread && openThread(model);
     const lines = thread ? [thread.root, ...thread.lines] : (model.chats[actions.current()]?.lines ?? []);
-    const files = lines.flatMap((line) => (!line?.deleted && line?.files) || []);
-    const viewable = files.filter((file) => isPicture(file) || playableType(file));
-    const at = viewable.findIndex(({ id }) => id === this.file.id);
-    return at < 0 ? undefined : viewable[at + step];
+    const isShown = (/** @type {{file: Props['file']}} */ { file }) => file.id === this.file.id;
+    const linked = [...model.quotes.values()].map(({ line }) => viewableIn(line));
+    const items = [lines.flatMap(viewableIn), ...linked].find((some) => some.some(isShown)) ?? [];
+    return { items, at: items.findIndex(isShown) };
+  }
+
+  /** @param {number} step */
+  neighbour(step) {
+    const { items, at } = this.gallery();
+    return items[at + step]?.file;
   }
 
   /** @param {number} step */
@@ -115,6 +129,7 @@ export class Viewer extends Component {
   };
 
   componentDidMount() {
+    if (this.frame) panWithMouse(this.frame);
     this.frame?.addEventListener('touchstart', this.pinch, { passive: false });
     this.frame?.addEventListener('touchmove', this.pinch, { passive: false });
     this.frame?.addEventListener('touchstart', this.swipe);
@@ -135,8 +150,10 @@ export class Viewer extends Component {
   }
 
   /** @param {Props} props */
-  render({ actions }) {
+  render({ model, actions }) {
     const { file } = this;
+    const { items, at } = this.gallery();
+    const line = items[at]?.line;
     const zooms = isPicture(file);
     const picture = {
       style: { width: `calc(var(--zoom, 1) * ${fitted(file)})`, aspectRatio: `${file.width} / ${file.height}` },
@@ -152,14 +169,35 @@ export class Viewer extends Component {
         { ref, class: `viewer ${zoomed ? 'zoomed' : shapeOf(file)}`, tabIndex: 0, role: 'group', 'aria-label': name },
         h('div', zooms ? picture : { class: 'player' }, original),
       ),
-      (this.neighbour(-1) || this.neighbour(1)) && [this.arrow(-1, 'Previous'), this.arrow(1, 'Next')],
+      items.length > 1 && [this.arrow(-1, 'Previous'), this.arrow(1, 'Next')],
       h(
-        'p',
-        { class: 'buttons' },
-        h('button', { autofocus: zooms, onClick: () => actions.save(file) }, 'Save'),
-        h('button', { disabled: !zooms, onClick: () => this.toggle() }, zoomed ? 'Zoom out' : 'Zoom in'),
-        h('button', { onClick: () => actions.dialog(null) }, 'Close'),
-        h('small', { 'aria-live': 'polite' }, name, ' · ', sizeWords(file.size)),
+        'div',
+        { class: 'caption' },
+        line && faceOf(model, line.user, Boolean(line.member), actions),
+        h(
+          'div',
+          { 'aria-live': 'polite', 'aria-atomic': true },
+          line &&
+            h(
+              'p',
+              null,
+              nameTag(model, line.user, Boolean(line.member)),
+              h('small', null, ` ${dayWords(line.at, model.now)}, ${timeOf(line.at)}`),
+            ),
+          h(
+            'small',
+            null,
+            items.length > 1 && `${at + 1} of ${items.length} · `,
+            h('bdi', null, name),
+            ' · ',
+            sizeWords(file.size),
+          ),
+        ),
+        iconButton(zoomed ? 'zoomOut' : 'zoomIn', zoomed ? 'Zoom out' : 'Zoom in', () => this.toggle(), {
+          disabled: !zooms,
+        }),
+        iconButton('download', 'Save', () => actions.save(file)),
+        iconButton('close', 'Close', () => actions.dialog(null), { autofocus: zooms }),
       ),
     ];
   }

@@ -6,11 +6,11 @@
  */
 
 import { h } from '../preact.js';
-import { titleOf } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
 import { api } from '../api/calls.js';
 import { Remote } from '../page/forms.js';
 import { whenWords } from '../reminders/remind.js';
+import { placeOf } from '../search/hit.js';
 import { conversationOf, keyIn } from '../state/conversation.js';
 import { dayWords, momentOf, oneLine, timeOf } from './text.js';
 
@@ -46,13 +46,7 @@ function Entry({ message, model, actions }) {
     h(
       'button',
       { class: 'hit', onClick: () => actions.jump(message) },
-      h(
-        'span',
-        { class: 'place' },
-        nameTag(model, from ?? user, Boolean(from || member)),
-        message.thread ? ' in a thread in ' : ' in ',
-        h('bdi', null, titleOf(model, chat)),
-      ),
+      h('span', { class: 'place' }, nameTag(model, from ?? user, Boolean(from || member)), placeOf(message, model)),
       h('span', { class: 'what', dir: 'auto' }, oneLine(text)),
       h('small', { title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`),
     ),

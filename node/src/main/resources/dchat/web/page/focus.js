@@ -9,7 +9,7 @@
 import { MAIN, inputId, threadPane } from '../state/panes.js';
 import { isTouch, shortcutOf } from './input.js';
 
-const FIELD = 'textarea, select, input:not([type=checkbox], [type=radio])';
+const FIELD = 'textarea, select, input:not([type=checkbox], [type=radio], [type=range])';
 const CONTROL = 'button, a, label, input, summary, audio, video';
 
 /** The model on the screen. @type {Model | undefined} */ let shown;

@@ -8,6 +8,7 @@
  */
 
 import { pageHeaders } from '../api/site.js';
+import { playback } from '../files/playback.js';
 import { MAIN, startAt } from '../state/panes.js';
 import { keep } from '../storage/storage.js';
 import { pageVersion } from './version.js';
@@ -52,7 +53,7 @@ export class Reloader {
   }
 
   isCalm() {
-    return Date.now() - this.touchedAt >= IDLE && canReload(this.world.model());
+    return Date.now() - this.touchedAt >= IDLE && !playback.isPlaying() && canReload(this.world.model());
   }
 
   async check() {

@@ -4,28 +4,29 @@
 import { h } from '../preact.js';
 import { titleOf } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
-import { isOnlyNames } from '../files/attachments.js';
+import { Thumbnails, isOnlyNames } from '../files/attachments.js';
 import { dayWords, momentOf, timeOf } from '../messages/text.js';
-import { conversationOf, keyIn } from '../state/conversation.js';
+import { conversationOf, isGroup, keyIn } from '../state/conversation.js';
 import { excerpt, parts } from './excerpt.js';
 
 /** @param {import('./excerpt.js').Part[]} all */
 const marked = (all) => all.map(({ text, match }) => (match ? h('mark', null, text) : text));
 
+/** What follows the author's name: " in #ops", or " to you". @param {any} message @param {import('../state/model.js').Model} model */
+export function placeOf(message, model) {
+  const chat = conversationOf(keyIn(message, model.me?.name));
+  const link = chat.kind === 'room' ? ' in ' : isGroup(chat) ? ' in your group with ' : ' to ';
+  const isToReader = chat.kind !== 'room' && chat.name === (message.from ?? message.user);
+  return [link, h('bdi', null, isToReader ? 'you' : titleOf(model, chat)), message.thread && ', in a thread'];
+}
+
 /** @param {any} message @param {import('../state/model.js').Model} model @param {any} actions */
 export function hit(message, model, actions) {
   const { at, text, files = [], matches } = message;
-  const chat = conversationOf(keyIn(message, model.me?.name));
   // After an edit, the positions belong to another text.
   const inText = (matches?.searched === text && matches.text) || [];
   const author = nameTag(model, message.user, Boolean(message.member));
-  const place = h(
-    'span',
-    null,
-    author,
-    message.thread ? ' in a thread in ' : ' in ',
-    h('bdi', null, titleOf(model, chat)),
-  );
+  const place = h('span', null, author, placeOf(message, model));
   const time = h('time', { dateTime: at, title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`);
   const names = files.map((/** @type {{name: string}} */ { name }, /** @type {number} */ i) =>
     h('span', { class: 'file-name' }, h('bdi', null, marked(parts(name, matches?.files?.[i] ?? [])))),
@@ -35,6 +36,7 @@ export function hit(message, model, actions) {
     { class: 'hit', onClick: () => actions.jump(message) },
     h('span', { class: 'place' }, place, time),
     !isOnlyNames(text, files) && h('span', { class: 'what', dir: 'auto' }, marked(excerpt(text, inText))),
+    h(Thumbnails, { files, actions }),
     names,
   );
 }

@@ -148,9 +148,19 @@ class BrowserMediaIT {
     press(bob, "Show first.jpg");
     press(bob, "Next");
     assertThat(bob.locator(".viewer img")).hasAttribute("alt", "second.jpg");
+    assertThat(bob.locator("dialog .caption .name")).hasText("bob");
+    assertThat(bob.locator("dialog .caption")).containsText("2 of 2");
     bob.keyboard().press("ArrowLeft");
     assertThat(bob.locator(".viewer img")).hasAttribute("alt", "first.jpg");
     screenshots(bob, "viewer-laptop");
+    press(bob, "Zoom in");
+    bob.locator(".viewer").evaluate("frame => frame.scrollTo(0, 0)");
+    bob.mouse().move(500, 400);
+    bob.mouse().down();
+    bob.mouse().move(300, 300);
+    bob.mouse().up();
+    assertThat(bob.locator(".viewer")).hasJSProperty("scrollLeft", 200);
+    press(bob, "Zoom out");
     bob.locator(".viewer").click(new Locator.ClickOptions().setPosition(20, 100));
     assertThat(bob.locator(".viewer")).isHidden();
   }
@@ -166,14 +176,24 @@ class BrowserMediaIT {
     assertThat(eve.getByAltText("video.mp4")).hasJSProperty("naturalWidth", 640);
     screenshots(eve, "files-laptop");
 
-    eve.locator(".file").first().click();
-    assertThat(eve.locator("audio")).hasJSProperty("ended", true);
-    press(eve, "Next");
+    assertThat(eve.getByLabel("Play video.mp4")).hasText("0:02");
+
+    eve.evaluate("void (Audio = class extends Audio { constructor() { super(); this.loop = true; } })");
+    press(eve, "Play");
+    assertThat(eve.locator(".line .audio input")).isEnabled();
+    eve.locator("nav li").getByText("general").click();
+    assertThat(eve.locator(".line .audio")).hasCount(0);
+    press(eve, "Pause");
+    eve.goBack();
+    assertThat(eve.locator(".line .audio input")).isEnabled();
+    press(eve, "Stop");
+    assertThat(eve.locator("nav .audio")).hasCount(0);
+
+    eve.locator(".file").click();
     assertThat(eve.locator(".viewer")).containsText("This browser can’t open this file.");
     screenshots(eve, "unsupported-laptop");
     assertThat(eve.waitForDownload(() -> press(eve, "Download")).path())
         .hasSameBinaryContentAs(page);
-    press(eve, "Previous");
     press(eve, "Previous");
     assertThat(eve.locator("video")).hasJSProperty("videoWidth", 640);
     assertThat(eve.locator("video")).hasJSProperty("paused", true);
