@@ -9,7 +9,7 @@ import { quietText, windowsOf, windowsWords } from './notifications/schedule.js'
 import { isObsolete } from './notifications/shown.js';
 import { hasSkipped, missingStart } from './reading/screen.js';
 import { roomsLike } from './rooms/directory-dialog.js';
-import { likeliest, nextUnread, sections } from './rooms/sections.js';
+import { FOLDABLE, inOrder, likeliest, nextUnread, sections } from './rooms/sections.js';
 import { AT, MEMBER, after, kept, line, receive, sent, shown, snapshot } from './sample.js';
 import { calls, firstModel, isBold, visitedRooms } from './state/model.js';
 import { update } from './state/update.js';
@@ -296,6 +296,18 @@ test('what this browser has muted or hidden moves to the account once, and no pr
   const closed = after(signedIn({}), { type: 'rooms', rooms: [{ name: 'ops', private: true }] });
   const hidden = update(closed, { type: 'kept', kept: { closed: local.closed } });
   assert.deepEqual(requests(hidden), ['PUT /v1/rooms/ops/notifications']);
+});
+
+test('folded sections keep what is open, unread or unsent, and Ctrl K still offers the rest', () => {
+  const folded = { ...signedIn({ starred: true }), folded: FOLDABLE };
+  assert.deepEqual([keys(inOrder(folded)), sections(folded).hasStarred], [['#general'], true]);
+  assert.deepEqual(keys(likeliest(folded)), ['#ops', '#alerts']);
+  assert.deepEqual(keys(inOrder(after(folded, open('#alerts')))), ['#alerts']);
+  assert.deepEqual(keys(inOrder(after(folded, { type: 'draft', chat: '#ops', text: 'so' }))), ['#ops', '#general']);
+  const news = ['chat', inOps(1001)];
+  assert.deepEqual(keys(inOrder(receive(folded, news)[0])), ['#ops', '#general']);
+  const muted = { ...signedIn({ level: 'muted' }), folded: FOLDABLE };
+  assert.deepEqual(keys(inOrder(receive(muted, news)[0])), ['#general']);
 });
 
 test('numbers come first for next unread and Ctrl K, and the open conversation keeps its place', () => {

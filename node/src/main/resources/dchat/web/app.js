@@ -65,7 +65,7 @@ let model = firstModel({
 const narrow = matchMedia('(max-width: 700px)');
 const medium = matchMedia('(max-width: 1000px)');
 const layout = () => ({ narrow: narrow.matches, panelCovers: medium.matches });
-model = { ...model, ...layout(), linked: route.linked, admin: route.admin ?? null };
+model = { ...model, ...layout(), folded: recall('folded', []), linked: route.linked, admin: route.admin ?? null };
 model = withPane(model, MAIN, route.line ? { ...startAt(route.line.index), jump: { id: route.line.id } } : formerPosition());
 if (route.thread) [model] = update(model, { type: 'thread', thread: route.thread });
 for (const width of [narrow, medium]) width.addEventListener('change', () => actions.set(layout()));

@@ -85,6 +85,12 @@ export const PERSON_DIALOG = {
       actions.current() !== directKey(name) &&
         h('button', { class: 'main', autofocus: true, onClick: () => { actions.dialog(null); actions.open(directKey(name)); } }, `Write to ${personOf(model, name)?.displayName ?? name}`),
       model.chats[directKey(name)] && listButtons(directKey(name), model, actions)),
+    member && model.me?.token && name === model.me.name && [
+      h('p', { class: 'faint' }, 'This is you.'),
+      h('p', { class: 'buttons' },
+        h('button', { onClick: () => actions.dialog({ kind: 'account' }) }, 'Edit your profile'),
+        h('button', { onClick: () => { actions.dialog(null); actions.open(directKey(name)); } }, 'Write a note to yourself')),
+    ],
     isModerator(model) && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, state }),
   ],
 

@@ -73,6 +73,8 @@ export class Timeline extends Component {
         onScroll: () => this.scrolled(),
         // A finger sends this event, too, just before its tap. The bar would appear under it and take the tap.
         onPointerOver: (event) => isMouse(event) && this.activate(event, false),
+        onPointerLeave: (event) => isMouse(event) && !(usesKeyboard() && this.list?.matches(':focus-within')) && this.setState({ active: null }),
+        onFocusOut: (event) => usesKeyboard() && event.relatedTarget?.matches('textarea') && this.setState({ active: null }),
         onClickCapture: (event) => this.guard(event),
         onClick: (event) => this.activate(event, true),
         onKeyDown: (event) => this.key(event),
@@ -232,7 +234,7 @@ export class Timeline extends Component {
     const row = event.target.closest?.('[data-id]');
     // Back from the thread, the bar would cover the replies of the message above.
     if (focus && !isMouse(event) && event.target.closest('[aria-keyshortcuts=t]')) this.setState({ active: null });
-    if (!row || focus && event.target.closest('button, a')) return;
+    if (!row || focus && event.target.closest('button, a, input')) return;
     if (focus && !getSelection()?.toString()) offerFocus(row);
     // Its letters are the beginning of a message, until the reader has chosen a message with the keyboard.
     this.chosen = false;
@@ -250,7 +252,7 @@ export class Timeline extends Component {
     const pressed = shortcutOf(event);
     const step = { ArrowUp: -1, ArrowDown: 1, k: -1, j: 1 }[pressed];
     if (event.key === 'Escape') focusInput();
-    if (event.altKey || event.ctrlKey || event.metaKey || event.target.closest('button, a')) return;
+    if (event.altKey || event.ctrlKey || event.metaKey || event.target.closest('button, a, input')) return;
     const rows = [...this.list.querySelectorAll('[data-id]')];
     const at = rows.indexOf(document.activeElement?.closest('[data-id]'));
     if (pressed.length === 1 && (!usesKeyboard() || (at >= 0 && !this.chosen))) return;

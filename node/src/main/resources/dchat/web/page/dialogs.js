@@ -10,6 +10,7 @@ import { form } from './forms.js';
 import { GROUP_DIALOGS } from '../moderation/groups.js';
 import { Dialog } from './dialog-frame.js';
 import { Switcher } from './switcher.js';
+import { icon } from './icons.js';
 import { Help } from './help.js';
 import { MESSAGE_DIALOGS } from '../messages/message-dialogs.js';
 import { FORWARD_DIALOGS } from '../messages/forward.js';
@@ -38,6 +39,10 @@ const KINDS = {
   confirm: ({ actions, question: { title, words, done }, call, stale = [], change = {}, ...state }) =>
     form({ title, done, careful: true, submit: async () => (await actions.submit(call, ...stale)).ok && actions.set(change), ...state }, h('p', null, words)),
   help: Help,
+  menu: ({ actions, title, items }) => [
+    h('h2', null, h('bdi', null, title)),
+    h('div', { class: 'menu-items' }, items.map(([glyph, label, act]) => h('button', { onClick: () => { actions.dialog(null); act(); } }, icon(glyph), label))),
+  ],
   switch: Switcher,
 };
 

@@ -5,7 +5,7 @@ import { h } from '../preact.js';
 import { Composer } from '../composer/composer.js';
 import { titleOf } from '../accounts/directory.js';
 import { calls, chatOf, hasUnread, isModerator, mentionsInAll, showsCluster } from '../state/model.js';
-import { badge, icon } from './icons.js';
+import { badge, icon, iconButton } from './icons.js';
 import { Dialogs } from './dialogs.js';
 import { Admin } from '../admin/admin.js';
 import { ThreadPane } from '../threads/thread-pane.js';
@@ -86,6 +86,14 @@ function Header({ model, actions, chat }) {
     : isGroup(chat) || notes ? { kind: 'group', chat: conversationOf(chat.key) } : { kind: 'person', name, member: true });
   const wanted = model.me?.token && actions.rules() && !chat.archived ? 'Set a topic' : '';
   const words = chat.kind === 'room' ? chat.topic || wanted : `Only ${notes ? 'you' : isGroup(chat) ? `the ${chat.people.length + 1} of you` : 'you two'} can read this.`;
+  const administer = () => actions.set({ admin: 'admin', panel: null });
+  const more = () => actions.dialog({ kind: 'menu', title: titleOf(model, chat), items: [
+    ['info', 'About', about],
+    ['pin', 'Pinned', () => actions.set({ panel: 'pins' })],
+    ['people', 'People', () => actions.set({ panel: 'people' })],
+    isModerator(model) && ['manage', 'Admin', administer],
+    showsCluster(model) && ['cluster', 'Cluster', () => actions.set({ panel: 'cluster' })],
+  ].filter(Boolean) });
   return h('header', { class: 'top' },
     h('button', { class: 'quiet menu', 'aria-label': 'Conversations', 'aria-description': calls(model) ? `${calls(model)} unread` : undefined, onClick: () => actions.set({ drawer: true }) },
       icon('menu'), badge(calls(model)) || (hasUnread(model) && h('span', { class: 'badge dot' }))),
@@ -96,11 +104,12 @@ function Header({ model, actions, chat }) {
     }, icon('star')),
     words ? h('button', { class: 'topic', title: words, onClick: about }, words) : h('span', { class: 'topic' }),
     // The role may arrive late. This button then moves only what is to its left.
-    isModerator(model) && h('button', { class: 'quiet tool', title: 'Administration', onClick: () => actions.set({ admin: 'admin', panel: null }) }, icon('manage'), h('span', { class: 'label' }, 'Admin')),
-    h('button', { class: 'quiet tool', title: chat.kind === 'room' ? 'Topic, members, notifications, leave, rename, archive' : 'Star, notifications, leave', 'aria-label': `About ${chat.key}`, onClick: about }, icon('more'), h('span', { class: 'label' }, 'About')),
+    isModerator(model) && h('button', { class: 'quiet tool', title: 'Administration', onClick: administer }, icon('manage'), h('span', { class: 'label' }, 'Admin')),
+    h('button', { class: 'quiet tool', title: chat.kind === 'room' ? 'Topic, members, notifications, leave, rename, archive' : 'Star, notifications, leave', 'aria-label': `About ${chat.key}`, onClick: about }, icon('info'), h('span', { class: 'label' }, 'About')),
     toggle('search', 'Search', 'search'),
     toggle('pins', 'Pinned', 'pin'),
     toggle('people', 'People', 'people'),
     model.personal && toggle('activity', 'Activity', 'bell', mentionsInAll(model)),
-    showsCluster(model) && toggle('cluster', 'Cluster', 'cluster'));
+    showsCluster(model) && toggle('cluster', 'Cluster', 'cluster'),
+    model.narrow && iconButton('more', 'Menu', more));
 }

@@ -1,5 +1,5 @@
 // @ts-check
-/** The buttons over a timeline that lead to its unread and its newest messages. */
+/** The row below a timeline that leads to unread and new messages. Each button has a fixed place, so nothing moves. */
 
 import { h } from '../preact.js';
 import { numberIn, threadsCalling } from '../state/model.js';
@@ -10,29 +10,35 @@ import { hasSkipped } from './screen.js';
  *     pane: import('../state/panes.js').Pane}} props
  */
 export function UnreadBar({ model, actions, chat, pane }) {
-  if (pane.start) return null;
+  if (pane.start) return h('div', { class: 'hints' });
   const tell = (/** @type {string} */ type) => () => actions.dispatch({ type, chat: chat.key });
   const skipped = hasSkipped(model, chat, pane);
   const below = chat.unread > 0 && (!chat.live || (chat.lines.at(-1)?.index ?? 0) > (pane.screen?.to ?? 0));
   const isLeft = skipped || (pane.held && chat.unread > 0);
   const mention = !actions.thread && toMention({ model, actions, chat, pane });
-  return [
-    (isLeft || mention) &&
+  return h(
+    'div',
+    { class: 'hints' },
+    isLeft &&
       h(
         'p',
         { class: 'skipped' },
-        mention,
-        isLeft && [
-          skipped
-            ? h('button', { onClick: tell('first-unread') }, '↑ First unread')
-            : h('span', null, 'Marked as unread'),
-          h('button', { onClick: tell('mark-read') }, 'Mark as read'),
-        ],
+        skipped ? h('button', { onClick: tell('first-unread') }, '↑ First unread') : h('span', null, 'Kept unread'),
+        h('button', { onClick: tell('mark-read') }, 'Mark as read'),
       ),
+    mention,
     !(pane.atEnd && chat.live) &&
-      h('button', { class: 'latest', onClick: tell('latest') }, below && 'More unread · ', 'Latest ↓'),
-  ];
+      h(
+        'button',
+        { class: below ? 'latest more' : 'latest', onClick: tell('latest') },
+        below && detail('More unread · '),
+        'Latest ↓',
+      ),
+  );
 }
+
+/** A narrow pane leaves this out. @param {string} words */
+const detail = (words) => h('span', { class: 'detail' }, words);
 
 /** Returns a button for what gives the conversation its number and isn't on the screen. @param {Parameters<typeof UnreadBar>[0]} props */
 function toMention({ model, actions, chat, pane }) {
@@ -41,9 +47,15 @@ function toMention({ model, actions, chat, pane }) {
   const isSeen = pane.noted?.includes(chat.mentionItems[0]?.index);
   if (mentions && !isSeen && (firstMention < from || firstMention > to)) {
     const words = `${mentions} mention${mentions > 1 ? 's' : ''} ${firstMention > to ? '↓' : '↑'}`;
-    return h('button', { onClick: () => actions.dispatch({ type: 'first-unread', mention: true }) }, words);
+    return h(
+      'button',
+      { class: 'urgent', onClick: () => actions.dispatch({ type: 'first-unread', mention: true }) },
+      words,
+    );
   }
   const thread = threadsCalling(model, chat).find(({ id }) => id !== pane.thread?.id);
   const open = () => actions.jump({ ...thread, index: thread?.root }, thread?.id);
-  return thread && h('button', { onClick: open }, `${numberIn(thread)} for you in a thread`);
+  return (
+    thread && h('button', { class: 'urgent', onClick: open }, numberIn(thread), detail(' for you'), ' in a thread')
+  );
 }

@@ -1,11 +1,11 @@
 // @ts-check
-/** The scrolling part of the sidebar. Buttons at its edges lead to unread conversations that are out of sight. */
+/** The scrolling part of the sidebar. The rows above and below it lead to unread conversations that are out of sight. */
 
 import { Component, createRef, h } from '../preact.js';
 
 const hasBadge = (/** @type {Element} */ entry) => Boolean(entry.querySelector('.count'));
 
-/** @extends {Component<{}>} */
+/** @extends {Component<{tools: import('../preact.js').ComponentChild}>} */
 export class Scroller extends Component {
   list = createRef();
   /** The unread entries above and below the visible ones, the nearest first. @type {Element[][]} */
@@ -30,13 +30,15 @@ export class Scroller extends Component {
   }
 
   render() {
-    const buttons = ['above', 'below'].map((side, at) => {
+    const [above, below] = ['above', 'below'].map((side, at) => {
       const { length } = this.hidden[at];
       const onClick = () => (this.hidden[at].find(hasBadge) ?? this.hidden[at][0])?.scrollIntoView({ block: 'center' });
-      const look = `beyond ${side} ${this.hidden[at].some(hasBadge) ? 'main' : ''}`;
-      return length > 0 && h('button', { class: look, tabIndex: -1, onClick }, `${length} unread ${side}`);
+      const look = `beyond ${side} ${this.hidden[at].some(hasBadge) ? 'urgent' : ''}`;
+      const button = { class: look, tabIndex: -1, 'aria-label': `${length} unread ${side}`, onClick };
+      return length > 0 && h('button', button, `${'↑↓'[at]} ${length} unread`);
     });
     const list = h('div', { class: 'lists', ref: this.list, onScroll: this.measure }, this.props.children);
-    return h('div', { class: 'conversations' }, list, buttons);
+    const top = h('p', { class: 'edge' }, above || h('span', null, 'Conversations'), this.props.tools);
+    return [top, list, h('p', { class: 'edge' }, below)];
   }
 }

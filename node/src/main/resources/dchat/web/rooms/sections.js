@@ -12,7 +12,10 @@ import { MAIN, chatOfDraft, isOpen } from '../state/panes.js';
 /** Older direct conversations would push the rooms off the screen. */
 const RECENT_DIRECTS = 5;
 
-/** Returns the sections of the sidebar, and how many direct conversations it leaves out. @param {Model} model */
+/** "For you" has nothing that folding would hide. */
+export const FOLDABLE = ['starred', 'directs', 'rooms'];
+
+/** Returns the sections of the sidebar, and how many older direct conversations it leaves out. @param {Model} model */
 export function sections(model) {
   const { rooms, directs } = conversations(model);
   const main = model.panes[MAIN];
@@ -22,15 +25,20 @@ export function sections(model) {
   const others = all.filter((chat) => !isCalling(chat));
   const plain = others.filter((chat) => !chat.starred);
   const talks = plain.filter((chat) => chat.kind === 'direct');
-  const shown = talks.filter(
-    (chat, at) => model.allDirects || at < RECENT_DIRECTS || isOpen(model, chat.key) || hasUnsent(model, chat.key),
-  );
+  const stays = (/** @type {Chat} */ chat) =>
+    isBold(model, chat) || isOpen(model, chat.key) || hasUnsent(model, chat.key);
+  /** @param {string} section @param {Chat[]} chats */
+  const fold = (section, chats) => (model.folded.includes(section) ? chats.filter(stays) : chats);
+  const shown = talks.filter((chat, at) => model.allDirects || at < RECENT_DIRECTS || stays(chat));
+  const starred = others.filter((chat) => chat.starred).sort((a, b) => a.key.localeCompare(b.key));
+  const plainRooms = plain.filter((chat) => chat.kind === 'room');
   return {
     calling: all.filter(isCalling),
-    starred: others.filter((chat) => chat.starred).sort((a, b) => a.key.localeCompare(b.key)),
-    directs: shown,
-    rooms: plain.filter((chat) => chat.kind === 'room'),
-    omitted: talks.length - shown.length,
+    hasStarred: starred.length > 0,
+    starred: fold('starred', starred),
+    directs: fold('directs', shown),
+    rooms: fold('rooms', plainRooms),
+    omitted: model.folded.includes('directs') ? 0 : talks.length - shown.length,
   };
 }
 
@@ -60,7 +68,7 @@ export function nextUnread(model, step = 1) {
 
 /** Returns the likeliest places to go: those with a number, the last visited, and other unread ones. @param {Model} model */
 export function likeliest(model) {
-  const others = inOrder(model).filter((chat) => chat.key !== model.panes[MAIN].chat);
+  const others = inOrder({ ...model, folded: [] }).filter((chat) => chat.key !== model.panes[MAIN].chat);
   const visited = others.filter((chat) => chat.visit).sort((a, b) => (b.visit ?? 0) - (a.visit ?? 0));
   const calling = others.filter((chat) => numberOf(model, chat) > 0);
   const unread = others.filter((chat) => isBold(model, chat));

@@ -7,21 +7,23 @@
  */
 
 import { titleOf } from '../accounts/directory.js';
-import { nameTag } from '../accounts/faces.js';
+import { faceOf, nameTag } from '../accounts/faces.js';
+import { AudioPlayer } from '../files/audio-player.js';
 import { dayWords, spanWords, timeOf } from '../messages/text.js';
 import { isPaused, isQuiet } from '../notifications/levels.js';
-import { badge, icon } from '../page/icons.js';
+import { badge, icon, iconButton } from '../page/icons.js';
 import { PATIENCE } from '../page/trouble.js';
 import { h } from '../preact.js';
 import { isGroup } from '../state/conversation.js';
 import { isBold, isMuted, mentionsInAll, numberOf, showsCluster } from '../state/model.js';
 import { chatOfDraft } from '../state/panes.js';
+import { keep } from '../storage/storage.js';
 import { Scroller } from './scroller.js';
-import { nextUnread, sections } from './sections.js';
+import { FOLDABLE, nextUnread, sections } from './sections.js';
 
 /** @param {Props} props */
 export function Sidebar({ model, actions }) {
-  const { calling, starred, directs, rooms, omitted } = sections(model);
+  const { calling, hasStarred, starred, directs, rooms, omitted } = sections(model);
   const online = new Map(model.people.connected.map((name) => [name, 'here']));
   for (const name of model.people.idle ?? []) online.set(name, 'idle');
   const member = model.me?.token;
@@ -36,33 +38,34 @@ export function Sidebar({ model, actions }) {
   /** @param {string} label @param {string} kind @param {import('../preact.js').ComponentChild} sign */
   const opener = (label, kind, sign) =>
     h('button', { class: 'quiet', 'aria-label': label, title: label, onClick: () => actions.dialog({ kind }) }, sign);
+  /** @param {string} section @param {string} title @param {...import('../preact.js').ComponentChild} buttons */
+  function heading(section, title, ...buttons) {
+    const others = model.folded.filter((other) => other !== section);
+    const open = !model.folded.includes(section);
+    const onClick = () => fold(actions, open ? [...others, section] : others);
+    return h(
+      'h2',
+      null,
+      h('button', { class: 'section', 'aria-expanded': open, onClick }, title, icon('next')),
+      ...buttons,
+    );
+  }
   return h(
     'nav',
     { 'aria-label': 'Conversations', onKeyDown: moveFocus, ref: model.drawer ? rewind : undefined },
-    h(
-      'header',
-      null,
-      h('strong', null, 'DChat'),
-      h(
-        'button',
-        { class: 'jump', onClick: () => actions.dialog({ kind: 'switch' }) },
-        'Go to …',
-        h('kbd', null, 'Ctrl K'),
-      ),
-    ),
-    model.personal && !model.narrow && h(Shortcuts, { model, actions }),
+    h(Shortcuts, { model, actions }),
     h(
       Scroller,
-      null,
-      model.personal && model.narrow && h(Shortcuts, { model, actions }),
-      calling.length > 0 && [heading(`For you (${calling.length})`), list(calling)],
-      starred.length > 0 && [heading('Starred'), list(starred)],
+      { tools: h(UnreadTools, { model, actions }) },
+      calling.length > 0 && [h('h2', null, h('span', { class: 'section' }, 'For you')), list(calling)],
+      hasStarred && [heading('starred', 'Starred'), list(starred)],
       (directs.length > 0 || member) &&
-        heading('Direct messages', member && opener('New direct message', 'new-direct', '+')),
+        heading('directs', 'Direct messages', member && opener('New direct message', 'new-direct', '+')),
       list(directs),
       omitted > 0 &&
         h('button', { class: 'further', onClick: () => actions.set({ allDirects: true }) }, `Show ${omitted} more`),
       heading(
+        'rooms',
         'Rooms',
         opener('Browse rooms', 'directory', h('small', null, 'Browse')),
         opener('New room', 'new-room', '+'),
@@ -72,6 +75,7 @@ export function Sidebar({ model, actions }) {
     h(
       'footer',
       null,
+      h(AudioPlayer, { key: member ?? 'guest', actions }),
       h(PauseWords, { model, actions }),
       h(Me, { model, actions }),
       h(ClusterWords, { model, actions }),
@@ -79,13 +83,16 @@ export function Sidebar({ model, actions }) {
   );
 }
 
-/** @param {string} title @param {...import('../preact.js').ComponentChild} buttons */
-const heading = (title, ...buttons) => h('h2', null, h('span', null, title), ...buttons);
+/** @param {any} actions @param {string[]} folded */
+function fold(actions, folded) {
+  keep('folded', folded);
+  actions.set({ folded });
+}
 
 /** @param {Props} props */
 function Shortcuts({ model, actions }) {
   /** @param {string} panel @param {string} label @param {string} glyph */
-  const row = (panel, label, glyph, number = 0) =>
+  const tab = (panel, label, glyph, number = 0) =>
     h(
       'button',
       {
@@ -97,27 +104,32 @@ function Shortcuts({ model, actions }) {
       h('span', { class: 'text' }, label),
       badge(number),
     );
+  const goTo = () => actions.dialog({ kind: 'switch' });
   return h(
-    'div',
-    { class: 'shortcuts' },
-    row('activity', 'Activity', 'bell', mentionsInAll(model)),
-    row('threads', 'Threads', 'thread', model.unreadThreads.length),
-    row('saved', 'Saved', 'saved'),
-    h(
-      'p',
-      null,
-      h(
-        'button',
-        {
-          title: 'Alt Shift ↓',
-          disabled: !nextUnread(model) && !model.unreadThreads.length,
-          onClick: () => actions.nextUnread(),
-        },
-        'Next unread',
-      ),
-      h('button', { title: 'Shift Esc', onClick: () => actions.markAllRead() }, 'Mark all read'),
-    ),
+    'header',
+    null,
+    model.personal
+      ? [
+          tab('activity', 'Activity', 'bell', mentionsInAll(model)),
+          tab('threads', 'Threads', 'thread', model.unreadThreads.length),
+          tab('saved', 'Saved', 'saved'),
+        ]
+      : h('strong', null, 'DChat'),
+    h('button', { title: 'Go to a room or person (Ctrl K)', onClick: goTo }, icon('compass'), 'Go to'),
   );
+}
+
+/** @param {Props} props */
+function UnreadTools({ model, actions }) {
+  const hides = FOLDABLE.every((section) => model.folded.includes(section));
+  const disabled = !nextUnread(model) && !model.unreadThreads.length;
+  return [
+    model.personal && [
+      iconButton('read', 'Mark all read', () => actions.markAllRead(), { title: 'Mark all read (Shift Esc)' }),
+      iconButton('skip', 'Next unread', () => actions.nextUnread(), { title: 'Next unread (Alt Shift ↓)', disabled }),
+    ],
+    iconButton('filter', 'Show unread only', () => fold(actions, hides ? [] : FOLDABLE), { 'aria-pressed': hides }),
+  ];
 }
 
 /** The conversations are one Tab stop, and the arrows move between them. @param {KeyboardEvent} event */
@@ -210,12 +222,13 @@ function Me({ model, actions }) {
   return h(
     'button',
     { class: 'me', onClick: () => actions.dialog({ kind: 'account' }) },
+    faceOf(model, me.name, Boolean(me.token), actions),
     nameTag(model, me.name, Boolean(me.token || me.ended)),
-    h('small', null, me.token ? 'signed in' : me.ended ? 'signed out' : 'guest'),
+    h('small', { class: me.token && 'unseen' }, me.token ? 'signed in' : me.ended ? 'signed out' : 'guest'),
   );
 }
 
-/** The connection's state in a few words, always in the same place. @param {Props} props */
+/** The connection's state as a dot, with a few words if something is wrong. @param {Props} props */
 function ClusterWords({ model, actions }) {
   // There is no stream until somebody signs in.
   if (model.membersOnly && !model.me?.token) return null;
@@ -229,11 +242,12 @@ function ClusterWords({ model, actions }) {
     electing: expert ? electing : 'Reconnecting …',
     offline: long ? `Offline for ${spanWords(model.now - since)}` : 'Reconnecting …',
   }[phase];
-  if (!expert) return h('p', { class: `state ${phase}` }, words);
+  const label = h('span', { class: phase === 'live' && !stale ? 'unseen' : '' }, words);
+  if (!expert) return h('p', { class: `state ${phase}`, title: words }, label);
   if (phase === 'live' && !model.demo && 'atRisk' in model.link) {
     return h('a', { class: 'state electing', href: '#admin/health' }, 'One more failure stops the chat');
   }
   const led = phase === 'live' ? `${leader} leads ${urls.length} ${urls.length === 1 ? 'node' : 'nodes'}. ` : '';
   const open = () => actions.set({ panel: 'cluster', drawer: false });
-  return h('button', { class: `state ${phase}`, title: `${led}Show the cluster`, onClick: open }, words);
+  return h('button', { class: `state ${phase}`, title: `${led}Show the cluster`, onClick: open }, label);
 }

@@ -103,10 +103,15 @@ class BrowserBasicsIT {
     assertThat(maya.locator(".line.found")).containsText("@maya look");
     assertThat(maya.locator("aside .fresh")).hasCount(0);
     assertThat(maya).hasTitle("· #backlog – DChat");
+    Object height = maya.locator(".lines").evaluate("list => list.clientHeight");
+    assertThat(topOf(maya.locator(".latest")))
+        .isGreaterThanOrEqualTo(topOf(maya.locator(".lines")) + (int) height);
     maya.locator(".latest").click();
     assertThat(maya.locator("[data-id=b150]")).isInViewport();
     DemoInBrowser.press(maya, "Mark as read");
     assertThat(entry).not().hasClass("unread");
+    assertThat(maya.locator(".hints button")).hasCount(0);
+    assertThat(maya.locator(".lines")).hasJSProperty("clientHeight", height);
 
     say(maya, "/leave");
     assertThat(entry).hasCount(0);

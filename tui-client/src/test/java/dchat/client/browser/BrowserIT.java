@@ -87,6 +87,8 @@ class BrowserIT {
     assertThat(lines(ida).last()).hasText("ida lunch at one?at two");
     ida.locator(".quote").last().hover();
     assertThat(ida.locator("[data-id]").last().locator(".deeds")).isVisible();
+    ida.locator("h1").hover();
+    assertThat(ida.locator(".deeds")).hasCount(0);
     ida.locator(".edited").last().click();
     assertThat(ida.locator("dialog blockquote").first()).hasText("lunch at ona?");
   }
