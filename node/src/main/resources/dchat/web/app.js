@@ -208,10 +208,10 @@ const shared = {
     else actions.set({ notice: 'No other conversation is unread.' });
   },
   /** Asks first if that would clear a mention or a direct message, because it can't be undone. */
-  markAllRead() {
+  markAllRead({ alwaysAsk = false } = {}) {
     const waiting = model.personal ? calls(model) : 0;
-    if (!waiting) return dispatch({ type: 'mark-all-read' });
-    const words = `This includes ${waiting === 1 ? 'one mention or direct message' : `${waiting} mentions and direct messages`} that you haven’t read.`;
+    if (!waiting && !alwaysAsk) return dispatch({ type: 'mark-all-read' });
+    const words = !waiting ? 'This can’t be undone.' : `This includes ${waiting === 1 ? 'one mention or direct message' : `${waiting} mentions and direct messages`} that you haven’t read.`;
     actions.dialog({ kind: 'confirm', question: { title: 'Mark everything as read?', words, done: 'Mark as read' }, call: api.markAllRead(model.cursor), change: { allReadTo: model.cursor } });
   },
   /** Someone who pastes a picture and presses Enter wants to send it. @returns {Promise<unknown> | null} */

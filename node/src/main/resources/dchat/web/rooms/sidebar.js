@@ -122,10 +122,12 @@ function Shortcuts({ model, actions }) {
 /** @param {Props} props */
 function UnreadTools({ model, actions }) {
   const hides = FOLDABLE.every((section) => model.folded.includes(section));
+  // People press an icon to find out what it does.
+  const markAllRead = () => actions.markAllRead({ alwaysAsk: true });
   const disabled = !nextUnread(model) && !model.unreadThreads.length;
   return [
     model.personal && [
-      iconButton('read', 'Mark all read', () => actions.markAllRead(), { title: 'Mark all read (Shift Esc)' }),
+      iconButton('read', 'Mark all read', markAllRead, { title: 'Mark all read (Shift Esc)' }),
       iconButton('skip', 'Next unread', () => actions.nextUnread(), { title: 'Next unread (Alt Shift ↓)', disabled }),
     ],
     iconButton('filter', 'Show unread only', () => fold(actions, hides ? [] : FOLDABLE), { 'aria-pressed': hides }),
