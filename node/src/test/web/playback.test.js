@@ -43,6 +43,15 @@ test('a second press cancels a download, and repeats a failed one', async () => 
   assert.deepEqual([playback.problem, playback.audio.paused], ['', false]);
 });
 
+test('audio does not start by itself after an outage', async () => {
+  async function content(file, { onOutage }) {
+    onOutage?.();
+    return new Blob(['late']);
+  }
+  await playback.toggle({ id: 'note', name: 'note.mp3' }, { content });
+  assert.equal(playback.audio.paused, true);
+});
+
 test('a preview carries a duration if the video states one', async () => {
   const jpeg = new Blob([new Uint8Array([0xff, 0xd8, 0xff, 0xd9])]);
   const read = [0.2, 59.6, 999_998, Infinity, NaN].map((seconds) => durationIn(withDuration(jpeg, seconds)));

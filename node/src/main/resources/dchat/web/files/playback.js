@@ -38,10 +38,16 @@ class Playback extends EventTarget {
       const loading = new AbortController();
       this.show({ file, loading });
       const onProgress = (/** @type {number} */ received) => this.show({ received });
-      const content = await actions.content(file, { signal: loading.signal, distance: () => -1, onProgress });
+      // Waiting for the network would start the sound at a moment that nobody expects.
+      const fail = () => {
+        loading.abort();
+        this.show({ loading: null, problem: 'This file couldn’t be loaded.' });
+      };
+      const options = { signal: loading.signal, distance: () => -1, onProgress, onOutage: fail };
+      const content = await actions.content(file, options);
       if (loading.signal.aborted) return;
-      this.show({ loading: null, problem: content ? '' : 'This file couldn’t be loaded.' });
-      if (!content) return;
+      if (!content) return fail();
+      this.show({ loading: null });
       audio.src = URL.createObjectURL(new Blob([content], { type: playableType(file) }));
     } else if (this.isPlaying()) return this.loading ? this.stop() : audio.pause();
     // If the browser wants another tap, the button shows Play again.
