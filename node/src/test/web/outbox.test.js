@@ -16,7 +16,7 @@ const ok = { status: 200, data: {}, wait: 0 };
 const problem = (status, code, wait = 0) => ({ status, data: { code, detail: code }, wait });
 
 /** Sends with prepared answers; returns the requests and what is left. */
-async function deliver(model, answers, until = (now) => !now.outbox.length, upload = async () => outcomeOf(ok)) {
+async function deliver(model, answers, until = (now) => !now.outbox.length, upload = async () => outcomeOf(ok), locks = undefined) {
   let page = model;
   const requests = [];
   const nodes = {
@@ -26,7 +26,7 @@ async function deliver(model, answers, until = (now) => !now.outbox.length, uplo
       return answers(requests.length, path, body);
     },
   };
-  const outbox = new Outbox(nodes, () => page, (message) => (page = update(page, message)[0]), { upload, forget: async () => true });
+  const outbox = new Outbox(nodes, () => page, (message) => (page = update(page, message)[0]), { upload, forget: async () => true }, locks);
   outbox.deliver();
   for (let tries = 0; tries < 500 && !until(page); tries++) await new Promise((resolve) => realTimeout(resolve, 2));
   return { requests, page };
@@ -156,22 +156,25 @@ test('if no node says who is notified, only a mention of everybody is asked abou
 const withFile = (id, size) => after(firstModel({ ...kept, me: MEMBER }),
   { type: 'attach', chat: '#general', files: [file(id, size)] }, sent('', { who: 'ann', id: 'x1' }), sent('later', { who: 'ann', id: 'x2' }));
 
-test('a message is sent when its files are there, and a large file holds up nothing', async () => {
-  for (const [size, order] of [[10, ['f1', 'x1', 'x2']], [3e6, ['x2', 'f1', 'x1']]]) {
-    const seen = [];
-    let finish = () => {};
-    const upload = async (nodes, { id }) => {
-      if (size > 10) await new Promise((resolve) => (finish = resolve));
-      seen.push(id);
-      return outcomeOf(ok);
-    };
-    await deliver(withFile('f1', size), (_, path, body) => {
-      seen.push(body.id ?? path.split('/').at(-1));
-      finish();
-      return ok;
-    }, undefined, upload);
-    assert.deepEqual(seen, order);
-  }
+test('text waits behind an upload of any size', async () => {
+  for (const size of [10, 3e6]) assert.deepEqual(texts((await deliver(withFile('f1', size), () => ok)).requests), ['', 'later']);
+});
+
+test('Send now passes an upload but no earlier text, also after a reload', async () => {
+  const more = ['urgent', 'last'].map((text, i) => sent(text, { who: 'ann', id: `y${i}` }));
+  const model = after(withFile('f1', 3e6), ...more, { type: 'send-now', id: 'y0' });
+  const reloaded = { ...model, outbox: itemsOf(model).map(([, value]) => value) };
+  const { requests } = await deliver(reloaded, () => ok, (now) => now.outbox.length <= 2, () => new Promise(() => {}));
+  assert.deepEqual(texts(requests), ['later', 'urgent']);
+});
+
+test('the upload of another tab holds up text, and continues here when that tab closes', async () => {
+  const model = withFile('f1', 19e6);
+  Object.assign(model.outbox[0], { foreign: true, at: new Date().toISOString() });
+  const open = await deliver(model, () => ok, () => true, undefined, { request() {} });
+  assert.deepEqual(open.requests, []);
+  const closed = await deliver(model, () => ok, undefined, undefined, { request: (name, grant) => queueMicrotask(grant) });
+  assert.deepEqual(texts(closed.requests), ['', 'later']);
 });
 
 test('a refused file says why, and can be sent again', async () => {

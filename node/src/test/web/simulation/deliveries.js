@@ -22,6 +22,8 @@ export class Deliveries {
   meant = new Map();
   /** The id of the latest change of each message, and of the latest message in each conversation and thread. */
   latest = new Map();
+  /** The same without the texts that were allowed to pass an upload. */
+  latestInTurn = new Map();
   uploaded = new Set();
 
   constructor(referee) {
@@ -31,6 +33,7 @@ export class Deliveries {
   expect = (id, action) => this.meant.set(id, { ...action });
   excuse = (id) => Object.assign(this.meant.get(id), { isOptional: true });
   withdraw = (id) => Object.assign(this.meant.get(id), { isOptional: true, isWithdrawn: true });
+  hurry = (id) => Object.assign(this.meant.get(id), { isHurried: true });
   retry = (id) => Object.assign(this.meant.get(id), { isRefused: false });
 
   refuse(id) {
@@ -59,8 +62,10 @@ export class Deliveries {
     if (meant.isLate) return;
     const lane =
       sent.target ?? this.referee.node.messageAt(data.index).root ?? this.referee.node.messageAt(data.index).where;
-    assert.ok(!(this.latest.get(lane) > sent.id), `wrong order: ${sent.id}`);
-    this.latest.set(lane, sent.id);
+    assert.ok(!((sent.files ? this.latestInTurn : this.latest).get(lane) > sent.id), `wrong order: ${sent.id}`);
+    if (this.latest.get(lane) > sent.id) this.referee.count('upload passed');
+    else this.latest.set(lane, sent.id);
+    if (!meant.isHurried) this.latestInTurn.set(lane, sent.id);
   }
 
   /** The reader sees each message at any time, and only once. */

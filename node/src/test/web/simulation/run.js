@@ -25,7 +25,7 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   silent by pause, silent by quiet hours, post with replyTo, post with files, post with alsoInRoom, edit, delete, react,
   unreact, forwarded message, repeated request, rejection, retry, drop, rewrite, draft reloaded, outbox reloaded,
   opened at unread, thread opened at unread, link followed, marked unread, older page, flood,
-  arrival while idle, arrival while covered, sleep`.split(/,\s+/);
+  arrival while idle, arrival while covered, sleep, upload passed`.split(/,\s+/);
 const reached = {};
 
 /** Returns the violated invariants. */

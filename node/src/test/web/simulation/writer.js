@@ -71,7 +71,7 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
     const { files } = draft();
     const id = referee.newId();
     if (files.length > 1) expectDraft({ type: 'detach', id: files[0] }, { ...draft(), files: files.slice(1) });
-    else expectDraft({ type: 'attach', files: [{ id, name: id, size: 9 }] }, { ...draft(), files: [...files, id] });
+    else expectDraft({ type: 'attach', files: [{ id, name: id, size: 3e6 }] }, { ...draft(), files: [...files, id] });
   }
 
   function alsoToRoom() {
@@ -101,8 +101,7 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
   function forward() {
     const target = dice.pick(Object.values(page.model.chats).filter(({ gone }) => !gone));
     const text = `${referee.typed(target, page.model.cursor)}\n${URLS[0]}/#/message/${line.index}`;
-    page.dispatch({ type: 'open', chat: target.key });
-    submit({ type: 'tell', chat: target.key, text }, { kind: 'post', text });
+    submit({ type: 'tell', chat: target.key, text, forwardedTo: target.key }, { kind: 'post', text });
   }
 
   function resolve({ id, text, kind, files = [], thread: root }) {
@@ -119,6 +118,16 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
     assert.deepEqual([draft(input).text, draft(input).files], expected, 'wrong draft: after rewrite');
   }
 
+  const queue = page.model.outbox.filter((one) => one.chat === chat.key && one.thread === thread && !one.kind);
+  const held = queue.findLast(
+    (one, at) => one.state === 'waiting' && !one.files && queue.slice(0, at).some(({ files }) => files),
+  );
+
+  function sendNow() {
+    for (const { id, files } of queue) if (!files && id <= held.id) deliveries.hurry(id);
+    tell({ type: 'send-now', id: held.id });
+  }
+
   const rejected = page.model.outbox.find((one) => one.state === 'rejected' && one.chat === chat.key);
   return [
     [2, type, 'type'],
@@ -132,6 +141,7 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
     draft().act && [2, () => expectDraft({ type: 'about', about: null }, plain(draft()))],
     [2, attach, 'attach'],
     thread && [5, alsoToRoom, 'also in room'],
+    held && [6, sendNow],
     rejected && [6, () => resolve(rejected)],
   ].filter(Boolean);
 }

@@ -77,7 +77,7 @@ const world = {
   model: current,
   dispatch,
   restart: () => connection.restart(),
-  outbox: new Outbox(nodes, current, dispatch, { upload, forget }),
+  outbox: new Outbox(nodes, current, dispatch, { upload, forget }, navigator.locks),
   markers: new Markers(nodes),
 };
 const keeper = new Keeper(world, { read, write });

@@ -53,18 +53,19 @@ function requestFor({ id, kind, target = '', emoji = '', chat, conversationId, w
   }
 }
 
-/** Files of this size can take minutes. */
-const LARGE = 2 ** 20;
-
-/** @param {Outgoing} line */
-const isLarge = ({ files = [] }) => files.reduce((sum, file) => sum + file.size, 0) > LARGE;
-
 /** How long another tab may need for a line. Only that tab has files that aren't stored. @param {Outgoing} line */
 const patienceFor = ({ files = [] }) =>
   files.reduce((sum, { size }) => sum + (size > MOST_STORED ? Infinity : size / SLOW), FOREIGN_AFTER);
 
-/** Messages of a conversation or a thread keep their order, and so do changes of one message. Large files hold up nothing. @param {Outgoing} line */
-const laneOf = (line) => line.target ?? (isLarge(line) ? line.id : `${line.chat}/${line.thread ?? ''}`);
+/** Messages of a conversation or a thread keep their order, and so do changes of one message. @param {Outgoing} line */
+const laneOf = (line) => `${line.who} ${line.target ?? `${line.chat}/${line.thread ?? ''}`}`;
+
+/** @param {Outgoing} line */
+const isPending = ({ state }) => state !== 'sent' && state !== 'rejected';
+
+/** Returns the messages that are queued before this one. @param {Outgoing[]} outbox @param {Outgoing} line */
+export const aheadOf = (outbox, line) =>
+  outbox.slice(0, outbox.indexOf(line)).filter((other) => isPending(other) && laneOf(other) === laneOf(line));
 
 export class Outbox {
   /**
@@ -72,36 +73,52 @@ export class Outbox {
    * @param {() => import('../state/model.js').Model} model
    * @param {(message: import('../state/update.js').Message) => void} dispatch
    * @param {Pick<typeof import('../files/files.js'), 'upload' | 'forget'>} [files]
+   * @param {Pick<LockManager, 'request'>} [locks] only secure pages have them
    */
-  constructor(nodes, model, dispatch, files) {
+  constructor(nodes, model, dispatch, files, locks) {
     this.files = /** @type {NonNullable<typeof files>} */ (files);
     this.nodes = nodes;
     this.model = model;
     this.dispatch = dispatch;
-    /** Lanes in which a line is on its way. @type {Set<string>} */
+    this.locks = locks;
+    /** The ids of the lines that are on their way. @type {Set<string>} */
     this.busy = new Set();
+    /** For each upload, whether this tab has its lock. @type {Map<string, boolean>} */
+    this.claims = new Map();
   }
 
-  /** Sends all waiting lines. A slow conversation doesn't hold up the others. */
+  /** Sends the first line of each lane. A slow conversation doesn't hold up the others. */
   deliver() {
-    const { outbox } = this.model();
-    // When a room is renamed, the line that is on its way changes lanes, too.
-    const held = new Set(outbox.filter(({ state }) => state === 'sending' || state === 'unknown' || state === 'asking').map(laneOf));
-    for (const line of outbox) {
+    const [held, heldByText] = [new Set(), new Set()];
+    for (const line of this.model().outbox.filter(isPending)) {
       const lane = laneOf(line);
-      if (!this.busy.has(lane) && !held.has(lane) && this.isDue(line)) this.run(lane);
+      if (line.files) this.claim(line.id);
+      if (!(line.skipsUploads ? heldByText : held).has(lane) && !this.busy.has(line.id) && this.isDue(line)) this.run(line);
+      held.add(lane);
+      if (!line.files) heldByText.add(lane);
     }
   }
 
-  /** @param {string} lane */
-  async run(lane) {
-    this.busy.add(lane);
-    try {
-      const next = () => this.model().outbox.find((line) => laneOf(line) === lane && (line.state === 'asking' || this.isDue(line)));
-      for (let line = next(); line && line.state !== 'asking'; line = next()) await this.send(line);
-    } finally {
-      this.busy.delete(lane);
-    }
+  /**
+   * The tab that wrote a message gets its lock first, and the next tab gets it when that one closes. If it were released
+   * earlier, the next tab could send a cancelled upload before learning of the cancellation.
+   *
+   * @param {string} id
+   */
+  claim(id) {
+    if (this.claims.has(id)) return;
+    this.claims.set(id, false);
+    this.locks?.request(`dchat.upload.${id}`, () => new Promise(() => {
+      this.claims.set(id, true);
+      this.deliver();
+    }));
+  }
+
+  /** @param {Outgoing} line */
+  async run(line) {
+    this.busy.add(line.id);
+    await this.send(line).finally(() => this.busy.delete(line.id));
+    this.deliver();
   }
 
   /** @param {Outgoing} line */
@@ -109,7 +126,7 @@ export class Outbox {
     const { me, cluster } = this.model();
     return line.state === 'waiting' && me !== null && !me.ended && line.who === whoOf(me)
       && (!line.cluster || line.cluster === cluster)
-      && (!line.foreign || Date.now() - Date.parse(line.at) > patienceFor(line));
+      && (!line.foreign || this.claims.get(line.id) || Date.now() - Date.parse(line.at) > patienceFor(line));
   }
 
   /**

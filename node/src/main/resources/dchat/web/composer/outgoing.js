@@ -6,6 +6,7 @@ import { whoOf } from '../state/model.js';
 import { content } from '../messages/content.js';
 import { Files } from '../files/attachments.js';
 import { faceOf, nameTag } from '../accounts/faces.js';
+import { aheadOf } from './outbox.js';
 import { MOST_FILES, isShownIn } from './writing.js';
 /** @import { Key } from '../state/conversation.js' */
 
@@ -34,7 +35,8 @@ function outgoing(line, model, actions) {
   const button = (type, label) => h('button', { onClick: () => actions.dispatch({ type, id: line.id }) }, label);
   const free = Boolean(me && !me.ended && !chatIsGone(model, line.chat));
   const uploading = Boolean(line.files && !refused && line.state !== 'sent' && line.state !== 'asking' && (line.progress ?? 0) < 1);
-  const idle = line.state === 'waiting' && !line.tried && model.link.phase !== 'live';
+  const behind = mine && line.state === 'waiting' && !line.files && !line.skipsUploads && aheadOf(model.outbox, line).some(({ files }) => files);
+  const idle = line.state === 'waiting' && !line.tried && (behind || model.link.phase !== 'live');
   return h('article', { key: line.id, class: `line outgoing ${refused ? 'rejected' : line.state}` },
     h('div', { class: 'head' },
       h('span', { class: 'who' }, faceOf(model, line.user, !line.who.startsWith('~'), actions), nameTag(model, line.user, !line.who.startsWith('~'))),
@@ -44,7 +46,8 @@ function outgoing(line, model, actions) {
       content({ id: line.id, text: shown }, model),
       line.files && h(Files, { files: line.files, actions }),
       uploading && h('progress', { value: line.progress ?? 0, 'aria-label': 'Sent' }),
-      line.state !== 'asking' && (refused || line.reason || idle || uploading) && h('p', { class: 'reason' },
+      line.state !== 'asking' && (refused || line.reason || idle || uploading || behind) && h('p', { class: behind ? 'reason queued' : 'reason' },
+        behind && ['Waiting for the upload above. ', button('send-now', 'Send now')],
         line.kind === 'edit' && 'Your edit wasn’t saved. ', !mine && `Written as ${line.who}, and not sent. `, line.reason, ' ',
         free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && h('button', { onClick: () => actions.asFile(line) }, 'Send as a file'),
         free && refused && button('rewrite', 'Edit'),

@@ -14,6 +14,7 @@ import { followRenames, sharedId } from '../rooms/renaming.js';
 import { joined } from '../rooms/preferences.js';
 import { findMissing } from '../rooms/archiving.js';
 import { withOpened } from '../threads/threads.js';
+import { aheadOf } from './outbox.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /**
@@ -298,7 +299,14 @@ export const WRITING = {
   confirm: (model, { pane, id }) =>
     [withLine(model, id, { state: 'waiting', reason: '', confirmed: true, foreign: false }), [{ do: 'deliver' }, { do: 'focus', pane }]],
 
-  drop: (model, { id }) => withLine(model, id),
+  drop: (model, { id }) => [withLine(model, id), [{ do: 'deliver' }]],
+
+  /** Sends a text without waiting for uploads. Earlier texts go too, so that texts keep their order. */
+  'send-now'(model, { pane, id }) {
+    const line = model.outbox.find((waiting) => waiting.id === id);
+    const texts = line ? [...aheadOf(model.outbox, line), line].filter(({ files }) => !files) : [];
+    return [texts.reduce((next, text) => withLine(next, text.id, { skipsUploads: true, foreign: false }), model), [{ do: 'deliver' }, { do: 'focus', pane }]];
+  },
 
   /** Replaces a text that is too long by a file with this text. */
   'as-file'(model, { id, file }) {
