@@ -6,7 +6,7 @@ import { playableType } from './files/formats.js';
 globalThis.IDBKeyRange = { bound: () => null };
 // A real one would keep the process alive.
 globalThis.BroadcastChannel = class {};
-const { download } = await import('./files/downloads.js');
+const { download, downloadWithRetries } = await import('./files/downloads.js');
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
@@ -162,4 +162,24 @@ test('a half-finished download waits for a load balancer to drop a dead node', a
   assert.equal(senders.length, 2);
   senders[1].close();
   assert.equal(await (await content).text(), 'video');
+});
+
+test('a download rests while offline, and is repeated until a node answers', async ({ mock }) => {
+  mock.timers.enable({ apis: ['setTimeout'] });
+  for (const [status, expected] of [
+    [200, 'picture'],
+    [404, undefined],
+  ]) {
+    const { nodes } = balancer();
+    const link = { phase: 'offline' };
+    globalThis.fetch = () => Promise.reject(new TypeError('network error'));
+    const content = downloadWithRetries({ nodes, model: () => ({ link }) }, { id: `outage ${status}` });
+    await pass(mock.timers, 10);
+    globalThis.fetch = mock.fn(async () => new Response('picture', { status }));
+    await pass(mock.timers, 60);
+    assert.equal(fetch.mock.callCount(), 0);
+    link.phase = 'live';
+    await pass(mock.timers, 10);
+    assert.deepEqual([await (await content)?.text(), fetch.mock.callCount()], [expected, 1]);
+  }
 });

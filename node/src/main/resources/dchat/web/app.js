@@ -5,7 +5,7 @@ import { h, render } from './preact.js';
 import { accounts } from './accounts/accounts.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
-import { download } from './files/downloads.js';
+import { downloadWithRetries } from './files/downloads.js';
 import { forget, forgetUnused, prepared, upload } from './files/files.js';
 import { returnFocus, settleFocus, watchFocus } from './page/focus.js';
 import { isComposing, shortcutOf } from './page/input.js';
@@ -94,6 +94,7 @@ const connection = new Connection(world, (complete) => {
   run({ do: 'deliver' });
   // It may have been opened while no node answered.
   if (model.started) Object.values(model.panes).forEach(({ chat }) => run({ do: 'open', chat }));
+  if (model.panel === 'search' && model.search.problem) dispatch({ type: 'search', text: model.search.text });
   if (!complete) setTimeout(people, 500);
   const isStale = ({ path }) => !complete || !model.data[path] || model.data[path].problem || model.data[path].outdated;
   // The start has requested these already. Repeating them now would take the connections that the messages need.
@@ -232,11 +233,13 @@ const shared = {
     return forget([ready]);
   },
   /** @param {import('./files/files.js').SharedFile} file @param {import('./files/downloads.js').Options} [options] */
-  content: (file, options) => download(nodes, file, model.me?.token, options),
+  content: (file, options) => downloadWithRetries(world, file, options),
   /** Continues after the reader has left the conversation. @param {import('./files/files.js').SharedFile} file @param {(bytes: number) => void} [onProgress] */
   async save(file, onProgress) {
     const who = whoOf(model.me);
-    const content = await actions.content(file, { onProgress });
+    const notice = `${file.name} will be saved when the connection returns.`;
+    const content = await actions.content(file, { onProgress, onOutage: () => who === whoOf(model.me) && actions.set({ notice }) });
+    if (model.notice === notice) actions.set({ notice: '' });
     if (who !== whoOf(model.me)) return;
     if (!content) return actions.set({ problem: `${file.name} can’t be read at the moment, or its message was deleted.` });
     const link = document.createElement('a');

@@ -12,7 +12,7 @@ const MAX_CHUNKS = 256;
 /**
  * @param {import('./nodes.js').Nodes} nodes @param {import('./calls.js').Call} call @param {string | undefined} token
  * @param {AbortSignal} cancelled @param {(bytes: number) => void} onProgress
- * @returns {Promise<Blob | null>}
+ * @returns {Promise<Blob | null | undefined>} null if a node refused, undefined if none could answer
  */
 export async function readContent(nodes, { path }, token, cancelled, onProgress) {
   /** @type {BlobPart[]} */ let chunks = [];
@@ -53,5 +53,5 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
     }
     await pause(paceOf(failures++, nodes.all.length));
   }
-  return null;
+  return undefined;
 }

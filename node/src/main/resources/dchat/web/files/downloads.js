@@ -7,19 +7,22 @@
  * @prop {AbortSignal} [signal]
  * @prop {() => number} [distance] from the screen, by default 0; the lowest goes first
  * @prop {(bytes: number) => void} [onProgress]
+ * @prop {() => void} [onOutage] no node answers, so the download will be repeated later
  *
- * @typedef {Options & {resolve: (content: Blob | null) => void}} Waiter
+ * @typedef {Options & {resolve: (content?: Blob | null) => void}} Waiter
  * @typedef {{waiters: Set<Waiter>, large: boolean, running?: AbortController, run: (signal: AbortSignal) => void}} Job
  */
 
 import { api } from '../api/calls.js';
 import { readContent } from '../api/content.js';
+import { pause } from '../api/nodes.js';
 import { contentOf, previewKey, remember, remembered } from './files.js';
 import { inert } from './formats.js';
 import { MAX_AUTOMATIC_BYTES } from './previews.js';
 
 /** Browsers open six connections to one address, and the others are needed to see whether the node still answers. */
 const MAX_RUNNING = 3;
+const MAX_BACKOFF = 30_000;
 
 /** @type {Map<string, Job>} */ const jobs = new Map();
 
@@ -41,7 +44,7 @@ function startNearest() {
 /**
  * @param {import('../api/nodes.js').Nodes} nodes @param {import('./files.js').SharedFile} file @param {string} [token]
  * @param {Options} [options]
- * @returns {Promise<Blob | null>} null if the download failed or was cancelled
+ * @returns {Promise<Blob | null | undefined>} null if it was refused or cancelled, undefined if no node could answer
  */
 export async function download(nodes, { id, size }, token, options = {}) {
   const [key, call] = options.preview ? [previewKey(id), api.preview(id)] : [id, api.file(id)];
@@ -57,7 +60,7 @@ export async function download(nodes, { id, size }, token, options = {}) {
       job.waiters.forEach((waiter) => leave(waiter, content && inert(content)));
     },
   };
-  /** @param {Waiter} waiter @param {Blob | null} content */
+  /** @param {Waiter} waiter @param {Blob | null} [content] */
   function leave(waiter, content) {
     waiter.resolve(content);
     if (!job.waiters.delete(waiter) || job.waiters.size) return;
@@ -73,4 +76,21 @@ export async function download(nodes, { id, size }, token, options = {}) {
     job.waiters.add(waiter);
     options.signal?.addEventListener('abort', () => leave(waiter, null));
   });
+}
+
+/**
+ * Downloads a file, and waits out any outage.
+ *
+ * @param {Pick<import('../page/requests.js').World, 'nodes' | 'model'>} world
+ * @param {import('./files.js').SharedFile} file @param {Options} [options]
+ */
+export async function downloadWithRetries({ nodes, model }, file, options = {}) {
+  for (let tries = 0; !options.signal?.aborted; tries++) {
+    const content = await download(nodes, file, model().me?.token, options);
+    if (content !== undefined) return content;
+    options.onOutage?.();
+    await pause(Math.min(MAX_BACKOFF, 500 * 2 ** tries));
+    while (model().link.phase === 'offline' && !options.signal?.aborted) await pause(500);
+  }
+  return null;
 }

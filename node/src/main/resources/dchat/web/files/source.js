@@ -6,7 +6,8 @@ export class Source {
   url = '';
   percent = 0;
   failed = false;
-  /** @type {AbortController | null} */ loading = null;
+  loading = false;
+  /** It outlasts a failure that an outage has caused. @type {AbortController | undefined} */ download;
 
   /** @param {import('../preact.js').Component<{file: import('./files.js').SharedFile, actions: any}, any>} view */
   constructor(view) {
@@ -17,14 +18,17 @@ export class Source {
   async load(options) {
     if (this.url || this.loading) return;
     const { file, actions } = this.view.props;
-    const loading = new AbortController();
-    this.show({ loading, failed: false, percent: 0 });
-    const onProgress = (/** @type {number} */ bytes) => this.show({ percent: (100 * bytes) / file.size });
-    const content = await actions.content(file, { ...options, signal: loading.signal, onProgress });
-    if (loading.signal.aborted) return;
+    this.download?.abort();
+    const { signal } = (this.download = new AbortController());
+    const onProgress = (/** @type {number} */ bytes) =>
+      this.show({ loading: true, failed: false, percent: (100 * bytes) / file.size });
+    const onOutage = () => this.show({ loading: false, failed: true });
+    onProgress(0);
+    const content = await actions.content(file, { ...options, signal, onProgress, onOutage });
+    if (signal.aborted) return;
     const type = (!options.preview && playableType(file)) || content?.type;
     this.show({
-      loading: null,
+      loading: false,
       failed: !content,
       url: content ? URL.createObjectURL(new Blob([content], { type })) : '',
     });
@@ -38,8 +42,8 @@ export class Source {
 
   /** Cancels the download, or releases its result. @param {boolean} [failed] */
   drop(failed = false) {
-    this.loading?.abort();
+    this.download?.abort();
     URL.revokeObjectURL(this.url);
-    this.show({ loading: null, url: '', failed });
+    this.show({ loading: false, url: '', failed });
   }
 }

@@ -66,7 +66,8 @@ export class Remote extends Component {
   /** @param {Remote['props']} old */
   componentDidUpdate(old) {
     const { model, call, revision } = this.props;
-    if (old.call.path !== call.path || old.revision !== revision || old.model.me?.token !== model.me?.token) this.componentDidMount();
+    const canRetry = old.model.link.phase !== 'live' && model.link.phase === 'live' && model.data[call.path]?.problem;
+    if (canRetry || old.call.path !== call.path || old.revision !== revision || old.model.me?.token !== model.me?.token) this.componentDidMount();
   }
 
   render() {
