@@ -25,6 +25,7 @@ import { update } from './state/update.js';
 import { endVisit } from './accounts/visits.js';
 import { Reach } from './api/reach.js';
 import { Watcher } from './cluster/watcher.js';
+import { saveFile } from './files/save.js';
 import { portrait } from './files/photos.js';
 import { moderationActions } from './moderation/moderation-actions.js';
 import { roomActions } from './rooms/room-actions.js';
@@ -242,11 +243,8 @@ const shared = {
     if (model.notice === notice) actions.set({ notice: '' });
     if (who !== whoOf(model.me)) return;
     if (!content) return actions.set({ problem: `${file.name} can’t be read at the moment, or its message was deleted.` });
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(content);
-    link.download = file.name;
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+    const submit = async () => actions.set((await saveFile(content, file)) ? { dialog: null } : { problem: 'This device can’t save the file.' });
+    if (!(await saveFile(content, file))) actions.dialog({ kind: 'save', file, submit });
   },
   member: () => Boolean(model.me?.token),
   demo: (deed) => watcher.askDemo(deed),

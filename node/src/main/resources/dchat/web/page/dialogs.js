@@ -38,6 +38,7 @@ const KINDS = {
   ...REMINDER_DIALOG,
   confirm: ({ actions, question: { title, words, done }, call, stale = [], change = {}, ...state }) =>
     form({ title, done, careful: true, submit: async () => (await actions.submit(call, ...stale)).ok && actions.set(change), ...state }, h('p', null, words)),
+  save: ({ file, submit }) => form({ title: 'Your download is ready', done: 'Save', submit }, h('p', null, file.name)),
   help: Help,
   menu: ({ actions, title, items }) => [
     h('h2', null, h('bdi', null, title)),

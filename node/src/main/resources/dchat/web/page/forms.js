@@ -2,6 +2,7 @@
 /** Small forms, as dialogs and panels use them. */
 
 import { Component, h } from '../preact.js';
+import { saveFile } from '../files/save.js';
 import { copy, submitTo } from './input.js';
 
 /**
@@ -32,11 +33,7 @@ export const codeField = (attributes = {}) =>
   field('Code from your app, or a recovery code', { name: 'code', autocomplete: 'one-time-code', autocapitalize: 'off', spellcheck: false, ...attributes });
 
 /** Saves a text as a file. @param {string} name @param {string} text @param {string} type */
-export function download(name, text, type) {
-  const href = URL.createObjectURL(new Blob([text], { type }));
-  Object.assign(document.createElement('a'), { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
-}
+export const download = (name, text, type) => saveFile(new Blob([text], { type }), { name, type });
 
 /** Controls that few teams need. @param {...any} controls */
 export const advanced = (...controls) => h('details', { class: 'advanced' }, h('summary', null, 'Advanced'), h('div', null, controls));
