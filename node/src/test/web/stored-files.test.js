@@ -57,3 +57,10 @@ test('a preview that gets no response delays its message by one timeout', async 
 
   assert.deepEqual([outcome.ok, now], [true, 20_000]);
 });
+
+test('a file above the limit is refused when it is attached', async () => {
+  const { prepared } = await import('./files/files.js');
+  const attach = (size) => prepared(new File([new Uint8Array(size)], 'talk.wav'), 1);
+  assert.equal((await attach(2 ** 20)).size, 2 ** 20);
+  assert.equal(await attach(2 ** 20 + 1), 'talk.wav is too large. The limit is 1 MiB per file.');
+});

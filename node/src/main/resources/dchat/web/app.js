@@ -3,6 +3,7 @@
 
 import { h, render } from './preact.js';
 import { accounts } from './accounts/accounts.js';
+import { POLICY } from './accounts/directory.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
 import { downloadWithRetries } from './files/downloads.js';
@@ -166,7 +167,8 @@ function attach(pane, chat, files) {
     for (const file of files) {
       // Earlier files may have been added only now.
       if (attachedTo(model, chat, pane).length >= MOST_FILES) return actions.set({ problem: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
-      const ready = await prepared(file);
+      actions.set({ preparing: { pane, chat, name: file.name } });
+      const ready = await prepared(file, model.data[POLICY]?.['files.max-mib']).finally(() => actions.set({ preparing: null }));
       if (who !== whoOf(model.me)) return;
       if (typeof ready === 'string') actions.set({ problem: ready });
       else dispatch({ type: 'attach', pane, chat, files: [ready] });

@@ -66,6 +66,7 @@ export class Composer extends Component {
         h('span', null, about.act === 'edit' ? 'Editing your message' : !about.line.user ? 'Replying to an earlier reply' : ['Replying to ', h('b', null, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
         h('button', { class: 'quiet', 'aria-label': 'Stop', onClick: () => this.leave() }, '×')),
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
+      model.preparing?.pane === pane.id && model.preparing.chat === chat.key && h('p', { class: 'about', role: 'status' }, h('span', null, `Preparing ${model.preparing.name} …`)),
       this.props.children,
       this.completion.view(text),
       h('textarea', {

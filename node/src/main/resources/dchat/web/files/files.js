@@ -59,16 +59,17 @@ export function remember(id, content) {
 /**
  * Prepares a file that the reader has chosen. It is stored until it was sent.
  *
- * @param {File} file
+ * @param {File} file @param {number} [maxMib] the chat's limit
  * @returns {Promise<SharedFile | string>} or why it can't be sent
  */
-export async function prepared(file) {
+export async function prepared(file, maxMib = Infinity) {
   try {
     await file.slice(0, 1).arrayBuffer();
   } catch {
     return `${file.name} can’t be read. To send a folder, pack it into an archive first.`;
   }
   if (!file.size) return `${file.name} is empty.`;
+  if (file.size > maxMib * 2 ** 20) return `${file.name} is too large. The limit is ${maxMib} MiB per file.`;
   const id = newId(Date.now());
   const ready = await drawn(file).catch(() => null);
   if (!ready) return `${file.name} can’t be checked for location data. To send it as it is, pack it into an archive.`;
