@@ -46,3 +46,30 @@ test('a URL links the selected words, but replaces code, arguments and URLs', ()
   ])
     assert.equal(pasted(input(before, selected), URL, ''), URL);
 });
+
+test('rich text keeps lists, bold and code', () => {
+  for (const [text, html, expected] of [
+    ['a\nb\nc', '<ol start="3"><li>a<ul><li><b>b</b></li></ul></li><li><p>c</p></li></ol>', '3. a\n  - **b**\n4. c'],
+    ['    a\n    b', '<ul>\n<li>a</li>\n<li>b</li></ul>', '- a\n- b'],
+    ['1. a\n2. b', '<ol><li>a</li><li><b>b</b></li></ol>', '1. a\n2. **b**'],
+    ['·\ta\n·\tb\n·\tc', "<p style='mso-list:l0'>·a</p><p>·b</p><p>·c</p>", '- a\n- b\n- c'],
+    ['🙂 not not now', '🙂 not <strong>not </strong>now', '🙂 not **not** now'],
+    ['run ls *a* <b', 'run <code>ls *a* &lt;b</code>', 'run `ls *a* <b`'],
+    ['a b', '<b style="font-weight:normal"><span style="font-weight:700">a</span> b</b>', '**a** b'],
+    ['Run:\n  if a\n  b', '<p>Run:</p><pre><code>  <b>if</b> a\n  b</code></pre>', 'Run:\n```\n  if a\n  b\n```'],
+    ['see map', `see <code>${anchor('map')}</code>`, `see [map](${URL})`],
+  ])
+    assert.equal(pasted(input(), text, html), expected);
+});
+
+test('source code, single values and existing markup get no signs', () => {
+  for (const [text, html] of [
+    ['int a', '<div style="white-space: pre;"><span style="font-weight: bold;">int</span> a</div>'],
+    ['ls -l', '<pre>ls -l</pre>'],
+    ['db-2', '<ul><li><b>db-2</b></li></ul>'],
+    ['restarted', '<b>restart</b>ed'],
+    ['**a** `b`', '**<strong>a</strong>** `<code>b</code>`'],
+    ['- a\n- b', '<ul><li>- a</li><li>- b</li></ul>'],
+  ])
+    assert.equal(pasted(input(), text, html), text);
+});

@@ -81,7 +81,7 @@ export class Composer extends Component {
         ref: this.take,
         onInput: (/** @type {any} */ event) => this.typed(event.currentTarget, event.inputType === 'historyUndo'),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
-        onPaste: paste,
+        onPaste: (/** @type {ClipboardEvent} */ event) => this.paste(event),
         onBlur: () => this.completion.close(),
       }),
       // If the input lost the focus, a phone would close its keyboard after each message.
@@ -224,7 +224,7 @@ export class Composer extends Component {
     const typed = this.ready(this.input.value);
     const files = actions.attached(chat.key);
     if (!typed.trim() && !files.length) return;
-    const command = draftIn(this.props).about?.act === 'edit' ? { text: typed } : parse(typed);
+    const command = draftIn(this.props).about?.act === 'edit' ? { text: typed } : parse(typed, this.pastedWord);
     // Commands such as /unarchive work in an archived room.
     if (obstacle(model, chat.key, actions.thread) && ('text' in command || chat.gone || model.me?.ended)) {
       this.input.parentElement?.querySelector('.obstacle')?.animate([{ outline: '3px solid currentColor' }, {}], 600);
@@ -245,7 +245,7 @@ export class Composer extends Component {
   sendFrom(key, who) {
     const { model, actions, chat } = this.props;
     if (who !== whoOf(model.me)) return;
-    const typed = parse(this.ready(actions.draft(key)));
+    const typed = parse(this.ready(actions.draft(key)), this.pastedWord);
     if (key === chat.key && this.input) this.send();
     else if ('text' in typed && actions.attached(key).length) actions.send(key, typed.text, who);
   }
@@ -254,16 +254,17 @@ export class Composer extends Component {
   ready(text) {
     return this.completion.finished(text.replace(/^\n+|\s+$/g, ''));
   }
-}
 
-/** @param {ClipboardEvent} event */
-function paste(event) {
-  const input = /** @type {HTMLTextAreaElement} */ (event.currentTarget);
-  const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
-  const linked = pasted(input, text, html);
-  if (linked === text) return;
-  event.preventDefault();
-  replaceText(input, linked);
+  /** @param {ClipboardEvent} event */
+  paste(event) {
+    const input = /** @type {HTMLTextAreaElement} */ (event.currentTarget);
+    const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
+    if (text.trim().startsWith('//') && !input.selectionStart) this.pastedWord = text.trim().split(/\s/)[0];
+    const formatted = pasted(input, text, html);
+    if (formatted === text) return;
+    event.preventDefault();
+    replaceText(input, formatted);
+  }
 }
 
 /** @param {Props} props */

@@ -37,17 +37,19 @@ function withDraft(model, chat, pane, draft) {
   return { ...model, drafts: draft.text || draft.about || draft.alsoInRoom || draft.files?.length ? { ...drafts, [key]: placed } : drafts };
 }
 
+const COMMAND = /^\/([a-z-]+|\?)(?:\s+([^]*))?$/i;
+
 /**
- * Reads what was typed: a command, or a text to send. "/home/ann/notes" is a text, and "//x" sends "/x". Blanks and invisible
- * characters before the slash don't count, because "/dm" would otherwise be posted together with what follows.
+ * Reads what was typed: a command, or a text to send. "/home/ann/notes" and "// a comment" are texts, and "//x" sends "/x". Blanks and
+ * invisible characters before the slash don't count, because "/dm" would otherwise be posted together with what follows.
  *
- * @param {string} typed
+ * @param {string} typed @param {string} [pasted] the first word of a paste, which keeps both slashes
  * @returns {{text: string} | {name: string, what: string}}
  */
-export function parse(typed) {
+export function parse(typed, pasted) {
   const visible = typed.replace(/^[\s\p{Cf}\p{Cc}]+/u, '');
-  if (typed.startsWith('//')) return { text: typed.slice(1) };
-  const [, name, what = ''] = visible.match(/^\/([a-z-]+|\?)(?:\s+([^]*))?$/i) ?? [];
+  if (typed.startsWith('//')) return { text: COMMAND.test(typed.slice(1)) && typed.split(/\s/)[0] !== pasted ? typed.slice(1) : typed };
+  const [, name, what = ''] = visible.match(COMMAND) ?? [];
   return name ? { name: name.toLowerCase(), what: what.trim() } : { text: typed };
 }
 
