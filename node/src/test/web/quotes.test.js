@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { PEOPLE } from './accounts/directory.js';
 import { FORWARD_DIALOGS } from './messages/forward.js';
 import { linkedBy } from './messages/quotes.js';
+import { drawLine } from './messages/row.js';
 import { copyOf } from './offline/copy.js';
 import { AT, MEMBER, after, line, opened, receive, snapshot, wordsIn } from './sample.js';
 import { withChat } from './state/model.js';
@@ -76,4 +78,58 @@ test('nothing is forwarded to a room that has taken the name of the chosen one',
   const model = withChat(start, '#ops', { conversationId: 9 });
   const props = { model, chat: '#general', line: line(1), target: { key: '#ops', conversationId: 5 } };
   assert.match(wordsIn(FORWARD_DIALOGS['forward-to'](props)), /#ops is a different conversation now/);
+});
+
+const FORWARD = line(2, { text: `look\n${link(1)}` });
+
+test('a forward shows its original or the reason why not, but never its URL', () => {
+  const words = (model) => wordsIn(drawLine(FORWARD, null, MEMBER, { model }, { current: () => '#general' }));
+  assert.match(words(quoting), /look ~bob.* secret$/);
+  assert.match(words(after(asking, answered({ passing: true }))), /look Forwarded message$/);
+  assert.match(words(after(asking, answered({ status: 404 }))), /look Forwarded message that you can’t read$/);
+});
+
+/** Goes through both dialogs. Returns the second one's words, and the text that is sent. */
+function forward(t, model, message, fields) {
+  let props, text;
+  const actions = { dialog: (next) => (props = next), tell: (chat, told) => (text = told) };
+  FORWARD_DIALOGS.forward({ model, actions, chat: `#${message.room}`, line: message }).props.pick({ key: '#general' });
+  const form = FORWARD_DIALOGS['forward-to']({ ...props, model, actions });
+  t.mock.method(FormData.prototype, Symbol.iterator, () => Object.entries({ comment: '', ...fields }).values());
+  form.props.onSubmit({ preventDefault() {} });
+  return { words: wordsIn(form), text };
+}
+
+test('forwarding a forward passes on the original, and offers a copy if that is private', (t) => {
+  assert.equal(forward(t, quoting, FORWARD).text, link(1));
+  assert.doesNotMatch(forward(t, quoting, FORWARD).words, /copy/);
+  assert.match(forward(t, withChat(quoting, '#ops', { private: true }), FORWARD).words, /members of #ops.*a copy/);
+});
+
+test('a copy is offered if a recipient is limited to other rooms', (t) => {
+  const model = withChat(withChat(start, '#general', { conversationId: 0 }), '#ops', { conversationId: 5 });
+  const offersCopy = (conversationIds) => {
+    const data = { [PEOPLE]: { people: [{ name: 'eve', limited: true, conversationIds }] } };
+    return forward(t, { ...model, data }, SECRET).words.includes('a copy');
+  };
+  assert.deepEqual([[0], [0, 5], [7]].map(offersCopy), [true, false, false]);
+});
+
+test('a copy mentions nobody again, and keeps code intact', (t) => {
+  for (const [text, copy] of [
+    ['carl: @here\nto a@b.test', '> carl: @\u2060here\n> to a@b.test'],
+    ['```\nls\n```', '```\nls\n```'],
+  ]) {
+    const sent = forward(t, start, { ...SECRET, member: true, text }, { as: 'copy', comment: '@dana' });
+    assert.equal(sent.text, `@dana\n> Forwarded from bob:\n${copy}`);
+  }
+});
+
+test('a forward is confirmed only once it is stored', () => {
+  const told = after(start, { type: 'tell', chat: '#ops', text: link(1), id: 'm3', at: AT, forwardedTo: '#ops' });
+  const noticeAfter = (change) => after(told, { type: 'delivery', id: 'm3', change }).notice;
+  assert.equal(noticeAfter({ state: 'unknown' }), 'Forwarding to #ops …');
+  assert.equal(noticeAfter({ state: 'sent', index: 3 }), 'Forwarded to #ops.');
+  assert.equal(receive(told, ['chat', line(3, { room: 'ops', user: 'ann' })])[0].notice, 'Forwarded to #ops.');
+  assert.equal(noticeAfter({ state: 'rejected', reason: 'You are muted.' }), 'Not forwarded to #ops. You are muted.');
 });

@@ -133,7 +133,7 @@ function actionsIn(pane, handlers) {
     jump: (line, thread) => tell({ type: 'open', pane: host, chat: keyIn(line, model.me?.name), line, thread, panel: panelBeside() }),
     markUnread: (chat, line) => tell({ type: 'mark-unread', chat, line }),
     send: (chat, text, who) => act('send', { chat, text, who }),
-    tell: (chat, text) => act('tell', { chat, text }),
+    tell: (chat, text, forwardedTo) => act('tell', { chat, text, forwardedTo }),
     react: (line, emoji, chat = here()) => act('react', { chat, line, emoji }),
     remove: (chat, target) => act('remove', { chat, target }),
     attachHere(files) {

@@ -185,6 +185,13 @@ const queued = (model, line) => {
   return [{ ...model, outbox: [...model.outbox, whole] }, [{ do: 'deliver' }]];
 };
 
+/** @param {string} [title] */
+const forwarding = (title) => `Forwarding to ${title} …`;
+
+/** Tells the sender that a forward is stored, unless another notice has appeared since. @param {Model} model @param {Outgoing} line @returns {Model} */
+export const withConfirmation = (model, { forwardedTo }) =>
+  model.notice === forwarding(forwardedTo) ? { ...model, notice: `Forwarded to ${forwardedTo}.` } : model;
+
 /** Where a pane goes when the reader sends something. */
 const AT_END = { atEnd: true, jump: null, start: null, screen: null, held: false };
 
@@ -248,7 +255,11 @@ export const WRITING = {
   },
 
   /** Sends a text to a conversation whose draft stays as it is. */
-  tell: (model, { chat, text, id, at }) => (obstacle(model, chat) ? model : queued(model, { id, chat, at, text })),
+  tell(model, { chat, text, id, at, forwardedTo }) {
+    if (obstacle(model, chat)) return model;
+    if (!forwardedTo) return queued(model, { id, chat, at, text });
+    return queued({ ...withChat(model, chat, {}), notice: forwarding(forwardedTo) }, { id, chat, at, text, forwardedTo });
+  },
 
   /** Adds the reader's reaction, or removes it. */
   react(model, { chat, line, emoji, id, at }) {
@@ -275,6 +286,8 @@ export const WRITING = {
   delivery(model, { id, change }) {
     const line = model.outbox.find((waiting) => waiting.id === id);
     if (!line) return model;
+    if (change.state === 'sent') model = withConfirmation(model, line);
+    if (change.state === 'rejected' && line.forwardedTo) model = { ...model, notice: `Not forwarded to ${line.forwardedTo}. ${change.reason}` };
     if (change.state === 'sent' && change.index === undefined) return withLine(model, id);
     if (change.state === 'rejected' && !isText(line)) return { ...withLine(model, id), problem: change.reason };
     if (change.state === 'asking' && !isOpen(model, line.chat)) {

@@ -6,7 +6,7 @@
 
 import { shownName } from '../accounts/directory.js';
 import { linesOf, piecesOfCell } from './format.js';
-import { placeInChat } from './links.js';
+import { FORWARDED, forwardIn, placeInChat } from './links.js';
 import { cellsOf } from './pasted.js';
 import { EVERYBODY } from '../composer/audience.js';
 import { copied } from '../page/input.js';
@@ -37,6 +37,7 @@ export function content({ id, text, user, member, mentions = [] }, model, found 
     origins: [location.origin, ...model.link.urls],
     showProfile: actions && model.me?.token ? (name) => actions.dialog({ kind: 'mention', name }) : undefined,
   };
+  if (forwardIn(text, model.link.urls)) text = text.replace(FORWARDED, '[Forwarded message]($&)');
   // An action (/me) is stored with the name of the account.
   const acts = user && member && text.startsWith(`* ${user} `);
   const lines = linesOf(acts ? `* ${shownName(model, user)}${text.slice(user.length + 2)}` : text, reader);

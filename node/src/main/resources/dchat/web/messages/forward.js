@@ -1,21 +1,57 @@
 // @ts-check
-/** Forwards a message by posting its link, so the text never reaches anybody who can't read the original. */
+/** Forwards a message as a link, which shows it only to those who can read the original, or as a copy of its text. */
 
-import { titleOf } from '../accounts/directory.js';
+import { PEOPLE, shownName, titleOf } from '../accounts/directory.js';
 import { obstacle } from '../composer/writing.js';
 import { field, form } from '../page/forms.js';
 import { Switcher } from '../page/switcher.js';
 import { h } from '../preact.js';
 import { presentKey } from '../rooms/renaming.js';
+import { isNotes, keyIn } from '../state/conversation.js';
 import { chatOf, isOther } from '../state/model.js';
-import { linkTo } from './links.js';
-import { oneLine, writable } from './text.js';
-/** @import { Chat } from '../state/model.js' */
+import { captionOf } from './linked.js';
+import { forwardIn, linkTo } from './links.js';
+import { oneLine, parts, writable } from './text.js';
+/** @import { Chat, Line, Model } from '../state/model.js' */
+
+/** A word joiner after each at sign keeps the copy from notifying anybody again. @param {Line} line @param {Model} model */
+function quotedCopy({ text, user, member }, model) {
+  // Quote marks would become part of the code.
+  const body = parts(text).some(({ kind }) => kind === 'block') ? text : text.replace(/^/gm, '> ');
+  return `> Forwarded from ${shownName(model, user, Boolean(member))}:\n${body}`.replace(
+    /(?<![A-Za-z0-9])@\u2060?/g,
+    '@\u2060',
+  );
+}
+
+/** Whether a recipient's account is limited to other rooms. @param {Model} model @param {Chat} from @param {Chat} to */
+function hasOutsider(model, from, to) {
+  /** @type {{name: string, limited?: boolean, conversationIds?: unknown[]}[]} */
+  const people = model.data[PEOPLE]?.people ?? [];
+  return people.some(
+    ({ name, limited, conversationIds: rooms = [] }) =>
+      limited &&
+      !rooms.includes(from.conversationId) &&
+      (to.kind === 'direct' ? to.people.includes(name) : rooms.includes(to.conversationId)),
+  );
+}
+
+/** @param {string} value @param {string} label @param {string} effect */
+const option = (value, label, effect) =>
+  h(
+    'label',
+    null,
+    h('input', { type: 'radio', name: 'as', value, defaultChecked: value === 'link' }),
+    h('span', null, label, h('small', null, effect)),
+  );
 
 /** @type {Record<string, (props: any) => any>} */
 export const FORWARD_DIALOGS = {
   forward({ model, actions, chat, line }) {
-    const pick = (/** @type {Chat} */ target) => actions.dialog({ kind: 'forward-to', chat, line, target });
+    const original = !line.files && model.quotes.get(forwardIn(line.text, model.link.urls)?.index)?.line;
+    const source =
+      original && !original.deleted ? { chat: keyIn(original, model.me?.name), line: original } : { chat, line };
+    const pick = (/** @type {Chat} */ target) => actions.dialog({ kind: 'forward-to', ...source, target });
     return h(Switcher, { model, actions, pick, label: 'Forward to' });
   },
 
@@ -23,17 +59,30 @@ export const FORWARD_DIALOGS = {
     const [from, to] = [chat, target.key].map((key) => chatOf(model, presentKey(model, key)));
     const problem = isOther(to, target) ? `${to.key} is a different conversation now.` : obstacle(model, to.key);
     const readers = from.kind === 'direct' ? 'the people in the original conversation' : `members of ${from.key}`;
-    const submit = (/** @type {{comment: string}} */ { comment }) => {
+    const isPrivate = from.private || from.kind === 'direct' || !model.chats[from.key];
+    const mayBeHidden =
+      (isPrivate || hasOutsider(model, from, to)) && from.key !== to.key && !isNotes(to, model.me?.name);
+    const warning = `Only ${readers} will see the message.`;
+    const submit = (/** @type {{comment: string, as?: string}} */ { comment, as }) => {
       if (problem) return;
+      const forwarded = as === 'copy' ? quotedCopy(line, model) : linkTo(line.index);
       actions.dialog(null);
-      actions.open(to.key);
-      actions.tell(to.key, `${writable(comment).trim()}\n${linkTo(line.index)}`.trim());
+      actions.tell(to.key, `${writable(comment).trim()}\n${forwarded}`.trim(), titleOf(model, to));
     };
+    const choice = h(
+      'div',
+      { class: 'levels', role: 'radiogroup', 'aria-label': 'Forward as' },
+      option('link', 'Send a link', warning),
+      option(
+        'copy',
+        'Send a copy of the text',
+        `Every recipient can read it.${line.files ? ' Files aren’t copied.' : ''}`,
+      ),
+    );
     return form(
       { title: `Forward to ${titleOf(model, to)}`, done: 'Forward', submit, problem },
       h('blockquote', { dir: 'auto' }, oneLine(line.text)),
-      (from.private || from.kind === 'direct') &&
-        h('p', { class: 'unreached' }, `Only ${readers} will see the text. Others will see just a link.`),
+      mayBeHidden && (captionOf(line) ? choice : h('p', { class: 'unreached' }, warning)),
       field('Comment (optional)', { name: 'comment', required: false, autocomplete: 'off', autofocus: true }),
     );
   },

@@ -4,6 +4,16 @@
 /** @param {number} index of a message */
 export const linkTo = (index) => `${location.origin}/#/message/${index}`;
 
+/** A forward's last line is the link to its original. */
+export const FORWARDED = /(?<=^|\n)(https?:\/\/[^\s/#]+)\/?#\/message\/(\d+)$/;
+
+/** Returns a forward's comment and the index of its original. @param {string} text @param {string[]} urls of the nodes */
+export function forwardIn(text, urls) {
+  const found = text.match(FORWARDED);
+  const isOwn = found && [location.origin, ...urls].includes(found[1]);
+  return isOwn ? { comment: text.slice(0, found.index).trimEnd(), index: Number(found[2]) } : null;
+}
+
 /**
  * Returns the fragment of a URL that leads to a message or a conversation of this chat, or an empty string.
  *

@@ -2,7 +2,7 @@
 /**
  * The messages behind links. They are fetched with the reader's session and never stored. Pure.
  *
- * @typedef {{line?: Line, dueAt: number}} Quote   has no message if the reader can't read it
+ * @typedef {{line?: Line, dueAt: number, refused?: boolean}} Quote   has no message if the reader can't read it
  * @import { StreamEvent } from '../api/stream.js'
  * @import { Line, Model } from '../state/model.js'
  */
@@ -68,7 +68,7 @@ export const QUOTES = {
     const old = model.quotes.get(index);
     if (!old) return model;
     const line = ok ? asLine(data) : passing ? old.line : undefined;
-    const found = { line, dueAt: model.now + (passing ? RETRY : REFRESH) };
+    const found = { line, refused: passing ? old.refused : !ok, dueAt: model.now + (passing ? RETRY : REFRESH) };
     const quote = eventsAfter(model, since, line?.room)?.reduce(quoteAfter, found) ?? { dueAt: 0 };
     return { ...model, quotes: new Map(model.quotes).set(index, quote) };
   },

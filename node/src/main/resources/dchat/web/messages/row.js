@@ -5,16 +5,15 @@
  * @import { Line, Model } from '../state/model.js'
  */
 
-import { Files, isOnlyNames } from '../files/attachments.js';
+import { Files } from '../files/attachments.js';
 import { content } from './content.js';
 import { DeedBar, deedsFor, isMouse } from './deeds.js';
-import { PEOPLE, POLICY, shownName, statusOf, titleOf } from '../accounts/directory.js';
+import { PEOPLE, POLICY, shownName, statusOf } from '../accounts/directory.js';
 import { faceOf, nameTag, statusTag } from '../accounts/faces.js';
 import { h } from '../preact.js';
-import { linkedBy } from './quotes.js';
-import { conversationOf, keyIn } from '../state/conversation.js';
+import { linkedMessages, ownText } from './linked.js';
 import { SAVED, isSaved } from './saved.js';
-import { dayOf, dayWords, firstLines, mentions, momentOf, oneLine, timeOf } from './text.js';
+import { dayOf, mentions, momentOf, oneLine, timeOf } from './text.js';
 import { openThread } from '../state/panes.js';
 import { summaryButton, threadNote } from '../threads/summary.js';
 import { alertState, hasNew, summaryOf } from '../threads/threads.js';
@@ -66,6 +65,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
   const opened = !root && line.id === openThread(model)?.id;
   const looks = Object.entries({ line: true, follows, called: reaches(line, me), found, pending, root, opened });
   const { text: hinted, hint } = model.hints.get(line.id) ?? {};
+  const text = ownText(line, model);
   const showVersions = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
   return h(
     'article',
@@ -89,9 +89,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       'div',
       { class: 'what', dir: 'auto' },
       quote(line, model, actions),
-      line.deleted
-        ? h('em', null, 'deleted')
-        : !(line.files && isOnlyNames(line.text, line.files)) && content(line, model, found, actions),
+      line.deleted ? h('em', null, 'deleted') : text && content({ ...line, text }, model, found, actions),
       line.files && !line.deleted && h(Files, { files: line.files, actions }),
       line.editedAt &&
         !line.deleted &&
@@ -99,7 +97,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       line.pinned && h('small', { class: 'pin', title: 'Everyone here finds it under Pinned' }, ' pinned'),
       saved && h('small', { class: 'pin', title: 'Only you see that you have saved it' }, ' saved'),
       hinted?.trim() === line.text.trim() && h('p', { class: 'unreached' }, `Only you can see this: ${hint}`),
-      linkedBy(line, model).map((index) => linked(model.quotes.get(index)?.line, model)),
+      linkedMessages(line, model, actions),
       line.reactions && reactions(line, model, actions),
     ),
     summaryButton(line, model, actions),
@@ -117,22 +115,6 @@ const quote = (line, model, actions) =>
     ' ',
     line.quote.text === undefined ? h('em', null, 'deleted') : oneLine(line.quote.text),
   );
-
-/** The message behind a link, as plain text, so its own links don't expand. @param {Line | undefined} line @param {Model} model */
-function linked(line, model) {
-  if (!line) return null;
-  if (line.deleted) return h('p', { class: 'linked' }, h('em', null, 'This message was deleted.'));
-  const place = line.room ? `#${line.room}` : `DM with ${titleOf(model, conversationOf(keyIn(line, model.me?.name)))}`;
-  const about = [place, `${dayWords(line.at, model.now)}, ${timeOf(line.at)}`, line.editedAt && 'edited'];
-  const files = line.files && !isOnlyNames(line.text, line.files) ? line.files.map(({ name }) => name) : [];
-  return h(
-    'a',
-    { class: 'linked', href: `#/message/${line.index}` },
-    nameTag(model, line.user, Boolean(line.member)),
-    h('small', null, ` ${about.filter(Boolean).join(' · ')}`),
-    h('p', { dir: 'auto' }, firstLines([line.text, ...files].join('\n'))),
-  );
-}
 
 /** @param {Line} line @param {Model} model @param {any} actions */
 function reactions(line, model, actions) {

@@ -36,7 +36,9 @@ export class Switcher extends Component {
       const note = archived.includes(chat.key) ? ' (archived)' : chat.kind === 'room' && !isJoined(model, chat) ? ' (not joined)' : '';
       return { key: chat.key, label: titleOf(model, chat) + note, bold: isBold(model, chat), number: numberOf(model, chat), act: () => (pick ? pick(chat) : actions.open(chat.key)) };
     };
-    const known = [...likeliest(model), ...Object.values(model.chats)].map((chat) => chat.key);
+    // Unread messages say nothing about where somebody wants to write.
+    const byVisit = (a, b) => (b.visit ?? 0) - (a.visit ?? 0) || Number(b.kind === 'direct') - Number(a.kind === 'direct');
+    const known = [...(pick ? likeliest(model).sort(byVisit) : likeliest(model)), ...Object.values(model.chats)].map((chat) => chat.key);
     const partners = text ? Object.values(model.chats).flatMap((chat) => chat.people ?? []) : [];
     const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...partners, ...this.state.names, model.me.name].filter((name) => !isDeactivated(model, name)).map((name) => directKey(name)) : [];
     const places = [...new Set([...known, ...people, ...archived])].map(conversationOf).filter(matches);

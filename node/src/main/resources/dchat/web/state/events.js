@@ -7,7 +7,7 @@ import { roleWords } from '../messages/text.js';
 import { RECOUNT, countedHere, withArrival, withChange, withCounts } from '../reading/counts.js';
 import { withStart } from '../reading/screen.js';
 import { joined, withLocalSaved } from '../rooms/preferences.js';
-import { goneWords, hasText, lost, placed } from '../composer/writing.js';
+import { goneWords, hasText, lost, placed, withConfirmation } from '../composer/writing.js';
 import { GENERAL, conversationOf, roomKey } from './conversation.js';
 import { recorded } from './journal.js';
 import { asLine, changedBy, chatIn, isInRoom } from './lines.js';
@@ -255,8 +255,9 @@ const trimmed = (lines, most) => (lines.length > most * 1.2 ? lines.slice(-most)
 /** A line that everybody sees needn't wait in the outbox. @param {Model} model @param {{id: string}[]} lines @returns {Model} */
 export function withoutKnown(model, lines) {
   const ids = new Set(lines.map((line) => line.id));
-  return model.outbox.some((line) => ids.has(line.id))
-    ? { ...model, outbox: model.outbox.filter((line) => !ids.has(line.id)) }
+  const known = model.outbox.filter((line) => ids.has(line.id));
+  return known.length
+    ? { ...known.reduce(withConfirmation, model), outbox: model.outbox.filter((line) => !ids.has(line.id)) }
     : model;
 }
 

@@ -104,6 +104,7 @@
  * @prop {boolean} [tried]        a node may have it
  * @prop {boolean} [uploaded]     a node has accepted all of its files
  * @prop {boolean} [skipsUploads] its sender chose not to wait for earlier messages with files
+ * @prop {string} [forwardedTo]   the title of a forward's conversation, for its confirmation
  * @prop {boolean} [stored]       whether this browser has it on its disk
  * @prop {boolean} [foreign]      another tab sends it
  * @prop {number} [index]         its place in the log, once it was sent
