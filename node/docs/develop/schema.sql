@@ -171,6 +171,13 @@ CREATE TABLE chat_handed_room (
   PRIMARY KEY (account, conversation)
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE chat_invitation_room (
+  -- An invitation with a row here creates limited accounts, so the row outlasts its room.
+  code         TEXT NOT NULL,
+  conversation INTEGER NOT NULL,
+  PRIMARY KEY (code, conversation)
+) STRICT, WITHOUT ROWID;
+
 -- ==== chat.db: attention ====
 
 CREATE TABLE chat_mention (
@@ -341,6 +348,13 @@ CREATE TABLE chat_room_notice (
   author    TEXT NOT NULL,
   at        INTEGER NOT NULL
 ) STRICT;
+
+CREATE TABLE chat_limited_room (
+  account      INTEGER NOT NULL,
+  -- A room that the account sees while it is public.
+  conversation INTEGER NOT NULL,
+  PRIMARY KEY (account, conversation)
+) STRICT, WITHOUT ROWID;
 
 CREATE TABLE chat_restricted_room (
   conversation INTEGER PRIMARY KEY
@@ -571,6 +585,16 @@ CREATE TABLE chat_reported (
   -- Empty if the message was already deleted.
   text    TEXT NOT NULL
 ) STRICT, WITHOUT ROWID;
+
+CREATE TABLE chat_limited (
+  account INTEGER PRIMARY KEY
+) STRICT;
+
+CREATE TABLE chat_limit_change (
+  account   INTEGER PRIMARY KEY,
+  -- The last entry that set or lifted the limit. Streams from before it need a new snapshot.
+  log_index INTEGER NOT NULL
+) STRICT;
 
 -- ==== chat.db: push ====
 

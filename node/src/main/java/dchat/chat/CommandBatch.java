@@ -293,6 +293,13 @@ public final class CommandBatch {
     events.add(event);
   }
 
+  /** Makes clients reload people if a room has a limited account, which sees its members. */
+  public void membersChanged(Room room, Moment now) {
+    if (moderation().limited().ids().stream().map(OptionalLong::of).anyMatch(room::isVisibleTo)) {
+      tell(new PersonalEvent.PeopleChanged(now.index()));
+    }
+  }
+
   // --- rooms
 
   /** Returns the rooms, including changes by this batch. */

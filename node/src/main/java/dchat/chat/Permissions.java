@@ -82,6 +82,10 @@ public class Permissions {
     return person.account().map(account -> moderation.role(account.id()));
   }
 
+  public boolean isLimited(Person person) {
+    return moderation.isLimited(person.id().orElse(0));
+  }
+
   private boolean isAtLeast(Role role, Person person) {
     return role(person).filter(r -> r.includes(role)).isPresent();
   }
@@ -185,6 +189,9 @@ public class Permissions {
   }
 
   private Optional<Reason> toCreate(Person person, String room) {
+    if (isLimited(person)) {
+      return Optional.of(Reason.LIMITED_ACCOUNT);
+    }
     if (rooms.get().containsKey(room)) {
       // Let it pass here, because a later check gives a better reason: the room exists.
       return Optional.empty();
@@ -233,6 +240,7 @@ public class Permissions {
    */
   boolean moderates(Person person, Room room) {
     return room.isVisibleTo(person.id())
+        && !isLimited(person)
         && (isAtLeast(Role.MODERATOR, person) || owns(person, room));
   }
 

@@ -6,6 +6,7 @@ import dchat.chat.account.BotRules;
 import dchat.chat.account.DeactivationRules;
 import dchat.chat.account.DeviceRules;
 import dchat.chat.account.GroupRules;
+import dchat.chat.account.LimitRules;
 import dchat.chat.account.ProfileRules;
 import dchat.chat.account.SignInRules;
 import dchat.chat.account.SsoRules;
@@ -41,6 +42,7 @@ import dchat.chat.command.RetentionCommand;
 import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand;
+import dchat.chat.command.Sent;
 import dchat.chat.command.Sent.By;
 import dchat.chat.command.Sent.InSession;
 import dchat.chat.command.SessionRef;
@@ -231,6 +233,7 @@ final class Rules {
       case AccountCommand.DeleteAccount(SessionRef session, long passwordIndex) ->
           accounts.delete(session, passwordIndex, now);
       case AccountCommand.Invite invite -> authorized(invite, now, signIns::invite);
+      case AccountCommand.InviteLimited invite -> authorized(invite, now, signIns::inviteLimited);
       case AccountCommand.RevokeInvitation revoke -> authorized(revoke, now, signIns::revoke);
       case AccountCommand.LogIn in -> signIns.logIn(in, now);
       case AccountCommand.SignIn signIn -> signIns.signIn(signIn, now);
@@ -254,6 +257,8 @@ final class Rules {
       case PeopleCommand.SetPause set -> authorized(set, now, profiles::setPause);
       case PeopleCommand.SetDeactivated set ->
           authorized(set, now, new DeactivationRules(batch, accounts, roomMembers)::set);
+      case PeopleCommand.SetLimited set ->
+          authorized(set, now, new LimitRules(batch, accounts, roomMembers)::set);
       case PeopleCommand.SetGroup set -> authorized(set, now, groups::set);
       case PeopleCommand.ChangeGroup change -> authorized(change, now, groups::change);
       case PeopleCommand.DeleteGroup delete -> authorized(delete, now, groups::delete);
@@ -471,6 +476,10 @@ final class Rules {
     Optional<Actor> actor = actor(command.origin(), now);
     if (actor.isEmpty()) {
       return new Rejected(Reason.SESSION_ENDED);
+    }
+    if (batch.permissions().isLimited(actor.get().person())
+        && !(command instanceof Sent.ByAnyAccount)) {
+      return new Rejected(Reason.LIMITED_ACCOUNT);
     }
     return actor.get().role().includes(command.lowestRole())
         ? rule.apply(actor.get(), command, now)

@@ -86,6 +86,7 @@ public final class HealthWatch {
             services.sso(),
             services.names()::of,
             new HoldingsCheck(services),
+            new LimitCheck(services),
             new SettingsChecks.NoProvider(
                 services.sso(), () -> new LinkQueries(services.history()).issuers()));
   }

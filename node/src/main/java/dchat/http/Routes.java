@@ -8,6 +8,7 @@ import dchat.http.endpoint.account.BotEndpoint;
 import dchat.http.endpoint.account.DeviceCodeEndpoints;
 import dchat.http.endpoint.account.GroupEndpoints;
 import dchat.http.endpoint.account.InvitationEndpoints;
+import dchat.http.endpoint.account.LimitEndpoints;
 import dchat.http.endpoint.account.OffboardingEndpoints;
 import dchat.http.endpoint.account.OwnerRecoveryEndpoint;
 import dchat.http.endpoint.account.PersonEndpoints;
@@ -105,6 +106,7 @@ final class Routes {
                     new StatusEndpoints(context).routes(),
                     new QuietHoursEndpoints(context).routes(),
                     new OffboardingEndpoints(context).routes(),
+                    new LimitEndpoints(context).routes(),
                     new OwnerRecoveryEndpoint(context).routes(),
                     new GroupEndpoints(context).routes(),
                     new RestrictionEndpoints(context).routes(),

@@ -58,9 +58,7 @@ public final class ActiveUsers implements ChatListener {
 
   private void onEvents(List<? extends Event> events) {
     for (Event event : events) {
-      if (event instanceof ChatEvent line && line.type() == ChatEvent.Type.CHAT) {
-        note(line);
-      }
+      event.forGuests().filter(line -> line.type() == ChatEvent.Type.CHAT).ifPresent(this::note);
     }
   }
 

@@ -67,7 +67,9 @@ final class Recipients {
    * people are notified anyway, as if a guest had written.
    */
   private Set<Long> namedWithoutActivity(News news) {
-    if (news.isResolved() || news.isEdit()) {
+    if (news.isResolved()
+        || news.isEdit()
+        || services.moderation().isLimited(news.message().account())) {
       return Set.of();
     }
     return Set.copyOf(mentions.in(news.message().text(), true).accounts());

@@ -139,6 +139,8 @@ public final class Authenticator {
   private Optional<Caller> caller(String tokenHash) {
     Optional<Account> holder = accounts.withToken(tokenHash);
     return holder
+        // Accounts are published just before the view, which says whether a new one is limited.
+        .filter(account -> account.id() <= chat.get().appliedIndex())
         .flatMap(account -> account.sessionWithToken(tokenHash))
         .filter(session -> session.livesAt(clock.millis()))
         .map(

@@ -8,6 +8,7 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.Mentioning;
 import dchat.chat.command.Mentions;
 import dchat.chat.command.Once;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.presence.Presence;
 import java.util.List;
 import java.util.Optional;
@@ -78,11 +79,13 @@ public final class MentionResolver {
   }
 
   /** Returns the people whom a text seems to mean, but doesn't mention. */
-  public List<MisnamedPeople.Misnamed> misnamed(String text, Mentions found, long sender) {
+  public List<MisnamedPeople.Misnamed> misnamed(
+      String text, Mentions found, long sender, VisiblePeople known) {
     return MisnamedPeople.in(
         text,
         accounts
             .matching("")
+            .filter(known::includes)
             .filter(one -> one.id() != sender && !chat.get().moderation().isDeactivated(one.id())),
         found.names()::contains,
         account -> found.accounts().contains(account.id()));

@@ -2,12 +2,14 @@ package dchat.service;
 
 import dchat.chat.ChatView;
 import dchat.chat.account.Accounts;
+import dchat.chat.account.PeopleQueries;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.file.CheckedFiles;
 import dchat.chat.moderation.Moderation;
@@ -128,6 +130,13 @@ public record Services(
   /** Returns whether nobody has used the account lately. Bots need no person, so they never are. */
   public boolean isIdle(long account) {
     return presence.isIdle(account) && moderation().role(account) != Role.BOT;
+  }
+
+  /** Returns whom a reader, 0 for a guest, may know of. Blocks only for a limited account. */
+  public VisiblePeople peopleVisibleTo(long reader) {
+    return moderation().isLimited(reader)
+        ? new PeopleQueries(history).visibleTo(reader)
+        : VisiblePeople.ALL;
   }
 
   /** Returns the names of all groups, in lower case. Cheap. */

@@ -685,6 +685,42 @@ paths:
         "200": {$ref: "#/components/responses/Index", description: Reactivated}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{name}/limited:
+    parameters: [{$ref: "#/components/parameters/path-name"}]
+    get:
+      operationId: getLimit
+      summary: Whether an account is limited, and to which public rooms (owners)
+      security: [{session: []}, {admin: []}]
+      responses:
+        "200": {description: The limit, content: {application/json: {schema: {$ref: "#/components/schemas/LimitedRooms"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: limitAccount
+      summary: Limit a member or bot to the rooms it is added to (owners)
+      description: It keeps its private rooms, and its bots and webhooks stop. Other rooms and people return 404 to it. Routes that manage rooms or people, exports and `GET /messages` return 403 `limited-account`.
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/NewLimit"}}}}
+      responses:
+        "200":
+          description: Limited
+          headers: {Idempotency-Replayed: {$ref: "#/components/headers/Idempotency-Replayed"}}
+          content: {application/json: {schema: {$ref: "#/components/schemas/Limit"}}}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: liftLimit
+      summary: Give a limited account full access (owners)
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Lifted}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{name}/holdings:
     parameters: [{$ref: "#/components/parameters/path-name"}]
     get:
@@ -1444,7 +1480,7 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: removeRoomMember
-      summary: "Leave a room as `me`, or remove someone from a private room (its owner, moderators)"
+      summary: "Leave a room as `me`, or remove someone from a private room or a limited account from any room (its owner, moderators)"
       security: [{session: []}, {admin: []}]
       parameters:
         - {$ref: "#/components/parameters/prefer"}
@@ -1770,7 +1806,7 @@ paths:
       security: [{}, {session: []}]
       responses:
         "200":
-          description: People who have none of them are missing
+          description: People who have none of them are missing, unless they are limited or deactivated
           content: {application/json: {schema: {$ref: "#/components/schemas/People"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{name}/display-name:
@@ -3110,6 +3146,7 @@ components:
             - saved-limit
             - deactivated
             - account-deactivated
+            - limited-account
             - posting-restricted
             - not-a-voter
             - wrong-tables
@@ -3309,6 +3346,8 @@ components:
                 type: boolean
                 description: "others have the same name or a similar one, so show the account's name, too"
               deactivated: {type: boolean, description: missing for active accounts}
+              limited: {type: boolean, description: missing for accounts with full access}
+              conversationIds: {type: array, items: {type: integer, format: int64}, description: the rooms of a limited account that you can see}
               picture: {type: string, description: the id of the file}
               status: {$ref: "#/components/schemas/Status", description: only with a session}
     Status:
@@ -3703,6 +3742,7 @@ components:
         role: {type: string, enum: [member, bot, moderator, owner]}
         createdAt: {type: string, format: date-time}
         deactivated: {type: boolean, description: missing for active accounts}
+        limited: {type: boolean, description: missing for accounts with full access}
         twoFactor: {type: boolean, description: "only for owners, and missing without a second factor"}
         online: {type: boolean}
         idle: {type: boolean, description: "online, but not in use; missing otherwise"}
@@ -4043,6 +4083,7 @@ components:
       type: object
       required: [name, role, createdAt]
       properties:
+        limited: {type: boolean, description: missing for accounts with full access}
         name: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
         displayName: {type: string, maxLength: 64, description: the name that others see}
         role: {type: string, enum: [member, bot, moderator, owner]}
@@ -4066,6 +4107,23 @@ components:
       additionalProperties: false
       properties:
         removeSecondFactor: {type: boolean, description: also turns two-factor authentication off}
+    LimitedRooms:
+      type: object
+      required: [limited, rooms]
+      properties:
+        limited: {type: boolean}
+        rooms: {type: array, items: {type: string}, description: empty unless it is limited}
+    NewLimit:
+      type: object
+      additionalProperties: false
+      properties:
+        rooms: {type: array, maxItems: 1000, items: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}, description: "replaces its public rooms, of which a newly limited account has none"}
+    Limit:
+      type: object
+      required: [index]
+      properties:
+        index: {type: integer, format: int64}
+        warning: {type: string, description: present if the policy lets anybody read or register}
     Deactivation:
       type: object
       required: [index]
@@ -4076,6 +4134,7 @@ components:
       type: object
       required: [sessions, bots, hooks, hiddenHooks, invitations, resetCodes]
       properties:
+        joinedRooms: {type: array, items: {type: string}, description: "the public rooms that the account has joined; missing in the response to a deactivation"}
         sessions:
           type: array
           items:
@@ -4153,6 +4212,7 @@ components:
           required: [issuer, subject, label]
           properties: {issuer: {type: string}, subject: {type: string}, label: {type: string}}
         deactivated: {type: boolean, description: missing for active accounts}
+        limited: {type: boolean, description: missing for accounts with full access}
         posterIn: {type: array, items: {type: string}, description: the rooms whose posters include the account}
         sessions:
           type: array
@@ -4413,6 +4473,8 @@ components:
       properties:
         uses: {type: integer, minimum: 1, maximum: 10000, default: 1}
         expires: {type: string, pattern: "^[1-9][0-9]{0,5}[smhd]$", default: 7d}
+        limited: {type: boolean, default: false, description: whether it creates limited accounts}
+        rooms: {type: array, maxItems: 1000, items: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}, description: "their public or private rooms; required with `limited`, and refused without it"}
     Invitation:
       type: object
       required: [code, uses, expiresAt]
@@ -4421,6 +4483,9 @@ components:
         link: {type: string}
         by: {type: string}
         uses: {type: integer}
+        limited: {type: boolean, description: such an invitation is listed only for those who see all of its rooms}
+        rooms: {type: array, items: {type: string}}
+        warning: {type: string, description: present if the policy lets anybody read or register}
         expiresAt: {type: string, format: date-time}
     Invitations:
       type: object

@@ -9,6 +9,7 @@ import dchat.chat.command.AccountCommand.DeleteAccount;
 import dchat.chat.command.AccountCommand.EndSession;
 import dchat.chat.command.AccountCommand.EndSessionOf;
 import dchat.chat.command.AccountCommand.Invite;
+import dchat.chat.command.AccountCommand.InviteLimited;
 import dchat.chat.command.AccountCommand.KeepAlive;
 import dchat.chat.command.AccountCommand.LogIn;
 import dchat.chat.command.AccountCommand.LogOut;
@@ -36,6 +37,7 @@ import dchat.chat.command.PeopleCommand.ChangeGroup;
 import dchat.chat.command.PeopleCommand.DeleteGroup;
 import dchat.chat.command.PeopleCommand.SetDeactivated;
 import dchat.chat.command.PeopleCommand.SetGroup;
+import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.PeopleCommand.SetPause;
 import dchat.chat.command.PeopleCommand.SetStatus;
 import dchat.chat.command.Posters;
@@ -118,7 +120,7 @@ final class RandomAdministration {
         () ->
             new RegisterFrom(
                 register(),
-                a.flag() ? Optional.empty() : Optional.of(a.earlier(Invite.class).code()),
+                a.flag() ? Optional.empty() : Optional.of(invitation()),
                 ADDRESS,
                 a.rarely("Carl Müller")));
     all.add(1, LogIn.class, this::logIn);
@@ -175,6 +177,12 @@ final class RandomAdministration {
         () -> new RevokeInvitation(a.by(Role.MODERATOR), a.earlier(Invite.class).code()));
   }
 
+  private String invitation() {
+    return a.history.stream().anyMatch(InviteLimited.class::isInstance)
+        ? a.earlier(InviteLimited.class).code()
+        : a.earlier(Invite.class).code();
+  }
+
   private void addPeople() {
     all.add(
         2,
@@ -190,6 +198,27 @@ final class RandomAdministration {
         1,
         SetDeactivated.class,
         () -> new SetDeactivated(a.by(Role.OWNER), a.accountId(), a.below(3) == 0));
+    all.add(
+        3,
+        SetLimited.class,
+        () ->
+            new SetLimited(
+                a.by(Role.OWNER),
+                a.below(3) == 0 ? a.earlier(SetLimited.class).account() : a.accountId(),
+                a.below(4) > 0,
+                a.below(4) == 0
+                    ? Optional.empty()
+                    : Optional.of(List.of(a.room().createdIndex()))));
+    all.add(
+        2,
+        InviteLimited.class,
+        () ->
+            new InviteLimited(
+                a.by(Role.MODERATOR),
+                a.newId(),
+                2,
+                a.duration(),
+                List.of(a.room().createdIndex(), a.room().createdIndex())));
     all.add(
         1,
         SetPosting.class,

@@ -185,6 +185,11 @@ class ExamplesTest extends HttpTest {
       -                   ann PUT /v1/rooms/general/breakthrough
       local-time          ann GET /v1/accounts/ann/local-time
       unread-when-quiet   ann GET /v1/unread?scope=joined
+      limit               ann PUT /v1/accounts/tina/limited {"rooms":["general"]}
+      limited-rooms       ann GET /v1/accounts/tina/limited
+      limited-people      ann GET /v1/people
+      limited-invitation  ann POST /v1/invitations {"limited":true,"rooms":["general"]}
+      -                   ann DELETE /v1/accounts/tina/limited
       """;
 
   /** {@code $GRANT} is the code that the provider returns for the last URL. */

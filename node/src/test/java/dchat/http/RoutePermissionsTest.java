@@ -214,6 +214,9 @@ class RoutePermissionsTest extends HttpTest {
       PUT /v1/accounts/{target}/deactivation | 401 403 403 403 200 403 403 401 401
       DELETE /v1/accounts/{target}/deactivation | 401 403 403 403 200 403 403 401 401
       PATCH /v1/rooms/{room} {"posting":"some"} | 401 403 200 200 200 403 403 401 401
+      PUT /v1/accounts/{target}/limited {"rooms":["{room}"]} | 401 403 403 403 200 403 403 401 401
+      DELETE /v1/accounts/{target}/limited | 401 403 403 403 200 403 403 401 401
+      GET /v1/accounts/{target}/limited | 401 403 403 403 200 403 403 401 401
       GET /v1/groups | 401 200 200 200 200 200 403 401 401
       PUT /v1/groups/{id} {"members":["{target}"]} | 401 403 403 200 200 403 403 401 401
       PATCH /v1/groups/{id} {"add":["{target}"]} | 401 403 403 404 404 403 403 401 401

@@ -82,6 +82,8 @@ final class ValidRequests {
       PATCH /v1/files/.* | id=<upload> offset!=131072
       GET /v1/files/.* | id=<file>
       GET /v1/accounts | after=a
+      PUT /v1/accounts/.name./limited | rooms=<room>
+      POST /v1/invitations | limited!=true rooms!=<room>
       POST /v1/clock/confirm | time=<now>
       .* /v1/policy.* | sso.admit-domains=example.org sso.groups=oncall=sre
       .* /v1/policy.* | retention=forever rooms.max!=9999

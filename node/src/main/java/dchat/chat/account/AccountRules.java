@@ -91,8 +91,13 @@ public class AccountRules {
     if (code.isPresent()
         && (isNeeded || batch.ruleSet().countsEveryInvitation())
         && codes.isInvitationValid(code.get(), now.atMillis())) {
+      limits().applyInvitation(code.get(), now);
       codes.useInvitation(code.get());
     }
+  }
+
+  LimitRules limits() {
+    return new LimitRules(batch, this, roomMembers);
   }
 
   /**
@@ -350,7 +355,12 @@ public class AccountRules {
     boolean wasDeactivated = new DeactivationRules(batch, this, roomMembers).forget(leaving.id());
     boolean wasPoster = new PosterRules(batch).forgetAccount(leaving.id());
     boolean hadProfile = new ProfileRules(batch).forget(leaving.id());
-    if (wasDeactivated || wasPoster || hadProfile || leaving.displayName().isPresent()) {
+    boolean wasLimited = batch.moderation().isLimited(leaving.id());
+    if (wasDeactivated
+        || wasLimited
+        || wasPoster
+        || hadProfile
+        || leaving.displayName().isPresent()) {
       batch.tell(new PersonalEvent.PeopleChanged(now.index()));
     }
   }

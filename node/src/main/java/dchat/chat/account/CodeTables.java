@@ -3,6 +3,8 @@ package dchat.chat.account;
 import dchat.chat.Moment;
 import dchat.storage.Statements;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.TreeSet;
 
 /** Writes invitations and the codes that reset passwords, in the transaction of its connection. */
 public record CodeTables(Statements sql) {
@@ -17,6 +19,20 @@ public record CodeTables(Statements sql) {
             uses,
             expiresAt)
         == 1;
+  }
+
+  void setInvitedRooms(String code, List<Long> rooms) throws SQLException {
+    sql.update("DELETE FROM chat_invitation_room WHERE code = ?", code);
+    for (long room : new TreeSet<>(rooms)) {
+      sql.update("INSERT INTO chat_invitation_room (code, conversation) VALUES (?, ?)", code, room);
+    }
+  }
+
+  List<Long> invitedRooms(String code) throws SQLException {
+    return sql.list(
+        "SELECT conversation FROM chat_invitation_room WHERE code = ? ORDER BY conversation",
+        row -> row.getLong(1),
+        code);
   }
 
   boolean revokeInvitation(String code) throws SQLException {
@@ -58,6 +74,8 @@ public record CodeTables(Statements sql) {
   /** Deletes the codes that had expired at this time. */
   public void deleteExpired(long millis) throws SQLException {
     sql.update("DELETE FROM chat_invitation WHERE expires_at <= ?", millis);
+    sql.update(
+        "DELETE FROM chat_invitation_room WHERE code NOT IN (SELECT code FROM chat_invitation)");
     sql.update("DELETE FROM chat_reset WHERE expires_at <= ?", millis);
   }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * Recognises a person who returns through the provider after their account was deleted or unlinked.
- * Otherwise a new account would free them from a ban, a mute or a deactivation.
+ * Otherwise a new account would free them from a ban, a mute, a limit or a deactivation.
  */
 record FormerIdentities(CommandBatch batch) {
   private record Former(long account, long barredAtMillis) {}
@@ -49,7 +49,7 @@ record FormerIdentities(CommandBatch batch) {
               "UPDATE chat_former_identity SET account = 0, barred_at = ? WHERE account = ?",
               now.atMillis(),
               account.id());
-    } else if (restrictions.isEmpty()) {
+    } else if (restrictions.isEmpty() && !batch.moderation().isLimited(account.id())) {
       sql().update("DELETE FROM chat_former_identity WHERE account = ?", account.id());
     }
   }
@@ -87,10 +87,12 @@ record FormerIdentities(CommandBatch batch) {
   }
 
   /** Gives a new account the restrictions of the person's former one. */
-  void returned(Identity identity, Account account, Moment now) throws SQLException {
+  void returned(Identity identity, Account account, LimitRules limits, Moment now)
+      throws SQLException {
     Optional<Former> former = find(identity);
     if (former.isPresent()) {
       new InheritedRestrictions(batch).copy(former.get().account(), account, now);
+      limits.inherit(former.get().account(), account, now);
       forget(identity);
     }
   }

@@ -52,7 +52,7 @@ final class NewcomerRules {
     }
     Account account = Account.registered(now.index(), name.get(), now.atMillis());
     create(account, command, inviter, now);
-    former.returned(command.identity(), account, now);
+    former.returned(command.identity(), account, accounts.limits(), now);
     return Optional.empty();
   }
 

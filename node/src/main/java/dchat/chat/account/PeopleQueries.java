@@ -4,6 +4,7 @@ import dchat.chat.ChatView;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.attention.QuietHours;
 import dchat.chat.conversation.Room;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.event.PublicHistory;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -137,5 +138,9 @@ public final class PeopleQueries {
                 .mapTo(Integer.class)
                 .findOne()
                 .orElse(0));
+  }
+
+  public VisiblePeople visibleTo(long account) {
+    return reading.inTransaction(handle -> VisiblePeople.of(handle, account));
   }
 }

@@ -50,7 +50,9 @@ final class ProviderGroupRules {
   private void followRole(Role wanted, Moment now) throws SQLException {
     Role present = batch.moderation().role(account.id());
     boolean isLower = !wanted.includes(present);
-    if (present == Role.BOT || isLower && !before.contains(present.code())) {
+    if (present == Role.BOT
+        || batch.moderation().isLimited(account.id())
+        || isLower && !before.contains(present.code())) {
       return;
     }
     // The last owner loses the role when there is another one.

@@ -8,6 +8,7 @@ import dchat.chat.command.AccountCommand.AllowReset;
 import dchat.chat.command.AccountCommand.EndSession;
 import dchat.chat.command.AccountCommand.EndSessionOf;
 import dchat.chat.command.AccountCommand.Invite;
+import dchat.chat.command.AccountCommand.InviteLimited;
 import dchat.chat.command.AccountCommand.LogIn;
 import dchat.chat.command.AccountCommand.RegisterFrom;
 import dchat.chat.command.AccountCommand.ResetPassword;
@@ -54,6 +55,26 @@ public class SignInRules {
       batch.audit(actor, AuditLog.Act.of("invite", "for " + command.uses() + " people"), now);
     }
     return new Accepted(now.index(), !isNew);
+  }
+
+  /** The first account owns the chat, so it can't be a limited one. */
+  public ChatResult inviteLimited(Actor actor, InviteLimited command, Moment now)
+      throws SQLException {
+    if (!batch.permissions().areInForce() || !accountTables.isAnyRegistered()) {
+      return new Rejected(Reason.LIMITED_ACCOUNT);
+    }
+    for (long id : command.rooms()) {
+      Optional<Room> room = batch.roomMadeAt(id).filter(it -> it.isVisibleTo(actor.person().id()));
+      if (room.isEmpty() || room.get().isArchived()) {
+        return new Rejected(room.isEmpty() ? Reason.UNKNOWN_ROOM : Reason.ROOM_ARCHIVED);
+      }
+    }
+    var plain = new Invite(command.origin(), command.code(), command.uses(), command.validMillis());
+    ChatResult result = invite(actor, plain, now);
+    if (result instanceof Accepted done && !done.replayed()) {
+      tables.setInvitedRooms(command.code(), command.rooms());
+    }
+    return result;
   }
 
   protected boolean refusesInvitations() {

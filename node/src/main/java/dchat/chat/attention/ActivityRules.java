@@ -9,6 +9,7 @@ import dchat.chat.command.RoomCommand;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.PosterRules;
 import dchat.chat.conversation.Room;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.thread.FollowerRules;
 import dchat.chat.thread.ThreadTables;
@@ -70,12 +71,15 @@ public class ActivityRules {
     tables.add(List.of(account), place, now.index(), Cause.ADDED, now.index());
   }
 
-  private void written(CommandBatch.Added added, Mentions mentions) throws SQLException {
+  private void written(CommandBatch.Added added, Mentions given) throws SQLException {
     ChatEvent event = added.event();
     boolean isReply = event.details().threading() instanceof Threading.Within;
-    if (mentions.names().isEmpty() && event.details().about().isEmpty() && !isReply) {
+    if (given.names().isEmpty() && event.details().about().isEmpty() && !isReply) {
       return;
     }
+    VisiblePeople known =
+        given.names().isEmpty() ? VisiblePeople.ALL : VisiblePeople.of(batch, added.author());
+    Mentions mentions = known.filter(given, batch.accounts()::named);
     boolean isEdit = event.type() == ChatEvent.Type.MESSAGE_EDIT;
     long message =
         isEdit ? tables.referredBy(event.index()).orElseThrow().message() : event.index();
@@ -86,8 +90,9 @@ public class ActivityRules {
             account != added.author()
                 && batch.account(account).isPresent()
                 && !batch.moderation().isDeactivated(account)
-                && place.readers().map(readers -> readers.contains(account)).orElse(true);
+                && place.isReadBy(account);
     Map<Long, Cause> reached = audience(place, message, mentions, before).causes(isReachable);
+    reached.entrySet().removeIf(to -> to.getValue() == Cause.GROUP && !known.includes(to.getKey()));
     if (!mentions.names().equals(before.names())) {
       tables.setNames(message, mentions.names(), event.index());
     }

@@ -125,6 +125,10 @@ public final class SubscriptionRules {
     if (place.readers().isPresent() || place.where().name().equals(Room.GENERAL)) {
       return new Rejected(Reason.ROOM_PROTECTED);
     }
+    if (batch.moderation().isLimited(account)) {
+      return new Rejected(Reason.LIMITED_ACCOUNT);
+    }
+    batch.membersChanged(batch.roomMadeAt(place.id()).orElseThrow(), now);
     if (command.joined()) {
       tables.join(place, account, now.index());
     } else {
@@ -254,6 +258,7 @@ public final class SubscriptionRules {
     Room room = found.get().asDefault(command.everybody());
     if (command.everybody()) {
       tables.admitEverybody(room, now.index());
+      batch.membersChanged(room, now);
     } else {
       tables.keepEverybody(room);
     }

@@ -8,14 +8,21 @@ public final class Subscriptions {
 
   /**
    * Returns whether the account has joined. To be admitted to a conversation that isn't public is
-   * to have joined it.
+   * to have joined it. A limited account has joined all rooms that it sees.
    *
    * @param account such as {@code :me}
    */
   public static String joined(String account) {
     String admitted = Visibility.admitted(account);
-    return "CASE WHEN c.kind = 'public' THEN coalesce(%s = 1, c.is_default = 1 OR %s) ELSE %s END"
-        .formatted(column("joined", account), admitted, admitted);
+    return """
+    CASE WHEN c.kind <> 'public' THEN %1$s
+      WHEN %2$s THEN coalesce(%3$s = 1, c.is_default = 1 OR %1$s) ELSE %4$s END\
+    """
+        .formatted(
+            admitted,
+            Visibility.unlimited(account),
+            column("joined", account),
+            Visibility.limitedTo(account, "c.id"));
   }
 
   /** Returns the account's notification level. */

@@ -3,6 +3,7 @@ package dchat.chat.command;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -65,7 +66,7 @@ public sealed interface AccountCommand extends LogCommand {
    */
   @Stored(name = "set_display_name", format = 7)
   record SetDisplayName(Origin origin, long account, Optional<String> name)
-      implements AccountCommand, By {
+      implements AccountCommand, ByAnyAccount {
     /**
      * @throws IllegalArgumentException if the name isn't valid
      */
@@ -126,6 +127,19 @@ public sealed interface AccountCommand extends LogCommand {
   record Invite(Origin origin, String code, int uses, long validMillis)
       implements AccountCommand, ByModerator {}
 
+  /** Creates an invitation for limited accounts, which are added to the rooms with these ids. */
+  @Stored(name = "invite_limited", format = LogCommand.RULES_OF_0_7_0)
+  record InviteLimited(Origin origin, String code, int uses, long validMillis, List<Long> rooms)
+      implements AccountCommand, ByModerator {
+    /** Refuses an empty list, and too many rooms. */
+    public InviteLimited {
+      rooms = List.copyOf(rooms);
+      if (rooms.isEmpty() || rooms.size() > PeopleCommand.SetLimited.MAX_ROOMS) {
+        throw new IllegalArgumentException("no rooms, or too many");
+      }
+    }
+  }
+
   /** Makes an invitation invalid. */
   @Stored(name = "revoke_invitation", format = 4)
   record RevokeInvitation(Origin origin, String code) implements AccountCommand, ByModerator {}
@@ -172,7 +186,7 @@ public sealed interface AccountCommand extends LogCommand {
   @Stored(name = "approve_device", format = LogCommand.VERIFIED_REPLICAS)
   record ApproveDevice(
       Origin origin, String tokenHash, String device, String address, boolean takeover)
-      implements AccountCommand, By {}
+      implements AccountCommand, ByAnyAccount {}
 
   /** Records a wrong password for an account. */
   @Stored(name = "password_failed", format = 2, array = true)
@@ -192,7 +206,7 @@ public sealed interface AccountCommand extends LogCommand {
 
   /** Ends another session of the same account. */
   @Stored(name = "end_session", format = 4)
-  record EndSession(Origin origin, long session) implements AccountCommand, By {}
+  record EndSession(Origin origin, long session) implements AccountCommand, ByAnyAccount {}
 
   /** Ends a session of any account. */
   @Stored(name = "end_session_of", format = LogCommand.RULES_OF_0_5_0)

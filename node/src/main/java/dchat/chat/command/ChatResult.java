@@ -72,6 +72,8 @@ public sealed interface ChatResult {
     TIME_PASSED("time-passed"),
     /** The sender's role doesn't allow this, or the room belongs to someone else. */
     NOT_ALLOWED("not-allowed"),
+    /** The sender, or the account that would get a role or a room, is limited. */
+    LIMITED_ACCOUNT("limited-account"),
     /** Guests may not do this. */
     SIGN_IN_REQUIRED("sign-in-required"),
     BANNED("banned"),

@@ -81,6 +81,7 @@ public sealed interface LogCommand extends Sent
       // This changes the session itself, so in another session it is another change.
       case PushCommand.SetPush change -> once(key, change.session(), encoded());
       case Invite invite -> this;
+      case AccountCommand.InviteLimited invite -> this;
       case AllowReset allow -> this;
       case AddBot add -> this;
       case AccountCommand.RenewBot renew -> this;

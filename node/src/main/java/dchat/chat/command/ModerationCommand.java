@@ -74,7 +74,7 @@ public sealed interface ModerationCommand extends LogCommand {
   /** Reports a message to the moderators. */
   @Stored(name = "report", format = 4)
   record Report(Origin origin, String id, String room, String messageId, String reason)
-      implements ModerationCommand, By {
+      implements ModerationCommand, ByAnyAccount {
     @Override
     public String text() {
       return reason;

@@ -3,10 +3,11 @@ package dchat.chat.command;
 import dchat.chat.command.Sent.ByOwner;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Commands for statuses, pauses, deactivation, and groups such as {@code @oncall}. */
+/** Commands for statuses, pauses, deactivation, limits, and groups such as {@code @oncall}. */
 public sealed interface PeopleCommand extends LogCommand {
   int MAX_STATUS_CHARACTERS = 100;
   int MAX_GROUPS = 200;
@@ -20,7 +21,7 @@ public sealed interface PeopleCommand extends LogCommand {
    */
   @Stored(name = "set_status", format = LogCommand.VERIFIED_REPLICAS)
   record SetStatus(Origin origin, long account, String text, OptionalLong untilMillis)
-      implements PeopleCommand, By {
+      implements PeopleCommand, ByAnyAccount {
     /**
      * Checks the text.
      *
@@ -53,12 +54,31 @@ public sealed interface PeopleCommand extends LogCommand {
    * @param untilMillis empty to end the pause
    */
   @Stored(name = "set_pause", format = LogCommand.VERIFIED_REPLICAS)
-  record SetPause(Origin origin, OptionalLong untilMillis) implements PeopleCommand, By {}
+  record SetPause(Origin origin, OptionalLong untilMillis) implements PeopleCommand, ByAnyAccount {}
 
   /** Ends all access of an account, or allows it to sign in again. */
   @Stored(name = "set_deactivated", format = LogCommand.VERIFIED_REPLICAS)
   record SetDeactivated(Origin origin, long account, boolean deactivated)
       implements PeopleCommand, ByOwner {}
+
+  /**
+   * Limits an account to the rooms that it is added to, or lifts the limit.
+   *
+   * @param rooms the ids of its public rooms; empty to leave them as they are
+   */
+  @Stored(name = "set_limited", format = LogCommand.RULES_OF_0_7_0)
+  record SetLimited(Origin origin, long account, boolean limited, Optional<List<Long>> rooms)
+      implements PeopleCommand, ByOwner {
+    public static final int MAX_ROOMS = 1_000;
+
+    /** Refuses too many rooms. */
+    public SetLimited {
+      rooms = rooms.map(List::copyOf);
+      if (rooms.orElse(List.of()).size() > MAX_ROOMS) {
+        throw new IllegalArgumentException("too many rooms");
+      }
+    }
+  }
 
   /** Creates a group, or replaces its members. */
   @Stored(name = "set_group", format = LogCommand.VERIFIED_REPLICAS)

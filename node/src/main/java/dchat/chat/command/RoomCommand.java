@@ -123,7 +123,8 @@ public sealed interface RoomCommand extends LogCommand {
 
   /** Removes an account from a private room. Members may remove themselves. */
   @Stored(name = "remove_from_room", format = 4)
-  record RemoveFromRoom(Origin origin, String room, long account) implements RoomCommand, By {}
+  record RemoveFromRoom(Origin origin, String room, long account)
+      implements RoomCommand, ByAnyAccount {}
 
   /** Restores the most recently deleted room with this name. */
   @Stored(name = "restore_room", format = 4)

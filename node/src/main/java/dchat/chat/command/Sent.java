@@ -113,6 +113,9 @@ public interface Sent {
     }
   }
 
+  /** A command that a limited account may send, too. All others of {@link By} are refused. */
+  interface ByAnyAccount extends By {}
+
   /** A command of a moderator, an owner or an administrator. */
   interface ByModerator extends By {
     @Override

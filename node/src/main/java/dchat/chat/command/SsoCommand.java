@@ -90,7 +90,7 @@ public sealed interface SsoCommand extends LogCommand {
    */
   @Stored(name = "sso_link", format = LogCommand.VERIFIED_REPLICAS)
   record SsoLink(Origin origin, String answer, Identity identity, String sealed)
-      implements SsoCommand, By {}
+      implements SsoCommand, ByAnyAccount {}
 
   /** Removes an account's link, and signs it out unless it is the sender's. */
   @Stored(name = "sso_unlink", format = LogCommand.VERIFIED_REPLICAS)

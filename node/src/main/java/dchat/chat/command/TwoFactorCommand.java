@@ -71,7 +71,7 @@ public sealed interface TwoFactorCommand extends LogCommand {
   /** Does something with the sender's second factor. */
   @Stored(name = "use_code", format = LogCommand.RULES_OF_0_5_0)
   record UseCode(Origin origin, String id, Purpose purpose, Code code)
-      implements TwoFactorCommand, By {}
+      implements TwoFactorCommand, ByAnyAccount {}
 
   /** Starts a session. If the policy demands a second factor, the code may confirm the first. */
   @Stored(name = "sign_in_with_code", format = LogCommand.RULES_OF_0_5_0)

@@ -124,7 +124,13 @@ public record DirectTables(Statements sql) {
       partners.add(new With(given.partner(), name));
       readers.add(given.partner());
     }
-    return new Place(id, Conversation.among(partners, account), Optional.of(Set.copyOf(readers)));
+    return new Place(
+        id, Conversation.among(partners, account), Optional.of(Set.copyOf(readers)), Set.of());
+  }
+
+  public boolean isListed(Place place) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_conversation WHERE id = ? AND last_index > 0", place.id());
   }
 
   /** Lists of direct conversations are sorted by their last events. */

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  */
 public record MembershipTables(Statements sql) {
 
-  void admit(long conversation, long account) throws SQLException {
+  public void admit(long conversation, long account) throws SQLException {
     sql.update(
         "INSERT INTO chat_membership (conversation, account, admitted) VALUES (?, ?, 1)"
             + " ON CONFLICT (conversation, account) DO UPDATE SET admitted = 1",
@@ -59,6 +59,17 @@ public record MembershipTables(Statements sql) {
         "conversation >= 0 AND account = ? AND EXISTS (SELECT 1 FROM chat_membership other"
             + " WHERE other.conversation = chat_membership.conversation AND other.admitted = 1"
             + " AND other.account <> chat_membership.account)",
+        account);
+  }
+
+  /** A membership from a room's private period would still let a limited account read it. */
+  void revokeBeyondLimit(long account) throws SQLException {
+    revoke(
+        """
+        account = ? AND EXISTS (SELECT 1 FROM chat_conversation c
+          WHERE c.id = chat_membership.conversation AND c.kind = 'public' AND NOT %s)
+        """
+            .formatted(Visibility.withinLimit("chat_membership.account", "c.id")),
         account);
   }
 

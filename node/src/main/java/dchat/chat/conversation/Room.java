@@ -20,6 +20,7 @@ import java.util.Set;
  * @param owner empty for {@link #GENERAL}
  * @param isArchived whether it is read-only and in no list
  * @param formerNames those that still lead to it, oldest first
+ * @param excluded the limited accounts that don't see it even while it is public
  */
 public record Room(
     String name,
@@ -29,7 +30,8 @@ public record Room(
     Optional<Owner> owner,
     Settings settings,
     boolean isArchived,
-    List<String> formerNames) {
+    List<String> formerNames,
+    Set<Long> excluded) {
 
   /** The room that always exists and can't be deleted. */
   public static final String GENERAL = "general";
@@ -77,7 +79,8 @@ public record Room(
         Optional.empty(),
         Settings.DEFAULT,
         false,
-        List.of());
+        List.of(),
+        Set.of());
   }
 
   /** Creates a room without a topic. */
@@ -100,12 +103,41 @@ public record Room(
 
   Room archived(boolean archived) {
     return new Room(
-        name, createdIndex, createdAtMillis, topic, owner, settings, archived, formerNames);
+        name,
+        createdIndex,
+        createdAtMillis,
+        topic,
+        owner,
+        settings,
+        archived,
+        formerNames,
+        excluded);
+  }
+
+  public Room excluding(Set<Long> accounts) {
+    return new Room(
+        name,
+        createdIndex,
+        createdAtMillis,
+        topic,
+        owner,
+        settings,
+        isArchived,
+        formerNames,
+        accounts);
   }
 
   public Room about(String newTopic) {
     return new Room(
-        name, createdIndex, createdAtMillis, newTopic, owner, settings, isArchived, formerNames);
+        name,
+        createdIndex,
+        createdAtMillis,
+        newTopic,
+        owner,
+        settings,
+        isArchived,
+        formerNames,
+        excluded);
   }
 
   public Room ownedBy(Owner newOwner) {
@@ -117,12 +149,21 @@ public record Room(
         Optional.of(newOwner),
         settings,
         isArchived,
-        formerNames);
+        formerNames,
+        excluded);
   }
 
   public Room with(Settings newSettings) {
     return new Room(
-        name, createdIndex, createdAtMillis, topic, owner, newSettings, isArchived, formerNames);
+        name,
+        createdIndex,
+        createdAtMillis,
+        topic,
+        owner,
+        newSettings,
+        isArchived,
+        formerNames,
+        excluded);
   }
 
   /**
@@ -198,6 +239,7 @@ public record Room(
    */
   public boolean isVisibleTo(OptionalLong account) {
     return settings.members().isEmpty()
-        || account.isPresent() && settings.members().get().contains(account.getAsLong());
+        ? account.isEmpty() || !excluded.contains(account.getAsLong())
+        : account.isPresent() && settings.members().get().contains(account.getAsLong());
   }
 }

@@ -54,6 +54,8 @@ public class RoomMemberRules {
         .map(Room.Owner::account)
         .filter(owner -> owner.isPresent() && batch.account(owner.getAsLong()).isPresent())
         .ifPresent(owner -> members.add(owner.getAsLong()));
+    // A limited account may have written there before it lost the room.
+    members.removeAll(room.excluded());
     return members;
   }
 
@@ -72,6 +74,10 @@ public class RoomMemberRules {
     }
     if (room.get().isVisibleTo(OptionalLong.of(command.account()))) {
       return new Accepted(now.index(), true);
+    }
+    // The room has become public meanwhile, and the account is limited.
+    if (!room.get().isPrivate()) {
+      return new Rejected(Reason.NOT_ALLOWED);
     }
     if (batch.moderation().isDeactivated(command.account())) {
       return new Rejected(Reason.ACCOUNT_DEACTIVATED);
@@ -106,9 +112,20 @@ public class RoomMemberRules {
     }
     boolean joins = batch.tables().subscriptions().add(room, command.account(), now.index());
     if (joins && !actor.is(command.account())) {
-      tables.notice(
-          RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now), room, RoomTables.NOBODY);
+      if (room.excluded().contains(command.account())) {
+        new LimitedRoomTables(tables.sql()).add(command.account(), room.createdIndex());
+        batch.reloadRooms();
+        tell(ChatEvent.Type.ROOM_ADD, actor, room, command.account(), now);
+      } else {
+        tables.notice(
+            RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now),
+            room,
+            RoomTables.NOBODY);
+      }
       batch.audit(actor, AuditLog.Act.on(account.get(), "room-add", room.name()).in(room), now);
+    }
+    if (joins) {
+      batch.membersChanged(batch.room(room.name()).orElseThrow(), now);
     }
     return PreferenceChanges.accept(batch, joins, command.account(), now);
   }
@@ -144,6 +161,7 @@ public class RoomMemberRules {
     memberships.admit(room.createdIndex(), account.id());
     batch.change(room.withMember(account.id()));
     tell(ChatEvent.Type.ROOM_ADD, actor, room, account.id(), now);
+    batch.membersChanged(room.withMember(account.id()), now);
   }
 
   /**
@@ -175,7 +193,7 @@ public class RoomMemberRules {
     if (!actor.is(command.account()) && !batch.permissions().moderates(actor, room.get())) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    if (!isMember(room.get(), command.account())) {
+    if (!isMember(room.get(), command.account()) && !isLimitedTo(room.get(), command.account())) {
       return new Accepted(now.index(), true);
     }
     remove(actor, room.get(), command.account(), now);
@@ -193,11 +211,27 @@ public class RoomMemberRules {
     return room.isPrivate() && room.isVisibleTo(OptionalLong.of(account));
   }
 
-  /** Removes a member from a private room. Without members, the room is deleted. */
+  private boolean isLimitedTo(Room room, long account) {
+    return batch.moderation().isLimited(account) && !room.excluded().contains(account);
+  }
+
+  /** Removes a member from a private room, or a limited account from any room. */
   public void remove(Actor actor, Room room, long account, Moment now) throws SQLException {
-    if (!isMember(room, account)) {
-      return;
+    if (isMember(room, account)) {
+      removeMember(room, account, now);
     }
+    if (isLimitedTo(room, account)) {
+      new LimitedRoomTables(tables.sql()).remove(account, room.createdIndex());
+      batch.reloadRooms();
+    }
+    if (room.isPrivate() ? isMember(room, account) : isLimitedTo(room, account)) {
+      tell(ChatEvent.Type.ROOM_DELETE, actor, room, account, now);
+      batch.membersChanged(room, now);
+    }
+  }
+
+  /** Without members, the room is deleted. */
+  private void removeMember(Room room, long account, Moment now) throws SQLException {
     if (keepsLastMember(room)) {
       batch.tables().deletedRooms().delete(room, now.index(), now.atMillis());
       batch.forget(room);
@@ -205,7 +239,6 @@ public class RoomMemberRules {
       memberships.remove(room, account);
       withoutMember(room, account, now);
     }
-    tell(ChatEvent.Type.ROOM_DELETE, actor, room, account, now);
   }
 
   /** The last member can restore the room, so remember who it was. */
@@ -226,8 +259,8 @@ public class RoomMemberRules {
 
   /**
    * Gives a private room to its longest-standing member who isn't banned, if its owner isn't there
-   * any more, is deactivated, is banned for good or is a stopped bot. Otherwise nobody could govern
-   * it, because not even moderators see it.
+   * any more, is deactivated or limited, is banned for good or is a stopped bot. Otherwise nobody
+   * could govern it, because not even moderators see it.
    */
   protected void handOver(Room room, Set<Long> stoppedBots, Moment now) throws SQLException {
     if (!room.isPrivate()) {
@@ -269,7 +302,9 @@ public class RoomMemberRules {
   }
 
   private boolean canGovern(Room room, Account member, Moment now) {
-    return !batch.moderation().isDeactivated(member.id()) && !isBannedFrom(room, member, now);
+    return !batch.moderation().isDeactivated(member.id())
+        && !batch.moderation().isLimited(member.id())
+        && !isBannedFrom(room, member, now);
   }
 
   /** Makes an account the owner of a room. */
@@ -300,13 +335,17 @@ public class RoomMemberRules {
         withoutMember(room, account, now);
       }
     }
+    if (batch.moderation().isLimited(account)) {
+      new LimitedRoomTables(tables.sql()).set(account, Set.of());
+      batch.reloadRooms();
+    }
   }
 
   protected void forgetMemberships(long account) throws SQLException {
     memberships.removeFromSharedRooms(account);
   }
 
-  /** Notifies one account that a private room has appeared or disappeared. */
+  /** Notifies one account that a room has appeared or disappeared. */
   private void tell(ChatEvent.Type type, Actor actor, Room room, long account, Moment now)
       throws SQLException {
     ChatEvent event = RoomVisibility.event(type, actor, room, now);

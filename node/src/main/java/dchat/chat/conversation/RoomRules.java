@@ -76,7 +76,10 @@ public class RoomRules {
   }
 
   public void create(Room wanted) throws SQLException {
-    Room room = wanted.asDefault(batch.policy().addsEverybodyToRooms());
+    Room room =
+        wanted
+            .asDefault(batch.policy().addsEverybodyToRooms())
+            .excluding(batch.moderation().limited().ids());
     names.take(room.name());
     names.liftRestrictions(room.name());
     tables.insert(room);
@@ -122,6 +125,7 @@ public class RoomRules {
               .orElseGet(() -> new AuditLog.Author(0, "~" + command.user(), ""));
       batch.audit(author, AuditLog.Act.of("room-delete", room.name()).in(room), now);
       new DeletedRoomRules(batch).delete(room, now);
+      batch.membersChanged(room, now);
       batch.historyChanged(now);
     } else {
       batch.tables().deletedRooms().deleteForGood(room);
@@ -273,6 +277,9 @@ public class RoomRules {
     if (command.owner().filter(batch.moderation()::isDeactivated).isPresent()) {
       return new Rejected(Reason.ACCOUNT_DEACTIVATED);
     }
+    if (command.owner().filter(batch.moderation()::isLimited).isPresent()) {
+      return new Rejected(Reason.LIMITED_ACCOUNT);
+    }
     if (reveals && visibility.revealable(actor, found).isEmpty()
         || hides && (room.name().equals(Room.GENERAL) || hasSecrets(room))) {
       // Don't show what was written for the members of a private room to others.
@@ -308,6 +315,7 @@ public class RoomRules {
     } else {
       if (hides) {
         visibility.hide(actor, changed, now);
+        batch.membersChanged(room, now);
       }
       batch.change(changed);
       if (newName.isPresent()) {
@@ -441,5 +449,6 @@ public class RoomRules {
     ChatEvent event = RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now);
     tables.notice(event, room, RoomTables.MEMBERS);
     batch.tell(new PersonalEvent.Addressed(event, members.get(), false));
+    batch.membersChanged(batch.room(room.name()).orElseThrow(), now);
   }
 }

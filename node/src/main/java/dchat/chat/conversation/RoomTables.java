@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,6 +40,7 @@ public record RoomTables(Statements sql) {
             + " WHERE kind = 'private' AND admitted = 1",
         row ->
             members.computeIfAbsent(row.getLong(1), room -> new HashSet<>()).add(row.getLong(2)));
+    Function<Long, Set<Long>> excluded = new LimitedRoomTables(sql).excluded();
     Map<Long, Posting> postings = new PosterTables(sql).load();
     Map<Long, List<String>> formerNames = new HashMap<>();
     sql.list(
@@ -59,6 +61,7 @@ public record RoomTables(Statements sql) {
                         row,
                         members.getOrDefault(row.getLong(1), Set.of()),
                         formerNames.getOrDefault(row.getLong(1), List.of()))
+                    .excluding(excluded.apply(row.getLong(1)))
                     .with(postings.getOrDefault(row.getLong(1), Posting.EVERYBODY)))
         .stream()
         .collect(Collectors.toUnmodifiableMap(Room::name, room -> room));
@@ -81,7 +84,8 @@ public record RoomTables(Statements sql) {
             row.getLong(13) == 1,
             Posting.EVERYBODY),
         row.getString(6).equals("archived"),
-        List.copyOf(formerNames));
+        List.copyOf(formerNames),
+        Set.of());
   }
 
   private static Optional<Room.Owner> owner(ResultSet row, int column) throws SQLException {
@@ -209,6 +213,7 @@ public record RoomTables(Statements sql) {
     long id = room.createdIndex();
     long since = hiddenSince(id).orElse(back.index());
     notice(back, room, 0);
+    new LimitedRoomTables(sql).keepMembers(id);
     set(room, "kind = 'public', private_from = ?, private_until = ?", since, back.index());
     // Only members know the names that it has got and lost meanwhile.
     sql.update(

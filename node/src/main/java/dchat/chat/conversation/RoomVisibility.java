@@ -14,6 +14,7 @@ import dchat.chat.event.PersonalEvent;
 import dchat.chat.moderation.AuditLog;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -66,7 +67,13 @@ public class RoomVisibility {
     ChatEvent gone = event(ChatEvent.Type.ROOM_DELETE, actor, room, now);
     tables.hide(room, gone);
     batch.historyChanged(now);
-    batch.tell(new PersonalEvent.Addressed(gone, members, true));
+    batch.tell(forNonMembers(gone, room));
+  }
+
+  private static PersonalEvent forNonMembers(ChatEvent event, Room room) {
+    Set<Long> without = new HashSet<>(room.settings().members().orElseThrow());
+    without.addAll(room.excluded());
+    return new PersonalEvent.Addressed(event, Set.copyOf(without), true);
   }
 
   /** Some may have been members the last time that the room was private. */
@@ -103,7 +110,8 @@ public class RoomVisibility {
     batch.tables().threads().detachPrivateReplies(room, now.index());
     batch.reloadRooms();
     batch.historyChanged(now);
-    batch.tell(new PersonalEvent.Addressed(back, room.settings().members().orElseThrow(), true));
+    batch.tell(forNonMembers(back, room));
+    batch.membersChanged(batch.room(room.name()).orElseThrow(), now);
   }
 
   /** Called when a room is public again. */
@@ -194,6 +202,7 @@ public class RoomVisibility {
       batch.historyChanged(now);
       batch.addEvent(
           event(ChatEvent.Type.ROOM_ADD, actor, restored, changes(assumed, restored), now), actor);
+      batch.membersChanged(restored, now);
     }
     Room present = batch.room(name).orElseThrow();
     String what = name.equals(former) ? name : former + " as " + name;

@@ -19,8 +19,11 @@ public final class Visibility {
 
   /** The same, but fast if a query has no other condition. */
   public static final String ALL_KNOWN =
-      "c.id IN (SELECT id FROM chat_conversation WHERE kind = 'public'"
-          + " UNION SELECT conversation FROM chat_membership WHERE account = :me AND admitted = 1)";
+      """
+      c.id IN (SELECT id FROM chat_conversation c WHERE %s
+        UNION SELECT conversation FROM chat_membership WHERE account = :me AND admitted = 1)
+      """
+          .formatted(publicFor(":me"));
 
   /**
    * Whether the reader may read a row of {@code chat_event}. Of a deleted room, only the creation
@@ -71,7 +74,29 @@ public final class Visibility {
 
   /** Returns {@link #KNOWN} for this reader. */
   public static String knownTo(String reader) {
-    return "(c.kind = 'public' OR " + admitted(reader) + ")";
+    return "(%s OR %s)".formatted(publicFor(reader), admitted(reader));
+  }
+
+  /** Returns whether this reader is a guest, or an account that isn't limited. */
+  public static String unlimited(String reader) {
+    return "%s NOT IN (SELECT account FROM chat_limited)".formatted(reader);
+  }
+
+  /** Returns whether this reader sees the room with this id while it is public. */
+  public static String withinLimit(String reader, String room) {
+    return "(%s OR %s)".formatted(unlimited(reader), limitedTo(reader, room));
+  }
+
+  /** The same, but false for a reader who isn't limited. */
+  public static String limitedTo(String reader, String room) {
+    return """
+    EXISTS (SELECT 1 FROM chat_limited_room lr WHERE lr.account = %s AND lr.conversation = %s)\
+    """
+        .formatted(reader, room);
+  }
+
+  private static String publicFor(String reader) {
+    return "c.kind = 'public' AND %s".formatted(withinLimit(reader, "c.id"));
   }
 
   /** Returns {@link #READABLE} for this reader. */
@@ -90,8 +115,11 @@ public final class Visibility {
   }
 
   private static String readableRow(String row, String message, String reader) {
-    return "(%1$s.conversation IS NULL OR EXISTS (SELECT 1 FROM chat_conversation c WHERE c.id = %1$s.conversation AND %2$s))"
-        .formatted(row, readable(row + ".log_index", message, reader));
+    return """
+    (%1$s.conversation IS NULL AND %2$s
+      OR EXISTS (SELECT 1 FROM chat_conversation c WHERE c.id = %1$s.conversation AND %3$s))\
+    """
+        .formatted(row, unlimited(reader), readable(row + ".log_index", message, reader));
   }
 
   /** Returns whether the reader may read the event at this index of the conversation {@code c}. */
@@ -105,8 +133,11 @@ public final class Visibility {
   }
 
   private static String readable(String index, String message, String reader) {
-    return "CASE WHEN c.state = 'deleted' THEN c.kind = 'public' AND %s IN (c.id, c.deleted_index) ELSE c.kind = 'public' AND NOT %s OR %s END"
-        .formatted(index, secret(index, message), admitted(reader));
+    return """
+    (%s AND CASE WHEN c.state = 'deleted' THEN %s IN (c.id, c.deleted_index) ELSE NOT %s END
+      OR c.state <> 'deleted' AND %s)\
+    """
+        .formatted(publicFor(reader), index, secret(index, message), admitted(reader));
   }
 
   /**

@@ -125,7 +125,7 @@ final class EventRing<F> {
 
   void add(Event event) {
     if (event instanceof PersonalEvent.HistoryChanged
-        || event instanceof ChatEvent shared && WITHDRAWING.contains(shared.type())) {
+        || event.forGuests().map(ChatEvent::type).filter(WITHDRAWING::contains).isPresent()) {
       withdrawals++;
     }
     if (!onlyAppends(event)) {

@@ -3,6 +3,7 @@ package dchat.chat.event;
 import dchat.chat.Page;
 import dchat.chat.attention.Reminders;
 import dchat.chat.conversation.Conversations;
+import dchat.chat.conversation.Visibility;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,11 +23,24 @@ final class PersonalEvents {
    * later one may be sent from memory, where it only goes forward.
    */
   private static final String MARKERS =
-      markersAt("m.marker_index")
-          + " UNION ALL "
-          + markersAt("s.back_index")
-          + " AND s.back_index < m.marker_index UNION ALL SELECT marker_index, marker, room, NULL,"
-          + " FALSE FROM chat_detached_marker WHERE account = :me AND marker_index > :after";
+      """
+      %s UNION ALL %s AND s.back_index < m.marker_index
+      UNION ALL SELECT marker_index, marker, room, NULL, FALSE FROM chat_detached_marker
+      WHERE account = :me AND marker_index > :after AND %s
+      """
+          .formatted(
+              markersAt("m.marker_index"), markersAt("s.back_index"), Visibility.unlimited(":me"));
+
+  private static final String NOTICES =
+      """
+      SELECT log_index, type, author, name, at, room FROM chat_room_notice n
+      WHERE log_index > :after AND (account = :me AND :me <> 0 OR account = CASE
+        WHEN EXISTS (SELECT 1 FROM chat_membership m
+          WHERE m.conversation = n.room AND m.account = :me AND m.admitted = 1) THEN -1
+        WHEN %s THEN 0 END)
+      ORDER BY log_index LIMIT :max
+      """
+          .formatted(Visibility.withinLimit(":me", "n.room"));
 
   private PersonalEvents() {}
 
@@ -35,10 +49,13 @@ final class PersonalEvents {
     SELECT %1$s, marker, coalesce(%2$s, c.name), %3$s, coalesce(s.back_index = %1$s, FALSE)
     FROM chat_membership m JOIN chat_conversation c ON c.id = m.conversation
       LEFT JOIN chat_subscription s ON s.conversation = c.id AND s.account = :me
-    WHERE m.account = :me AND %1$s > :after
+    WHERE m.account = :me AND %1$s > :after AND (m.admitted = 1 OR %4$s)
     """
         .formatted(
-            index, Conversations.formerName("c.id", index), Conversations.participantsOf("c.id"));
+            index,
+            Conversations.formerName("c.id", index),
+            Conversations.participantsOf("c.id"),
+            Visibility.withinLimit(":me", "c.id"));
   }
 
   /** Returns the events after an index, in order, at most {@code max}. */
@@ -94,11 +111,7 @@ final class PersonalEvents {
    */
   private static List<Event> noticesAfter(Handle handle, long account, long after, int max) {
     return handle
-        .createQuery(
-            "SELECT log_index, type, author, name, at, room FROM chat_room_notice n WHERE log_index"
-                + " > :after AND (account = :me AND :me <> 0 OR account = CASE WHEN EXISTS (SELECT"
-                + " 1 FROM chat_membership m WHERE m.conversation = n.room AND m.account = :me AND"
-                + " m.admitted = 1) THEN -1 ELSE 0 END) ORDER BY log_index LIMIT :max")
+        .createQuery(NOTICES)
         .bind("me", account)
         .bind("after", after)
         .bind("max", max)

@@ -3,6 +3,7 @@ package dchat.chat.file;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.command.SharedFile;
 import dchat.chat.conversation.Visibility;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.event.PublicHistory;
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +15,12 @@ import java.util.OptionalLong;
  */
 public final class FileHistory {
   private static final String IS_VISIBLE =
-      "(message = 0 AND account = :me OR message = -2 OR message > 0 AND EXISTS (SELECT 1 FROM"
-          + " chat_event WHERE chat_event.log_index = f.message AND type = 'chat' AND text IS NOT"
-          + " NULL AND "
-          + Visibility.READABLE
-          + "))";
+      """
+      (message = 0 AND account = :me OR message = -2 AND %s
+        OR message > 0 AND EXISTS (SELECT 1 FROM chat_event
+          WHERE chat_event.log_index = f.message AND type = 'chat' AND text IS NOT NULL AND %s))
+      """
+          .formatted(VisiblePeople.condition("f.account"), Visibility.READABLE);
 
   private final ReadOnlyJdbi reading;
 

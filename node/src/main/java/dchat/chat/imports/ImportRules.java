@@ -94,7 +94,7 @@ public final class ImportRules {
       Room general = batch.room(Room.GENERAL).orElseThrow();
       room = general.topic().isEmpty() ? general.about(command.topic()) : general;
     } else {
-      room = hidden(actor, command, now);
+      room = hidden(actor, command, now).excluding(batch.moderation().limited().ids());
       rooms.create(room);
     }
     tables.rooms().setTopic(room);

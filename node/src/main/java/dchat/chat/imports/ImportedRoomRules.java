@@ -58,12 +58,13 @@ final class ImportedRoomRules {
     if (!room.get().isPrivate() && !room.get().name().equals(Room.GENERAL)) {
       SubscriptionTables subscriptions = batch.tables().subscriptions();
       for (long account : command.joined()) {
-        if (exists(account) && subscriptions.joinUnlessLeft(room.get(), account, now.index())) {
+        if (choosesRooms(account)
+            && subscriptions.joinUnlessLeft(room.get(), account, now.index())) {
           changed.add(account);
         }
       }
       for (long account : command.notJoined()) {
-        if (exists(account) && subscriptions.leaveUnlessUsed(room.get(), account)) {
+        if (choosesRooms(account) && subscriptions.leaveUnlessUsed(room.get(), account)) {
           changed.add(account);
         }
       }
@@ -74,8 +75,8 @@ final class ImportedRoomRules {
     return new Accepted(now.index(), changed.isEmpty());
   }
 
-  private boolean exists(long account) {
-    return batch.account(account).isPresent();
+  private boolean choosesRooms(long account) {
+    return batch.account(account).isPresent() && !batch.moderation().isLimited(account);
   }
 
   /** Owners don't see other people's private rooms, so they can't admit themselves. */

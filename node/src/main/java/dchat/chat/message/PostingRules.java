@@ -17,7 +17,9 @@ import dchat.chat.command.ThreadRef;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.PosterRules;
 import dchat.chat.conversation.Room;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.event.PersonalEvent;
 import dchat.chat.message.MessageTables.Message;
 import dchat.chat.thread.ReplyRules;
 import java.sql.SQLException;
@@ -44,8 +46,12 @@ public class PostingRules {
             ? Optional.of(Reason.UNKNOWN_FILE)
             : Optional.empty();
     if (draft.isDirect()) {
-      Optional<Reason> deactivation = deactivation(draft);
-      return store(draft, refusal.or(() -> deactivation).or(() -> files), Optional.empty(), now);
+      VisiblePeople known = VisiblePeople.of(batch, draft.account());
+      Optional<Reason> partners =
+          draft.where().partners().stream().map(With::partner).allMatch(known::includes)
+              ? deactivation(draft)
+              : Optional.of(Reason.UNKNOWN_ACCOUNT);
+      return store(draft, refusal.or(() -> partners).or(() -> files), Optional.empty(), now);
     }
     Optional<Room> room = draft.where().room().flatMap(batch::room);
     Optional<Reason> limit =
@@ -146,6 +152,12 @@ public class PostingRules {
         known.isPresent()
             ? known.get()
             : batch.tables().directs().open(draft.where(), draft.account(), now.index());
+    if (draft.isDirect()
+        && place.readers().orElseThrow().stream().anyMatch(batch.moderation()::isLimited)
+        && !batch.tables().directs().isListed(place)) {
+      // A limited account sees its new partners from now on.
+      batch.tell(new PersonalEvent.PeopleChanged(now.index()));
+    }
     MessageDetails details = MessageDetails.NONE;
     if (quoted.isPresent()) {
       batch.tables().messages().refer(now.index(), quoted.get().index());

@@ -29,13 +29,14 @@ public record Moderation(
     Map<String, Restriction> restrictions,
     Map<String, Hook> hooks,
     Set<String> groups,
-    Set<Long> deactivated) {
+    Set<Long> deactivated,
+    LimitedAccounts limited) {
   static final Moderation NONE = new Moderation(Optional.empty(), Map.of(), Map.of());
 
   /** Creates one without webhooks, groups and deactivated accounts. */
   public Moderation(
       Optional<Policy> founded, Map<Long, Role> roles, Map<String, Restriction> restrictions) {
-    this(founded, roles, restrictions, Map.of(), Set.of(), Set.of());
+    this(founded, roles, restrictions, Map.of(), Set.of(), Set.of(), LimitedAccounts.NONE);
   }
 
   public Moderation {
@@ -59,6 +60,10 @@ public record Moderation(
     return deactivated.contains(account);
   }
 
+  public boolean isLimited(long account) {
+    return limited.ids().contains(account);
+  }
+
   public Role role(long account) {
     return roles.getOrDefault(account, Role.MEMBER);
   }
@@ -76,7 +81,8 @@ public record Moderation(
   }
 
   Moderation with(Policy policy) {
-    return new Moderation(Optional.of(policy), roles, restrictions, hooks, groups, deactivated);
+    return new Moderation(
+        Optional.of(policy), roles, restrictions, hooks, groups, deactivated, limited);
   }
 
   public Moderation with(long account, Role role) {
@@ -86,39 +92,43 @@ public record Moderation(
     } else {
       changed.put(account, role);
     }
-    return new Moderation(founded, changed, restrictions, hooks, groups, deactivated);
+    return new Moderation(founded, changed, restrictions, hooks, groups, deactivated, limited);
   }
 
   Moderation with(Restriction restriction) {
     Map<String, Restriction> changed = new HashMap<>(restrictions);
     changed.put(restriction.id(), restriction);
-    return new Moderation(founded, roles, changed, hooks, groups, deactivated);
+    return new Moderation(founded, roles, changed, hooks, groups, deactivated, limited);
   }
 
   public Moderation without(Predicate<Restriction> lifted) {
     Map<String, Restriction> changed = new HashMap<>(restrictions);
     changed.values().removeIf(lifted);
-    return new Moderation(founded, roles, changed, hooks, groups, deactivated);
+    return new Moderation(founded, roles, changed, hooks, groups, deactivated, limited);
   }
 
   public Moderation withGroups(Set<String> names) {
-    return new Moderation(founded, roles, restrictions, hooks, names, deactivated);
+    return new Moderation(founded, roles, restrictions, hooks, names, deactivated, limited);
   }
 
   public Moderation withDeactivated(Set<Long> accounts) {
-    return new Moderation(founded, roles, restrictions, hooks, groups, accounts);
+    return new Moderation(founded, roles, restrictions, hooks, groups, accounts, limited);
+  }
+
+  public Moderation with(LimitedAccounts accounts) {
+    return new Moderation(founded, roles, restrictions, hooks, groups, deactivated, accounts);
   }
 
   public Moderation with(Hook hook) {
     Map<String, Hook> changed = new HashMap<>(hooks);
     changed.put(hook.key(), hook);
-    return new Moderation(founded, roles, restrictions, changed, groups, deactivated);
+    return new Moderation(founded, roles, restrictions, changed, groups, deactivated, limited);
   }
 
   public Moderation without(Hook hook) {
     Map<String, Hook> changed = new HashMap<>(hooks);
     changed.remove(hook.key());
-    return new Moderation(founded, roles, restrictions, changed, groups, deactivated);
+    return new Moderation(founded, roles, restrictions, changed, groups, deactivated, limited);
   }
 
   /** Returns whether an account may sign in with a password, or set one. */

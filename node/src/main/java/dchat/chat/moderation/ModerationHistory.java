@@ -6,6 +6,10 @@ import dchat.chat.conversation.Visibility;
 import dchat.chat.event.PublicHistory;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads data for moderators: invitations and the audit log. Data about a private room is shown only
@@ -19,33 +23,59 @@ public final class ModerationHistory {
           + Visibility.AM_ADMITTED
           + "))";
 
+  /** With these codes, {@code :me} could enter other people's private rooms. */
+  private static final String SECRET_CODES =
+      """
+      SELECT code FROM chat_invitation_room r JOIN chat_conversation c ON c.id = r.conversation
+      WHERE NOT %s
+      """
+          .formatted(Visibility.KNOWN);
+
   private final ReadOnlyJdbi reading;
 
   public ModerationHistory(PublicHistory history) {
     reading = history.reading();
   }
 
-  /** An invitation that can still be used. */
+  /**
+   * An invitation that can still be used.
+   *
+   * @param rooms the ids of those that its limited accounts get; none if it creates ordinary ones
+   */
   public record Invitation(
-      String code, String by, long madeAtMillis, int usesLeft, long expiresAtMillis) {}
+      String code,
+      String by,
+      long madeAtMillis,
+      int usesLeft,
+      long expiresAtMillis,
+      List<Long> rooms) {}
 
   /**
    * Returns invitations that are valid now, the newest first.
    *
    * @param beforeMillis when the last one of the previous page was made
    * @param beforeCode its code, because several may have been made at that time
+   * @param reader must see all rooms of an invitation; empty to include all invitations
    */
   public Page<Invitation> invitations(
-      long nowMillis, long beforeMillis, String beforeCode, int limit) {
+      long nowMillis, long beforeMillis, String beforeCode, int limit, OptionalLong reader) {
     return Page.of(
         reading.withHandle(
             handle ->
                 handle
                     .createQuery(
-                        "SELECT code, made_by, made_at, uses_left, expires_at FROM chat_invitation"
-                            + " WHERE uses_left > 0 AND expires_at > :now"
-                            + " AND (made_at, code) < (:made, :code)"
-                            + " ORDER BY made_at DESC, code DESC LIMIT :max")
+                        """
+                        SELECT code, made_by, made_at, uses_left, expires_at,
+                          (SELECT string_agg(CAST(conversation AS TEXT), ',')
+                            FROM chat_invitation_room r WHERE r.code = i.code)
+                        FROM chat_invitation i
+                        WHERE uses_left > 0 AND expires_at > :now AND (made_at, code) < (:made, :code)
+                          AND (:all OR code NOT IN (%s))
+                        ORDER BY made_at DESC, code DESC LIMIT :max
+                        """
+                            .formatted(SECRET_CODES))
+                    .bind("all", reader.isEmpty())
+                    .bind("me", reader.orElse(0))
                     .bind("now", nowMillis)
                     .bind("made", beforeMillis)
                     .bind("code", beforeCode)
@@ -57,9 +87,19 @@ public final class ModerationHistory {
                                 row.getString(2),
                                 row.getLong(3),
                                 row.getInt(4),
-                                row.getLong(5)))
+                                row.getLong(5),
+                                Stream.ofNullable(row.getString(6))
+                                    .flatMap(ids -> Stream.of(ids.split(",")))
+                                    .map(Long::valueOf)
+                                    .toList()))
                     .list()),
         limit);
+  }
+
+  /** Returns the codes of invitations to rooms that this account doesn't see. */
+  public Set<String> secretCodes(long me) {
+    return reading.withHandle(
+        handle -> handle.createQuery(SECRET_CODES).bind("me", me).mapTo(String.class).set());
   }
 
   /** An entry of the audit log. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** Writes policy, roles and restrictions, in the transaction of its connection. */
 public record ModerationTables(Statements sql) {
@@ -43,7 +44,34 @@ public record ModerationTables(Statements sql) {
         restrictions,
         new HookTables(sql).load(),
         new GroupTables(sql).names(),
-        new DeactivationTables(sql).accounts());
+        new DeactivationTables(sql).accounts(),
+        limited());
+  }
+
+  public LimitedAccounts limited() throws SQLException {
+    Map<Long, Long> changes = new HashMap<>();
+    sql.list(
+        "SELECT account, log_index FROM chat_limit_change",
+        row -> changes.put(row.getLong(1), row.getLong(2)));
+    List<Long> ids = sql.list("SELECT account FROM chat_limited", row -> row.getLong(1));
+    return new LimitedAccounts(Set.copyOf(ids), Map.copyOf(changes));
+  }
+
+  public void setLimited(long account, boolean limited) throws SQLException {
+    sql.update("DELETE FROM chat_limited WHERE account = ?", account);
+    if (limited) {
+      sql.update("INSERT INTO chat_limited (account) VALUES (?)", account);
+    }
+  }
+
+  public void limitChanged(long account, long index) throws SQLException {
+    sql.update(
+        """
+        INSERT INTO chat_limit_change (account, log_index) VALUES (?, ?)
+        ON CONFLICT (account) DO UPDATE SET log_index = excluded.log_index
+        """,
+        account,
+        index);
   }
 
   private static Restriction restriction(ResultSet row) throws SQLException {

@@ -86,6 +86,10 @@ public final class PolicyRules {
     if (batch.permissions().isLastOwner(command.account())) {
       return new Rejected(Reason.LAST_OWNER);
     }
+    if (command.role().includes(Role.MODERATOR)
+        && batch.moderation().isLimited(command.account())) {
+      return new Rejected(Reason.LIMITED_ACCOUNT);
+    }
     replaceRole(account.get(), command.role(), now);
     batch.audit(actor, AuditLog.Act.on(account.get(), "role", command.role().code()), now);
     batch.tell(new PersonalEvent.RoleChanged(now.index(), command.account(), command.role()));

@@ -4,6 +4,7 @@ import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Visibility;
+import dchat.chat.conversation.VisiblePeople;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,9 @@ final class FilterNames {
    * @param name as in {@link SearchWords.Line#place}
    */
   record Place(long id, String name) {}
+
+  private static final String IS_KNOWN =
+      "a.deleted_at IS NULL AND %s".formatted(VisiblePeople.condition("a.id"));
 
   private record Person(long id, String name, String displayName) {}
 
@@ -55,11 +59,12 @@ final class FilterNames {
     if (name.equalsIgnoreCase("me")) {
       return Optional.of(me());
     }
-    return accounts(name, "deleted_at IS NULL").stream().findFirst();
+    return accounts(name, IS_KNOWN).stream().findFirst();
   }
 
-  List<Long> deletedAccounts(String name) {
-    return accounts(name, "deleted_at IS NOT NULL");
+  /** Returns the accounts that are deleted, or that the reader may not know of. */
+  List<Long> unlistedAccounts(String name) {
+    return accounts(name, "NOT (%s)".formatted(IS_KNOWN));
   }
 
   private List<Long> accounts(String name, String condition) {
@@ -67,7 +72,10 @@ final class FilterNames {
       return List.of();
     }
     return handle
-        .select("SELECT id FROM chat_account WHERE lower(name) = lower(?) AND " + condition, name)
+        .createQuery(
+            "SELECT id FROM chat_account a WHERE lower(name) = lower(:name) AND " + condition)
+        .bind("name", name)
+        .bind("me", reader.orElse(0))
         .mapTo(Long.class)
         .list();
   }
@@ -97,9 +105,13 @@ final class FilterNames {
     if (everybody.isEmpty()) {
       everybody =
           handle
-              .select(
-                  "SELECT a.id, a.name, coalesce(d.name, '') FROM chat_account a LEFT JOIN"
-                      + " chat_display_name d ON d.account = a.id WHERE a.deleted_at IS NULL")
+              .createQuery(
+                  """
+                  SELECT a.id, a.name, coalesce(d.name, '') FROM chat_account a
+                  LEFT JOIN chat_display_name d ON d.account = a.id WHERE %s
+                  """
+                      .formatted(IS_KNOWN))
+              .bind("me", reader.orElse(0))
               .map((row, context) -> new Person(row.getLong(1), row.getString(2), row.getString(3)))
               .list();
     }
@@ -194,7 +206,7 @@ final class FilterNames {
   /** A deleted account counts only for those who have exchanged messages with it. */
   private List<Long> partners(String name) {
     List<Long> accounts = new ArrayList<>(account(name).stream().toList());
-    deletedAccounts(name).stream().filter(this::isPartner).forEach(accounts::add);
+    unlistedAccounts(name).stream().filter(this::isPartner).forEach(accounts::add);
     if (accounts.isEmpty()) {
       accounts.addAll(accountsLike(name));
     }

@@ -158,7 +158,7 @@ final class MessageSearch {
     List<String> authors = new ArrayList<>();
     if (ChatSyntax.isName(name) && !name.equalsIgnoreCase("me")) {
       authors.add(SearchWords.guest(name));
-      lookUp(reader, names -> names.deletedAccounts(name))
+      lookUp(reader, names -> names.unlistedAccounts(name))
           .forEach(account -> authors.add(SearchWords.member(account)));
     }
     Optional<Long> account = lookUp(reader, names -> names.account(name));

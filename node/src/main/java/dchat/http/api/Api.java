@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.extractRequest;
 import static org.apache.pekko.http.javadsl.server.Directives.handle;
 import static org.apache.pekko.http.javadsl.server.Directives.handleRejections;
+import static org.apache.pekko.http.javadsl.server.Directives.mapRequest;
 import static org.apache.pekko.http.javadsl.server.Directives.mapResponse;
 import static org.apache.pekko.http.javadsl.server.Directives.pathEnd;
 import static org.apache.pekko.http.javadsl.server.Directives.pathPrefix;
@@ -13,6 +14,8 @@ import static org.apache.pekko.http.javadsl.server.PathMatchers.segment;
 import static org.apache.pekko.http.javadsl.server.PathMatchers.separateOnSlashes;
 
 import dchat.chat.ChatStorageException;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.moderation.Moderation;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
@@ -64,6 +67,7 @@ public final class Api {
       RejectionHandler.newBuilder().handleAll(MethodRejection.class, this::notAllowed).build();
 
   private final Authenticator authenticator;
+  private final Supplier<Moderation> moderation;
   private final RequestBody bodies;
   private final ClientAddress addresses;
   private final HttpMeter meter;
@@ -86,6 +90,7 @@ public final class Api {
     this.meter = meter;
     this.limits = limits;
     authenticator = services.authenticator();
+    moderation = services::moderation;
     bodies = new RequestBody(system, settings.maxRequestBytes(), settings.bodyTimeout());
     addresses = new ClientAddress(settings);
     administrators = new AdminAccess(adminToken, addresses, authenticator::isKnown);
@@ -157,7 +162,12 @@ public final class Api {
     return matching(
         List.of(path.substring(1).split("/(?=\\{)|(?<=})/")),
         List.of(),
-        arguments -> handled(meters, () -> methods.apply(arguments)));
+        arguments ->
+            mapRequest(
+                http ->
+                    http.addAttribute(
+                        LimitedRoutes.MATCH, new LimitedRoutes.Match(path, arguments)),
+                () -> handled(meters, () -> methods.apply(arguments))));
   }
 
   /** Matches the rest of a path. Each part is an argument or a run of fixed segments. */
@@ -268,7 +278,8 @@ public final class Api {
     return request ->
         authenticator
             .reader(request.token())
-            .thenCompose(reader -> endpoint.apply(request, reader));
+            .thenCompose(
+                reader -> endpoint.apply(request, reader.map(it -> admitted(request, it))));
   }
 
   /** For signed-in users. */
@@ -277,7 +288,7 @@ public final class Api {
         request ->
             authenticator
                 .member(request.token())
-                .thenCompose(member -> endpoint.apply(request, member)));
+                .thenCompose(member -> endpoint.apply(request, admitted(request, member))));
   }
 
   /**
@@ -308,7 +319,16 @@ public final class Api {
 
   /** Returns the signed-in user who sent the request. Blocks. */
   public Caller memberOf(Request request) {
-    return Futures.await(authenticator.member(request.token()));
+    return admitted(request, Futures.await(authenticator.member(request.token())));
+  }
+
+  /** Every session passes here, so a new route is closed to limited accounts. */
+  private Caller admitted(Request request, Caller caller) {
+    if (moderation.get().isLimited(caller.id())
+        && !LimitedRoutes.allow(request.http(), caller.name())) {
+      throw Rejections.of(Reason.LIMITED_ACCOUNT, "").asException();
+    }
+    return caller;
   }
 
   /** Looks for a session that this node doesn't know yet, after the admin token didn't match. */

@@ -44,6 +44,8 @@ public record Authority(Optional<Caller> member, String address) {
     boolean owns =
         account.isPresent()
             && room.owner().filter(owner -> owner.account().equals(account)).isPresent();
-    return room.isVisibleTo(account) && (owns || role(moderation).includes(Role.MODERATOR));
+    return room.isVisibleTo(account)
+        && !moderation.isLimited(id())
+        && (owns || role(moderation).includes(Role.MODERATOR));
   }
 }

@@ -187,6 +187,11 @@ public final class Rejections {
           Problem.of(
               ProblemType.ACCOUNT_DEACTIVATED,
               "This person's account is deactivated. An owner can reactivate it.");
+      case LIMITED_ACCOUNT ->
+          Problem.of(
+              ProblemType.LIMITED_ACCOUNT,
+              "A limited account can only take part in its own conversations. It can't manage rooms"
+                  + " or people, or be a moderator or an owner.");
       case POSTING_RESTRICTED ->
           Problem.ofField(
               ProblemType.POSTING_RESTRICTED,

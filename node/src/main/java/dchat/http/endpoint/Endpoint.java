@@ -2,6 +2,7 @@ package dchat.http.endpoint;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.Role;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Consistency;
@@ -117,6 +118,13 @@ public abstract class Endpoint {
     if (!by.role(services.moderation()).includes(role)) {
       throw ProblemType.NOT_ALLOWED.exception(Rejections.onlyFor(role));
     }
+  }
+
+  /** Returns whom a reader, 0 for a guest or an administrator, may know of. */
+  protected final VisiblePeople peopleVisibleTo(long reader) {
+    return services.moderation().isLimited(reader)
+        ? query(() -> services.peopleVisibleTo(reader))
+        : VisiblePeople.ALL;
   }
 
   /** Answers with a body that needs the database. */

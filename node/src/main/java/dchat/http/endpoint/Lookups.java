@@ -32,6 +32,15 @@ public final class Lookups {
         () -> services.accounts().named(name), () -> Rejections.of(Reason.UNKNOWN_ACCOUNT, name));
   }
 
+  /** The same, but an account that the reader may not know of doesn't exist. */
+  public CompletionStage<Account> account(String name, long reader) {
+    Valid.name("name", name);
+    return inDatabase(
+        () -> services.accounts().named(name).filter(services.peopleVisibleTo(reader)::includes),
+        Reason.UNKNOWN_ACCOUNT,
+        name);
+  }
+
   /**
    * @param reader the account that must be able to see the room; empty for a guest
    */

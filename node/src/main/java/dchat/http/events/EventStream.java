@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Outlet;
@@ -37,8 +38,9 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
    *
    * @param after position to resume from; empty to begin with a snapshot
    * @param until position at which the stream ends; empty to wait for new events
+   * @param limitChanged returns the index at which the reader's limit last changed, or 0; cheap
    */
-  record Range(OptionalLong after, OptionalLong until) {}
+  record Range(OptionalLong after, OptionalLong until, LongSupplier limitChanged) {}
 
   private final Outlet<ByteString> out = Outlet.create("EventStream.out");
   private final SourceShape<ByteString> shape = SourceShape.of(out);
@@ -124,6 +126,9 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     /** The reader has received everything up to this position. Empty until the snapshot is sent. */
     private OptionalLong cursor = range.after();
 
+    /** The position of the last snapshot, or that from which the stream has resumed. */
+    private long startedAt = range.after().orElse(0);
+
     private Optional<ByteString> frames = Optional.empty();
     private Optional<ByteString> clusterFrame = Optional.empty();
 
@@ -206,6 +211,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
         case SnapshotTaken(SnapshotFrame snapshot) -> {
           asked = false;
           cursor = OptionalLong.of(snapshot.cursor());
+          startedAt = snapshot.cursor();
           frames = Optional.of(snapshot.frame());
         }
         case Failed(Throwable cause) -> {
@@ -283,6 +289,10 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     }
 
     private void ask() {
+      // Any number of rooms may have come or gone, and a snapshot replaces them all.
+      if (range.until().isEmpty() && range.limitChanged().getAsLong() > startedAt) {
+        cursor = OptionalLong.empty();
+      }
       if (cursor.isEmpty()) {
         receive(snapshots.get().thenApply(SnapshotTaken::new));
         return;

@@ -97,12 +97,13 @@ public final class EventsEndpoint {
       throw AddressCounts.tooMany("event streams").asException();
     }
     QueryParameters parameters = request.parameters("after", "follow", "scope", "also");
-    EventStream.Range range = range(request, parameters);
+    EventStream.Range range = range(request, parameters, Caller.idOf(reader).orElse(0));
     HttpResponse response = response(stream(range, scope(parameters, reader), reader, address));
     // A node that catches up may install a snapshot, which skips the events that aren't stored.
     boolean isComplete =
         !services.consensus().status().progress().isCatchingUp()
-            && range.after().stream().anyMatch(feed::hasAllAfter);
+            && range.after().stream().anyMatch(feed::hasAllAfter)
+            && range.after().getAsLong() >= range.limitChanged().getAsLong();
     return CompletableFuture.completedFuture(
         isComplete ? response.addHeader(RawHeader.create("X-DChat-Replay", "complete")) : response);
   }
@@ -210,10 +211,13 @@ public final class EventsEndpoint {
     return names;
   }
 
-  private EventStream.Range range(Request request, QueryParameters parameters) {
+  private EventStream.Range range(Request request, QueryParameters parameters, Long reader) {
     OptionalLong until =
         parameters.flag("follow", true) ? OptionalLong.empty() : OptionalLong.of(feed.last());
-    return new EventStream.Range(position(request, parameters.number("after")), until);
+    return new EventStream.Range(
+        position(request, parameters.number("after")),
+        until,
+        () -> services.moderation().limited().changes().getOrDefault(reader, 0L));
   }
 
   /**

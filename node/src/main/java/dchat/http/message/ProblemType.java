@@ -36,6 +36,7 @@ public enum ProblemType {
   BANNED(403, "banned", "You are banned"),
   MUTED(403, "muted", "You are muted"),
   DEACTIVATED(403, "deactivated", "Your account is deactivated"),
+  LIMITED_ACCOUNT(403, "limited-account", "Not possible for a limited account"),
   POSTING_RESTRICTED(403, "posting-restricted", "Only some people may post in this room"),
   REGISTRATION_CLOSED(403, "registration-closed", "Registration is closed"),
   INVITATION_INVALID(403, "invitation-invalid", "A valid invitation is needed"),

@@ -10,6 +10,7 @@ import dchat.chat.command.AccountCommand.ChangePassword;
 import dchat.chat.command.AccountCommand.DeleteAccount;
 import dchat.chat.command.AccountCommand.EndSession;
 import dchat.chat.command.AccountCommand.Invite;
+import dchat.chat.command.AccountCommand.InviteLimited;
 import dchat.chat.command.AccountCommand.KeepAlive;
 import dchat.chat.command.AccountCommand.LogIn;
 import dchat.chat.command.AccountCommand.LogOut;
@@ -232,6 +233,9 @@ class CommandCodecTest {
         new AttentionCommand.Save(ANN, new Conversation.InRoom("ops"), "m1", true),
         new AttentionCommand.SetReminder(ANN, new Conversation.InRoom("ops"), "m1", 86_400_000),
         new AttentionCommand.FireReminder(),
+        new PeopleCommand.SetLimited(MEMBER, 23, true, Optional.of(List.of(0L, 7L))),
+        new PeopleCommand.SetLimited(MEMBER, 23, false, Optional.empty()),
+        new InviteLimited(MEMBER, "code", 2, 86_400_000, List.of(7L)),
         new AttentionCommand.SetDefaultRoom(MEMBER, "ops", false),
         new InThread(
             new ThreadRef("m1", true), new ChatCommand.Chat("m2", "bob", "yes", "ops").encoded()),

@@ -47,7 +47,8 @@ final class AccessAccounts {
     }
     for (Rank rank : List.of(Rank.MODERATOR, Rank.OWNER)) {
       if (model.present().stream().filter(it -> it.rank == rank).count() < 2) {
-        run.moderation.setRank(run.admin, run.user(it -> it.rank == Rank.MEMBER), rank);
+        run.moderation.setRank(
+            run.admin, run.user(it -> it.rank == Rank.MEMBER && !it.isLimited), rank);
       }
     }
   }
@@ -70,10 +71,20 @@ final class AccessAccounts {
   private void invite(Login actor) {
     int uses = run.oneOf(List.of(1, 1, 2));
     int hours = run.oneOf(List.of(1, 30, 7 * 24));
+    boolean limits = run.percent(20);
     run.to("invite")
         .by(actor, Rank.MODERATOR)
         .unless(model.isSet("registration", "closed"), "closed")
-        .send("POST /v1/invitations", "uses", uses, "expires", hours == 7 * 24 ? "" : hours + "h")
+        .send(
+            "POST /v1/invitations",
+            "uses",
+            uses,
+            "expires",
+            hours == 7 * 24 ? "" : hours + "h",
+            "limited",
+            limits,
+            "rooms",
+            limits ? List.of("general") : "")
         .ifPresent(
             answer -> {
               Grant made =
@@ -84,6 +95,7 @@ final class AccessAccounts {
                       actor.user,
                       it -> register(Optional.of(it)));
               made.uses = uses;
+              made.limits = limits;
               made.expiresAt = model.now + hours * AccessModel.HOUR;
             });
   }
@@ -114,6 +126,7 @@ final class AccessAccounts {
             ok -> {
               run.sessions.setPassword(
                   add(name, model.users.isEmpty() ? Rank.OWNER : Rank.MEMBER), password, "");
+              model.users.getLast().isLimited = invitation.filter(it -> it.limits).isPresent();
               invitation.filter(it -> --it.uses == 0).ifPresent(it -> it.revoke("used"));
             });
   }
@@ -194,6 +207,7 @@ final class AccessAccounts {
         .ifPresent(
             answer -> {
               user.isDeactivated = false;
+              model.setLimit(user, false, true);
               model.revoke(Kind.BAN, user, "lifted");
               model.setRank(user, Rank.OWNER);
               if (lostFactor) {

@@ -49,6 +49,8 @@ final class AccessModel {
     boolean isStopped;
     boolean isDeactivated;
     boolean isDeleted;
+    boolean isLimited;
+    boolean isInGeneral = true;
 
     User(String name, long id) {
       this.name = name;
@@ -69,6 +71,7 @@ final class AccessModel {
     long expiresAt = Long.MAX_VALUE;
     Optional<String> revoked = Optional.empty();
     int uses = 1;
+    boolean limits;
 
     /** Sends a request whose result depends on this grant, and checks it. */
     Consumer<Grant> trial = grant -> {};
@@ -209,6 +212,18 @@ final class AccessModel {
 
   void endAccess(User user, String why) {
     revoke(Kind.SESSION, user, why);
+    endPreparedAccess(user, why);
+  }
+
+  void setLimit(User user, boolean isLimited, boolean isInGeneral) {
+    if (isLimited && (!user.isLimited || isInGeneral != user.isInGeneral)) {
+      endPreparedAccess(user, "limited");
+    }
+    user.isLimited = isLimited;
+    user.isInGeneral = isInGeneral;
+  }
+
+  private void endPreparedAccess(User user, String why) {
     revokeMadeBy(user, why);
     for (User bot : present()) {
       if (!bot.isStopped && bot.holder.equals(Optional.of(user))) {

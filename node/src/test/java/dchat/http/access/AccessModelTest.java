@@ -38,6 +38,8 @@ class AccessModelTest extends SsoTest {
       reset: RESET expired; reset: RESET of another role; reset: RESET maker banned
       allow a reset: of MODERATOR; restrict: of MODERATOR; set a role: last owner
       renew a bot: a person; renew a bot: itself; call: HOOK renewed; call: HOOK maker muted
+      limit: of MODERATOR; lift a limit: ok; set a role: limited; post: limited
+      sign in: PASSWORD holder limited
       """;
 
   static LongStream seedsWithProvider() {

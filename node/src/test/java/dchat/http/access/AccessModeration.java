@@ -28,6 +28,7 @@ final class AccessModeration {
         this::changePolicy,
         this::changePolicy,
         this::deactivate,
+        this::limit,
         this::restrict,
         this::restrict,
         this::delete,
@@ -51,6 +52,7 @@ final class AccessModeration {
   void setRank(Login actor, User user, Rank rank) {
     run.to("set a role")
         .by(actor, Rank.OWNER)
+        .unless(user.isLimited && rank.compareTo(Rank.MODERATOR) >= 0, "limited")
         .unless(rank != user.rank && model.isLastOwner(user), "last owner")
         .send(
             "PUT /v1/accounts/" + user.name + "/role", "role", rank.name().toLowerCase(Locale.ROOT))
@@ -76,6 +78,26 @@ final class AccessModeration {
         .by(actor, Rank.OWNER)
         .send("PATCH /v1/policy", setting, value)
         .ifPresent(ok -> model.policy.put(setting, value));
+  }
+
+  private void limit() {
+    User user = target();
+    if (user.is(Rank.MODERATOR) && run.percent(60)) {
+      setRank(run.admin, user, Rank.MEMBER);
+    }
+    String path = " /v1/accounts/" + user.name + "/limited";
+    AccessRequest request =
+        run.to(user.isLimited ? "lift a limit" : "limit").by(run.actor(Rank.OWNER), Rank.OWNER);
+    if (user.isLimited) {
+      request.send("DELETE" + path).ifPresent(ok -> model.setLimit(user, false, true));
+    } else {
+      List<String> rooms = run.percent(50) ? List.of("general") : List.of();
+      request
+          .unless(user.is(Rank.MODERATOR), "of " + user.rank)
+          .send("PUT" + path, "rooms", rooms)
+          .ifPresent(ok -> model.setLimit(user, true, !rooms.isEmpty()));
+    }
+    post(user);
   }
 
   private void deactivate() {
@@ -193,6 +215,7 @@ final class AccessModeration {
                 run.to("post")
                     .by(login, Rank.MEMBER)
                     .unless(model.has(user, Kind.MUTE), "muted")
+                    .unless(!user.isInGeneral, "limited")
                     .send(
                         run.newName("PUT /v1/rooms/general/messages/m"),
                         "text",
@@ -211,6 +234,7 @@ final class AccessModeration {
               boolean isOwn = other == login.user && "export".equals(detail);
               run.to("read " + detail)
                   .by(login, isOwn ? Rank.MEMBER : Rank.OWNER)
+                  .unless(isOwn && other.isLimited, "limited")
                   .send("GET /v1/accounts/" + other.name + "/" + detail);
             });
   }

@@ -181,7 +181,7 @@ class EventStreamTest {
     var general = new Room(Room.GENERAL, 0, 0);
     var chat = new ChatView(0, 0, Map.of(Room.GENERAL, general), null);
     return new EventStream(
-        new EventStream.Range(OptionalLong.of(0), OptionalLong.empty()),
+        new EventStream.Range(OptionalLong.of(0), OptionalLong.empty(), () -> 0),
         feed,
         new ClusterEvents(
             KIT.system(),

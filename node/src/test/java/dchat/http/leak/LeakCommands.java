@@ -136,6 +136,10 @@ abstract class LeakCommands {
     room.isPrivate = isPrivate;
     room.wasPublic = !isPrivate;
     room.insiders.add(creator);
+    room.joined.add(creator);
+    if (model.limited.contains(creator)) {
+      run.findings.add("a limited account creates a room", name);
+    }
     model.places.add(room);
     return room;
   }

@@ -45,6 +45,10 @@ final class LeakFixture implements AutoCloseable {
     return with(seed, run -> run.play(skipped)).findings.byKind();
   }
 
+  Map<String, String> playWithLimits(long seed, Set<Integer> skipped) throws Exception {
+    return with(seed, run -> run.withLimits().play(skipped)).findings.byKind();
+  }
+
   LeakRun with(long seed, Script script) throws Exception {
     Path folder = Files.createTempDirectory(folders, "node");
     Optional<NodeData> shared = emptyDatabase.get();

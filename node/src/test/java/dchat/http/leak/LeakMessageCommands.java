@@ -92,6 +92,10 @@ final class LeakMessageCommands extends LeakCommands {
             place.path(sender) + "/messages/" + id,
             "{'text':'%s'%s%s}".formatted(text, fields, files),
             reply -> {
+              if (place.isDirect
+                  && !place.members.stream().allMatch(to -> model.mayKnow(sender, to))) {
+                run.findings.add("a limited account writes to a stranger", sender + " " + place);
+              }
               Message message = addMessage(id, place, sender, marker('m'), node.now());
               message.attached.addAll(file);
               file.forEach(part -> part.message = Optional.of(message));
@@ -162,10 +166,15 @@ final class LeakMessageCommands extends LeakCommands {
                   "/v1/reports/" + id("report"),
                   "{'room':'%s','message':'%s'}".formatted(message.place.name, message.id),
                   accepted);
-              send(sender, "PUT", message.place.path(sender) + "/members/me", "");
+              send(
+                  sender,
+                  "PUT",
+                  message.place.path(sender) + "/members/me",
+                  "",
+                  ok -> message.place.joined.add(sender));
               if (post(sender, message.place, ",'replyTo':'%s'".formatted(message.id), false)
                       .isPresent()
-                  && message.place.isPrivate) {
+                  && !model.hasAccess(sender, message.place)) {
                 run.findings.add("an outsider posts in a private room", sender);
               }
               model.noteReaders();

@@ -59,6 +59,16 @@ final class LeakModel {
     final Set<String> insiders = new HashSet<>();
 
     final Set<String> everBanned = new HashSet<>();
+
+    /** The limited accounts that see it while it is public. */
+    final Set<String> added = new TreeSet<>();
+
+    /** Who may have joined it. The model doesn't know every way of leaving. */
+    final Set<String> joined = new HashSet<>();
+
+    final Set<String> everAdded = new HashSet<>();
+    final Set<String> names = new TreeSet<>();
+
     String name;
     long id;
     boolean isPrivate;
@@ -85,6 +95,13 @@ final class LeakModel {
     void admit(String person) {
       members.add(person);
       insiders.add(person);
+      joined.add(person);
+    }
+
+    void addLimited(String person) {
+      added.add(person);
+      everAdded.add(person);
+      joined.add(person);
     }
 
     @Override
@@ -194,6 +211,7 @@ final class LeakModel {
   final Set<String> signedOut = new HashSet<>();
   final Set<String> bannedEverywhere = new HashSet<>();
   final Set<String> deletedAccounts = new HashSet<>();
+  final Set<String> limited = new TreeSet<>();
   boolean guestsRead = true;
 
   /** In days, and 0 for ever. */
@@ -247,7 +265,7 @@ final class LeakModel {
       return reader.equals(text.author) ? Optional.empty() : Optional.of("that was never sent");
     }
     if (!enters(reader, text.place)) {
-      return Optional.of(whyClosed(text.place) + since(reader, text));
+      return Optional.of(whyClosed(reader, text.place) + since(reader, text));
     }
     if (isOutsider(reader, text)) {
       return Optional.of("of the private time" + since(reader, text));
@@ -271,12 +289,15 @@ final class LeakModel {
     return text.formerReaders.contains(reader) ? ", to a former reader" : "";
   }
 
-  private static String whyClosed(Place place) {
+  private String whyClosed(String reader, Place place) {
     if (place.isDeleted) {
       return "of a deleted room";
     }
     if (place.isDirect) {
       return "of other people's conversation";
+    }
+    if (!place.isPrivate && limited.contains(reader)) {
+      return "beyond the limit";
     }
     return place.isPrivate ? "of a private room" : "although guests may not read";
   }
@@ -286,9 +307,36 @@ final class LeakModel {
   }
 
   boolean enters(String reader, Place place) {
-    return isLetIn(reader)
-        && !place.isDeleted
-        && (!place.isPrivate || place.members.contains(reader));
+    return isLetIn(reader) && !place.isDeleted && hasAccess(reader, place);
+  }
+
+  boolean hasAccess(String reader, Place place) {
+    return place.isPrivate
+        ? place.members.contains(reader)
+        : !limited.contains(reader) || place.added.contains(reader);
+  }
+
+  /** Returns false if the reader must not learn that this account exists. */
+  boolean mayKnow(String reader, String person) {
+    return !limited.contains(reader)
+        || reader.equals(person)
+        || places.stream()
+            .filter(place -> enters(reader, place) && hasAccess(person, place))
+            .anyMatch(
+                place ->
+                    place.isDirect
+                        ? messagesOf(place).findAny().isPresent()
+                        : place.isPrivate
+                            || "general".equals(place.key)
+                            || place.joined.contains(person));
+  }
+
+  boolean mustKnow(String reader, String person) {
+    return !deletedAccounts.contains(person)
+        && places.stream()
+            .filter(room -> !room.isDirect && enters(reader, room) && hasAccess(person, room))
+            .anyMatch(
+                room -> room.isPrivate || "general".equals(room.key) || limited.contains(person));
   }
 
   boolean isLetIn(String reader) {
@@ -331,13 +379,14 @@ final class LeakModel {
 
   /** Call this after each change. */
   void noteReaders() {
+    places.stream().filter(room -> !room.isDirect).forEach(room -> room.names.add(room.name));
     for (Message message : messages) {
       message.witnesses.removeIf(reader -> !isOwed(reader, message.text()));
     }
     for (Text text : texts.values()) {
       // A webhook doesn't need its creator's session.
       ACCOUNTS.stream()
-          .filter(reader -> !text.place.isPrivate || text.place.members.contains(reader))
+          .filter(reader -> hasAccess(reader, text.place))
           .filter(reader -> !isOutsider(reader, text))
           .forEach(text.formerReaders::add);
     }
@@ -371,6 +420,7 @@ final class LeakModel {
 
   void makePublic(Place room) {
     room.isPrivate = false;
+    room.members.stream().filter(limited::contains).forEach(room::addLimited);
     topicsOf(room)
         .filter(topic -> topic.isFromPrivateTime)
         .forEach(topic -> topic.remove("of the private time"));
@@ -384,11 +434,29 @@ final class LeakModel {
 
   /** The last member stays one, to restore the room. */
   void removeMember(Place room, String person, long now) {
+    room.added.remove(person);
     if (room.isPrivate && room.members.equals(Set.of(person))) {
       delete(room, now);
-    } else if (room.isPrivate) {
+    } else if (room.isPrivate || limited.contains(person)) {
       room.members.remove(person);
     }
+  }
+
+  void limit(String person, List<Place> rooms) {
+    limited.add(person);
+    for (Place room : places) {
+      room.added.remove(person);
+      if (rooms.contains(room)) {
+        room.addLimited(person);
+      } else if (!room.isPrivate) {
+        room.members.remove(person);
+      }
+    }
+  }
+
+  void liftLimit(String person) {
+    limited.remove(person);
+    places.forEach(room -> room.added.remove(person));
   }
 
   void delete(Place room, long now) {

@@ -20,6 +20,7 @@ class LeakOnPostgresTest {
   void some_histories(@TempDir Path folder) throws Exception {
     try (var nodes = new LeakFixture(folder, () -> Optional.of(POSTGRES.emptyDatabase("leaks")))) {
       new LeakSearch(nodes::play).run(1, 5);
+      new LeakSearch(nodes::playWithLimits).run(1, 2);
     }
   }
 }

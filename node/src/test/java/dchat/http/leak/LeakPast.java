@@ -44,6 +44,20 @@ final class LeakPast {
     return plan;
   }
 
+  /** The same, but accounts are limited and moved between rooms on the way. */
+  static List<String> planWithLimits(LeakDice dice) {
+    List<String> plan = new ArrayList<>(List.of("create", "post", "topic", "limit"));
+    for (String action : plan(dice)) {
+      plan.add(action);
+      if ("private or public".equals(action)) {
+        plan.addAll(List.of("add a limited account", "explore"));
+      } else if (dice.percent(20)) {
+        plan.add(dice.of("limit", "add a limited account", "remove a limited account", "explore"));
+      }
+    }
+    return plan;
+  }
+
   private static void write(List<String> plan, LeakDice dice, int steps) {
     for (int i = 0; i < steps; i++) {
       plan.add(WRITING.get(dice.below(WRITING.size())));

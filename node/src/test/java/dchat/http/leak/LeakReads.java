@@ -276,7 +276,7 @@ final class LeakReads {
           .ifPresent(one -> get("/messages?limit=1000&room=" + one.place.name, Stream.empty()));
       get(
           "/messages?limit=1000",
-          model.isLetIn(reader)
+          model.isLetIn(reader) && !model.limited.contains(reader)
               ? LeakStreams.owed(model, LeakModel.GUEST, 0).stream()
               : Stream.empty());
     }
@@ -343,7 +343,9 @@ final class LeakReads {
               .orElse(dice.of(ACCOUNTS));
       boolean isOwn = ACCOUNTS.contains(reader) && !(dice.percent(70) && model.moderates(reader));
       String person = isOwn ? reader : other;
-      boolean isComplete = isOwn && model.isLetIn(reader) || reader.equals(LeakModel.ADMINISTRATOR);
+      boolean isComplete =
+          isOwn && model.isLetIn(reader) && !model.limited.contains(reader)
+              || reader.equals(LeakModel.ADMINISTRATOR);
       get(
           "/v1/accounts/" + person + "/export",
           Way.EXPORT,

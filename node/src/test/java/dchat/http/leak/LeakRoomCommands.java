@@ -117,6 +117,8 @@ final class LeakRoomCommands extends LeakCommands {
     Set<String> allowed = new HashSet<>(writers);
     allowed.addAll(room.insiders);
     allowed.add(sender);
+    allowed.removeIf(person -> !model.hasAccess(person, room));
+    writers.retainAll(allowed);
     writers.removeAll(room.everBanned);
     writers.removeAll(model.bannedEverywhere);
     writers.add(sender);
@@ -151,8 +153,15 @@ final class LeakRoomCommands extends LeakCommands {
         room.path(sender) + "/members/" + (person.equals(sender) ? "me" : person),
         "",
         reply -> {
+          if (model.limited.contains(sender)) {
+            return;
+          }
           if (room.isPrivate && room.members.contains(sender)) {
             room.admit(person);
+          } else if (!room.isPrivate && model.limited.contains(person)) {
+            room.addLimited(person);
+          } else {
+            room.joined.add(person);
           }
         });
   }

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -46,6 +47,7 @@ final class LeakRun {
   private final LeakProgramCommands programs;
   private final Map<String, List<Text>> readable = new HashMap<>();
   private List<String> past = List.of();
+  private Optional<LeakLimitCommands> limits = Optional.empty();
   private int step;
   private LeakDice dice;
   private long indexedAt = -1;
@@ -70,6 +72,16 @@ final class LeakRun {
 
   boolean isInPast() {
     return step <= past.size();
+  }
+
+  /** Makes this a history in which accounts are limited. */
+  LeakRun withLimits() {
+    limits = Optional.of(new LeakLimitCommands(this, rooms));
+    return this;
+  }
+
+  boolean hasLimits() {
+    return limits.isPresent();
   }
 
   LeakDice dice() {
@@ -110,7 +122,7 @@ final class LeakRun {
             .filter(action -> dice.percent(50) || !action.isOptional())
             .flatMap(action -> Collections.nCopies(action.weight(), action).stream())
             .toList();
-    past = LeakPast.plan(dice);
+    past = hasLimits() ? LeakPast.planWithLimits(dice) : LeakPast.plan(dice);
     var streams = new LeakStreams(this);
     for (int next = 1; next <= STEPS; next++) {
       if (!skipped.contains(next)) {
@@ -123,6 +135,7 @@ final class LeakRun {
       }
     }
     begin(STEPS + 1);
+    limits.ifPresent(LeakLimitCommands::finish);
     readTexts(2);
     reads.readTheRest(READERS);
     for (String moderator : List.of(OWNER, "mona")) {
@@ -194,6 +207,7 @@ final class LeakRun {
     begin(0);
     LeakModel.ACCOUNTS.forEach(node::register);
     model.roles.put(OWNER, "owner");
+    limits.ifPresent(LeakLimitCommands::open);
     people.setRole("mona", "moderator");
     people.setRole("robo", "bot");
     rooms.addRoom("general", "general", OWNER, false);
@@ -209,6 +223,7 @@ final class LeakRun {
   private Map<String, Action> actions() {
     List<Action> all = new ArrayList<>();
     Stream.of(messages, rooms, people, programs).forEach(some -> all.addAll(some.actions()));
+    limits.ifPresent(some -> all.addAll(some.actions()));
     all.add(new Action("read", 3, false, () -> readTexts(1)));
     all.add(new Action("deliver", 4, false, deliveries::deliver));
     all.add(new Action("restart", 1, true, this::restart));

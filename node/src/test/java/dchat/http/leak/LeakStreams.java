@@ -90,6 +90,10 @@ final class LeakStreams {
   LeakStreams(LeakRun run) {
     this.run = run;
     List<String> left = new ArrayList<>(LeakModel.PEOPLE);
+    if (run.hasLimits()) {
+      LeakLimitCommands.CANDIDATES.forEach(
+          name -> live.add(new Stream(name, !"ann".equals(name), 0)));
+    }
     while (live.size() < LIVE) {
       live.add(new Stream(left.remove(run.dice().below(left.size())), true, 0));
     }
@@ -114,7 +118,10 @@ final class LeakStreams {
     live.replaceAll(
         old -> run.model.isLetIn(old.reader) ? old : new Stream(old.reader, true, old.cursor));
     live.forEach(Stream::noteReadable);
-    live.stream().filter(any -> dice.percent(70)).forEach(stream -> stream.read("a live stream"));
+    // Otherwise the events from before a limit would name other rooms.
+    live.stream()
+        .filter(any -> dice.percent(70) || run.hasLimits())
+        .forEach(stream -> stream.read("a live stream"));
     if (dice.percent(50)) {
       resume(dice);
     }

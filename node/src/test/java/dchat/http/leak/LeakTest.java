@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("gate")
 class LeakTest {
   static final int SEEDS = 18;
+  static final int SEEDS_WITH_LIMITS = 6;
 
   /** Somebody must have looked for a text that was hidden for each of these reasons. */
   private static final String SITUATIONS =
@@ -51,6 +52,20 @@ class LeakTest {
   void many_histories() throws Exception {
     new LeakSearch(nodes::play).run(1, SEEDS);
     nodes.situations.require("dchat.leaks.", SITUATIONS);
+  }
+
+  @Tag("search")
+  @Test
+  void many_histories_with_limited_accounts() throws Exception {
+    new LeakSearch(nodes::playWithLimits).run(1, SEEDS_WITH_LIMITS);
+    nodes.situations.require(
+        "dchat.leaks.",
+        """
+        MESSAGE beyond the limit; MESSAGE beyond the limit, to a former reader
+        FILE_CONTENT beyond the limit; TOPIC beyond the limit; a limit is lifted
+        a limited account asks for a hidden room; a limited account asks for a stranger
+        a limited account mentions a stranger; a limited account is in a room that was private
+        """);
   }
 
   @Test

@@ -7,11 +7,18 @@ import dchat.http.leak.LeakModel.Place;
 import dchat.http.leak.LeakModel.Way;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds what gives a hidden room or message away without its text: names, ids and counts. */
 record LeakTraces(LeakModel model, String reader) {
   /** This room is never public, and no other room gets its name. */
   static final String SECRET_ROOM = "staffroom";
+
+  /** Is only in {@code general}, and writes nothing. */
+  static final String STRANGER = "stranger";
+
+  /** Has no limited member. */
+  static final String SECRET_GROUP = "takeover";
 
   /** Checks any response or stream for what the reader never had access to. */
   List<String> inText(Way way, String request, String answer) {
@@ -23,6 +30,19 @@ record LeakTraces(LeakModel model, String reader) {
         && !request.contains(SECRET_ROOM)
         && model.places.stream().noneMatch(it -> it.key.equals(SECRET_ROOM) && knows(it, way))) {
       found.add("the name of a private room");
+    }
+    if (model.limited.contains(reader)) {
+      unknownRoomNames()
+          .filter(name -> answer.contains('"' + name + '"') && !request.contains(name))
+          .forEach(name -> found.add("the name of a room beyond the limit"));
+      if (!model.mayKnow(reader, STRANGER)
+          && answer.contains(STRANGER + '"')
+          && !request.contains(STRANGER)) {
+        found.add("the name of a stranger");
+      }
+      if (answer.contains('"' + SECRET_GROUP) && !request.contains(SECRET_GROUP)) {
+        found.add("the name of a group");
+      }
     }
     if (way != Way.REPORTS
         && model.messages.stream()
@@ -63,6 +83,17 @@ record LeakTraces(LeakModel model, String reader) {
       found.add("the number of hidden mentions");
     }
     return found;
+  }
+
+  private Stream<String> unknownRoomNames() {
+    List<String> known =
+        model.places.stream()
+            .filter(room -> room.everAdded.contains(reader) || room.insiders.contains(reader))
+            .flatMap(room -> Stream.concat(room.names.stream(), Stream.ofNullable(room.name)))
+            .toList();
+    return model.places.stream()
+        .flatMap(room -> room.names.stream())
+        .filter(name -> !known.contains(name));
   }
 
   /** A person's export includes their bans. */

@@ -132,6 +132,9 @@ public final class AccountEndpoints extends Endpoint {
             .put("name", member.name())
             .put("role", role(member.id()).code())
             .put("createdAt", Json.time(member.account().createdAtMillis()));
+    if (services.moderation().isLimited(member.id())) {
+      body.put("limited", true);
+    }
     member.account().displayName().ifPresent(name -> body.put("displayName", name));
     return Json.response(body);
   }
@@ -155,10 +158,12 @@ public final class AccountEndpoints extends Endpoint {
     String search =
         Valid.text(
             "search", parameters.text("search").orElse(""), ChatSyntax.MAX_DISPLAY_NAME_CHARACTERS);
-    Stream<Account> found =
+    Stream<Account> all =
         search.isEmpty()
             ? services.accounts().beginningWith(prefix)
             : services.accounts().matching(search);
+    Stream<Account> found =
+        all.filter(peopleVisibleTo(reader.map(Authority::id).orElse(0L))::includes);
     long limit = parameters.number("limit").orElse(DEFAULT_NAMES);
     Moderation moderation = services.moderation();
     return reader

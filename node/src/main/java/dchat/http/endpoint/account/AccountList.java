@@ -84,6 +84,9 @@ final class AccountList {
       if (moderation.isDeactivated(account.id())) {
         json.put("deactivated", true);
       }
+      if (moderation.isLimited(account.id())) {
+        json.put("limited", true);
+      }
       if (withSecondFactor.contains(account.id())) {
         json.put("twoFactor", true);
       }

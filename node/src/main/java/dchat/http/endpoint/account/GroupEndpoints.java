@@ -15,6 +15,7 @@ import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.PeopleCommand.ChangeGroup;
 import dchat.chat.command.PeopleCommand.DeleteGroup;
 import dchat.chat.command.PeopleCommand.SetGroup;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
@@ -43,7 +44,7 @@ public final class GroupEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/groups", () -> get(() -> asAuthority((request, by) -> list(request)))),
+        api.resource("/v1/groups", () -> get(() -> asAuthority(this::list))),
         api.resource(
             "/v1/groups/{name}",
             name ->
@@ -57,14 +58,21 @@ public final class GroupEndpoints extends Endpoint {
     return Account.key(Valid.name("name", name));
   }
 
-  private HttpResponse list(Request request) {
+  private HttpResponse list(Request request, Authority by) {
     request.parameters();
+    VisiblePeople known = peopleVisibleTo(by.id());
     ObjectNode body = Json.object();
     ArrayNode groups = body.putArray("groups");
     query(queries::groups)
         .forEach(
-            (name, members) ->
-                members.forEach(groups.addObject().put("name", name).putArray("members")::add));
+            (name, members) -> {
+              if (known.includesGroup(name)) {
+                members.stream()
+                    .filter(
+                        one -> services.accounts().named(one).filter(known::includes).isPresent())
+                    .forEach(groups.addObject().put("name", name).putArray("members")::add);
+              }
+            });
     return Json.response(body);
   }
 

@@ -11,7 +11,9 @@ import dchat.chat.Page;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AccountCommand.RevokeInvitation;
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.Role;
+import dchat.chat.conversation.Room;
 import dchat.chat.moderation.ModerationHistory;
 import dchat.chat.moderation.ModerationHistory.Invitation;
 import dchat.http.api.Authority;
@@ -30,6 +32,8 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Tokens;
 import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -67,17 +71,25 @@ public final class InvitationEndpoints extends Endpoint {
     int limit = parameters.number("limit", 1, MAX_LISTED, MAX_LISTED);
     Place before = parameters.text("before").map(Place::of).orElse(Place.START);
     require(Role.MODERATOR, by);
-    Page<Invitation> page = read(before, limit);
+    Page<Invitation> page = read(before, limit, OptionalLong.of(by.id()));
     ObjectNode body = Json.object();
     ArrayNode list = body.putArray("invitations");
-    page.items()
-        .forEach(
-            invitation ->
-                list.addObject()
-                    .put("code", invitation.code())
-                    .put("by", invitation.by())
-                    .put("uses", invitation.usesLeft())
-                    .put("expiresAt", Json.time(invitation.expiresAtMillis())));
+    for (Invitation invitation : page.items()) {
+      List<Room> rooms =
+          invitation.rooms().stream()
+              .flatMap(id -> services.chat().get().room(id).stream())
+              .toList();
+
+      ObjectNode json =
+          list.addObject()
+              .put("code", invitation.code())
+              .put("by", invitation.by())
+              .put("uses", invitation.usesLeft())
+              .put("expiresAt", Json.time(invitation.expiresAtMillis()));
+      if (!invitation.rooms().isEmpty()) {
+        withRooms(json, rooms);
+      }
+    }
     body.put("prev", page.more() ? Place.of(page.items().getLast()).text() : null);
     return Json.response(body);
   }
@@ -104,31 +116,58 @@ public final class InvitationEndpoints extends Endpoint {
     }
   }
 
-  private Page<Invitation> read(Place before, int limit) {
+  private Page<Invitation> read(Place before, int limit, OptionalLong reader) {
     long now = services.clock().millis();
-    return query(() -> history.invitations(now, before.madeAtMillis(), before.code(), limit));
+    return query(
+        () -> history.invitations(now, before.madeAtMillis(), before.code(), limit, reader));
   }
 
   private HttpResponse invite(Request request, Authority by) {
-    JsonFields fields = await(request.fields("uses", "expires"));
+    JsonFields fields = await(request.fields("uses", "expires", "limited", "rooms"));
     long uses = fields.has("uses") ? fields.number("uses") : 1;
     if (uses < 1 || uses > MAX_USES) {
       throw ProblemType.WRONG_FIELD_TYPE.exception("uses", "uses must be 1 to " + MAX_USES + ".");
     }
     Duration valid = Periods.parse("expires", fields.optional("expires").orElse("7d"));
+    List<Room> rooms = rooms(fields, by);
     String code = tokens.shortCode();
     return proposals.submit(
         request,
-        new AccountCommand.Invite(by.origin(), code, (int) uses, valid.toMillis()),
-        accepted ->
-            Json.response(
-                    Json.object()
-                        .put("code", code)
-                        .put("link", proposals.publicUrl(request) + "/#invite=" + code)
-                        .put("uses", uses)
-                        .put("expiresAt", Json.time(services.clock().millis() + valid.toMillis())))
-                .withStatus(StatusCodes.CREATED),
+        rooms.isEmpty()
+            ? new AccountCommand.Invite(by.origin(), code, (int) uses, valid.toMillis())
+            : new AccountCommand.InviteLimited(
+                by.origin(),
+                code,
+                (int) uses,
+                valid.toMillis(),
+                rooms.stream().map(Room::createdIndex).toList()),
+        accepted -> {
+          ObjectNode body =
+              Json.object()
+                  .put("code", code)
+                  .put("link", proposals.publicUrl(request) + "/#invite=" + code)
+                  .put("uses", uses)
+                  .put("expiresAt", Json.time(services.clock().millis() + valid.toMillis()));
+          if (!rooms.isEmpty()) {
+            LimitEndpoints.withWarning(withRooms(body, rooms), services.policy());
+          }
+          return Json.response(body).withStatus(StatusCodes.CREATED);
+        },
         reason -> refusal(reason).response());
+  }
+
+  private List<Room> rooms(JsonFields fields, Authority by) {
+    List<String> names = fields.names("rooms", SetLimited.MAX_ROOMS);
+    if (fields.flag("limited") ? names.isEmpty() : fields.has("rooms")) {
+      throw ProblemType.WRONG_FIELD_TYPE.exception(
+          "rooms", "To invite a limited account, set limited and name at least one room.");
+    }
+    return names.stream().map(name -> await(lookups.room(name, by.account()))).distinct().toList();
+  }
+
+  private static ObjectNode withRooms(ObjectNode json, List<Room> rooms) {
+    return json.put("limited", true)
+        .putPOJO("rooms", rooms.stream().map(Room::name).sorted().toList());
   }
 
   private static Problem refusal(ChatResult.Reason reason) {
@@ -158,7 +197,7 @@ public final class InvitationEndpoints extends Endpoint {
 
   /** Revokes them in portions, because a leader accepts only so many commands at once. */
   private HttpResponse revokeRest(Request request, Authority by, int revoked) {
-    Page<Invitation> page = read(Place.START, MAX_LISTED);
+    Page<Invitation> page = read(Place.START, MAX_LISTED, OptionalLong.empty());
     return page.items().isEmpty()
         ? Json.response(Json.object().put("revoked", revoked))
         : proposals.submitAsOne(

@@ -12,12 +12,14 @@ import dchat.chat.account.HoldingQueries;
 import dchat.chat.account.Holdings;
 import dchat.chat.account.PersonHistory;
 import dchat.chat.account.Session;
+import dchat.chat.attention.ActivityHistory;
 import dchat.chat.command.AccountCommand.EndSessionOf;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.PeopleCommand.SetDeactivated;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
+import dchat.chat.moderation.ModerationHistory;
 import dchat.chat.webhook.Hook;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
@@ -28,6 +30,7 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -91,7 +94,14 @@ public final class OffboardingEndpoints extends Endpoint {
     require(Role.OWNER, by);
     Valid.name("name", name);
     long account = await(lookups.inDatabase(() -> find(name), Reason.UNKNOWN_ACCOUNT, name));
-    return Json.response(holdings(account, by));
+    List<String> joined =
+        query(() -> new ActivityHistory(services.history()).joinedRooms(account)).stream()
+            .flatMap(id -> services.chat().get().room(id).stream())
+            .filter(room -> !room.isPrivate())
+            .map(Room::name)
+            .sorted()
+            .toList();
+    return Json.response(holdings(account, by).putPOJO("joinedRooms", joined));
   }
 
   /** Finds a deleted account, too. */
@@ -125,7 +135,10 @@ public final class OffboardingEndpoints extends Endpoint {
             .toList();
     visible.stream().map(this::json).forEach(json.putArray("hooks")::add);
     json.put("hiddenHooks", held.hooks().size() - visible.size());
+    Set<String> secret =
+        query(() -> new ModerationHistory(services.history()).secretCodes(by.id()));
     held.invitations().stream()
+        .filter(invitation -> !secret.contains(invitation.code()))
         .map(OffboardingEndpoints::json)
         .forEach(json.putArray("invitations")::add);
     held.resets().stream()

@@ -8,6 +8,7 @@ import dchat.chat.command.ModerationCommand.Lift;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
 import dchat.chat.command.PeopleCommand.SetDeactivated;
+import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
 import dchat.chat.command.TwoFactorCommand.RemoveSecondFactor;
@@ -18,6 +19,7 @@ import dchat.http.message.Json;
 import dchat.service.Tokens;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -56,6 +58,9 @@ public final class OwnerRecoveryEndpoint extends Endpoint {
         .forEach(ban -> steps.add(new Lift(origin, ban.id())));
     if (lostFactor) {
       steps.add(new RemoveSecondFactor(origin, account));
+    }
+    if (services.moderation().isLimited(account)) {
+      steps.add(new SetLimited(origin, account, false, Optional.empty()));
     }
     steps.add(new SetRole(origin, account, Role.OWNER));
     String code = tokens.shortCode();

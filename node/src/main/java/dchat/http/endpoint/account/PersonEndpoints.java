@@ -204,6 +204,9 @@ public final class PersonEndpoints extends Endpoint {
     if (services.moderation().isDeactivated(person.account())) {
       json.put("deactivated", true);
     }
+    if (services.moderation().isLimited(person.account())) {
+      json.put("limited", true);
+    }
     List<Session> sessions = account.map(Account::sessions).orElse(List.of());
     return json.putPOJO("sessions", sessions.stream().map(SessionEndpoints::json).toList());
   }

@@ -14,6 +14,8 @@ import dchat.chat.command.AccountCommand.SetDisplayName;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand.SetPicture;
 import dchat.chat.command.SharedFile;
+import dchat.chat.conversation.Room;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.file.FileHistory;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
@@ -25,6 +27,7 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -73,30 +76,37 @@ public final class PortraitEndpoints extends Endpoint {
 
   private HttpResponse list(Request request, Optional<Caller> reader) {
     request.parameters();
-    return answerFromDatabase(() -> people(reader.isPresent()));
+    return answerFromDatabase(() -> people(Caller.idOf(reader)));
   }
 
   /** A status can say that somebody isn't at home, so guests don't get it. */
-  private ObjectNode people(boolean withStatus) {
+  private ObjectNode people(OptionalLong reader) {
+    VisiblePeople known = services.peopleVisibleTo(reader.orElse(0));
     Map<Long, PeopleQueries.Status> statuses =
-        withStatus ? queries.statuses(services.clock().millis()) : Map.of();
+        reader.isPresent() ? queries.statuses(services.clock().millis()) : Map.of();
     Accounts accounts = services.accounts();
     Set<Long> mistakable = accounts.mistakable(services.clock().millis());
     Map<String, String> pictures = new HashMap<>();
     history.portraits().forEach(one -> pictures.put(one.user(), one.file()));
     ObjectNode body = Json.object();
     ArrayNode people = body.putArray("people");
-    for (Account account : accounts.beginningWith("").toList()) {
+    for (Account account : accounts.beginningWith("").filter(known::includes).toList()) {
       Optional<String> picture = Optional.ofNullable(pictures.get(account.name()));
       Optional<PeopleQueries.Status> status = Optional.ofNullable(statuses.get(account.id()));
       boolean deactivated = services.moderation().isDeactivated(account.id());
+      boolean limited = services.moderation().isLimited(account.id());
       if (deactivated
+          || limited
           || account.displayName().isPresent()
           || picture.isPresent()
           || status.isPresent()) {
         ObjectNode person = people.addObject().put("name", account.name());
         account.displayName().ifPresent(name -> person.put("displayName", name));
-        if (mistakable.contains(account.id())) {
+        if (limited) {
+          person.put("limited", true).putPOJO("conversationIds", sharedRooms(account, reader));
+        }
+        // With its own display name, a limited account could test which names exist.
+        if (mistakable.contains(account.id()) && !(limited && reader.orElse(0) == account.id())) {
           person.put("mistakable", true);
         }
         if (deactivated) {
@@ -107,6 +117,14 @@ public final class PortraitEndpoints extends Endpoint {
       }
     }
     return body;
+  }
+
+  private List<Long> sharedRooms(Account account, OptionalLong reader) {
+    return services.chat().get().rooms().values().stream()
+        .filter(room -> room.isVisibleTo(OptionalLong.of(account.id())) && room.isVisibleTo(reader))
+        .map(Room::createdIndex)
+        .sorted()
+        .toList();
   }
 
   private HttpResponse choose(Request request, Caller member, String name) {

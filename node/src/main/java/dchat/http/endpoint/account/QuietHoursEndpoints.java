@@ -88,7 +88,7 @@ public final class QuietHoursEndpoints extends Endpoint {
 
   private HttpResponse localTime(Request request, Caller member, String name) {
     request.parameters();
-    long account = name.equals("me") ? member.id() : await(lookups.account(name)).id();
+    long account = name.equals("me") ? member.id() : await(lookups.account(name, member.id())).id();
     QuietHours quiet = query(() -> new PeopleQueries(services.history()).quietHours(account));
     ObjectNode body = Json.object();
     quiet

@@ -218,7 +218,7 @@ public final class ConversationEndpoints extends ConversationResource {
         // Nobody can write to a deleted account.
         await(lookups.account(partner.name()));
       }
-      typing.direct(request, where, reader.orElseThrow(), fields);
+      typing.direct(request, where, reader.orElseThrow(), fields, this::peopleVisibleTo);
     }
     return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
   }

@@ -78,12 +78,22 @@ abstract class ConversationResource extends Endpoint {
     return services
         .accounts()
         .named(name)
+        .filter(peopleVisibleTo(member.id())::includes)
         .map(account -> new Conversation.With(account.id(), name))
         .orElseGet(
             () ->
                 await(
                     lookups.inDatabase(
-                        () -> history.partner(member.id(), name), Reason.UNKNOWN_ACCOUNT, name)));
+                        () ->
+                            history
+                                .partner(member.id(), name)
+                                .filter(
+                                    with ->
+                                        services
+                                            .peopleVisibleTo(member.id())
+                                            .includes(with.partner())),
+                        Reason.UNKNOWN_ACCOUNT,
+                        name)));
   }
 
   /** A group that has begun may include deleted accounts, but a new one doesn't. */
@@ -93,7 +103,7 @@ abstract class ConversationResource extends Endpoint {
             () ->
                 new Conversation.Group(
                     others.stream()
-                        .map(name -> await(lookups.account(name)))
+                        .map(name -> await(lookups.account(name, member.id())))
                         .map(account -> new Conversation.With(account.id(), account.name()))
                         .toList()));
   }

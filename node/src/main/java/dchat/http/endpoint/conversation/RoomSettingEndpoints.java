@@ -305,10 +305,19 @@ public final class RoomSettingEndpoints extends Endpoint {
 
   private HttpResponse remove(Request request, Authority by, String room, String name) {
     boolean leaves = isSender(by, name);
-    if (leaves && !await(lookups.room(room, by.account())).isPrivate()) {
+    if (leaves
+        && !services.moderation().isLimited(by.id())
+        && !await(lookups.room(room, by.account())).isPrivate()) {
       return join(request, by, room, false);
     }
-    if (!leaves && isPublic(room)) {
+    if (!leaves
+        && isPublic(room)
+        && services
+            .accounts()
+            .named(name)
+            .map(Account::id)
+            .filter(services.moderation()::isLimited)
+            .isEmpty()) {
       throw ProblemType.ROOM_PUBLIC.exception("room", "Everybody can read " + room + ".");
     }
     long account = leaves ? by.id() : await(lookups.account(name)).id();

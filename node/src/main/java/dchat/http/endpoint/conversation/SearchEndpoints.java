@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,15 +69,19 @@ public final class SearchEndpoints extends Endpoint {
     return concat(
         api.resource(
             "/v1/users/active",
-            () ->
-                concat(
-                    get(() -> asReader((request, reader) -> active(request))),
-                    post(() -> asMember(this::reportUse)))),
+            () -> concat(get(() -> asReader(this::active)), post(() -> asMember(this::reportUse)))),
         api.resource("/v1/search", () -> get(() -> asReader(this::search))));
   }
 
-  private HttpResponse active(Request request) {
+  private HttpResponse active(Request request, Optional<Caller> reader) {
     request.parameters();
+    long me = Caller.idOf(reader).orElse(0);
+    if (services.moderation().isLimited(me)) {
+      // The times of people's last messages would show what happens in other rooms.
+      return activeUsers(
+          services.presence().connected().stream().filter(peopleVisibleTo(me)::includes).toList(),
+          List.of());
+    }
     return isCrowded ? await(activeCrowd.get()) : activeUsers();
   }
 
@@ -97,12 +102,16 @@ public final class SearchEndpoints extends Endpoint {
   private HttpResponse activeUsers() {
     Set<Long> connected = services.presence().connected();
     isCrowded = connected.size() >= CROWD;
+    long since = services.clock().millis() - ACTIVE_FOR.toMillis();
+    return activeUsers(connected, services.activeUsers().since(since));
+  }
+
+  private HttpResponse activeUsers(Collection<Long> connected, List<ActiveUsers.Speaker> speakers) {
     ObjectNode body = Json.object();
     names(connected.stream()).forEach(body.putArray("connected")::add);
     names(connected.stream().filter(services::isIdle)).forEach(body.putArray("idle")::add);
     ArrayNode spoke = body.putArray("spoke");
-    long since = services.clock().millis() - ACTIVE_FOR.toMillis();
-    for (ActiveUsers.Speaker speaker : services.activeUsers().since(since)) {
+    for (ActiveUsers.Speaker speaker : speakers) {
       ObjectNode one = spoke.addObject();
       one.put("user", speaker.name()).put("at", Json.time(speaker.atMillis()));
       if (speaker.member()) {

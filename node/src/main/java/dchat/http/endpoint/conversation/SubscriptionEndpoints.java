@@ -18,6 +18,7 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.Mentions;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Room;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -169,7 +170,8 @@ public final class SubscriptionEndpoints extends ConversationResource {
     Supplier<Conversation> conversation = named(kind, name, Optional.of(member));
     request.parameters();
     String text = await(request.fields("text")).text("text", settings.maxTextLength());
-    Mentions found = mentions.in(text, false);
+    VisiblePeople known = peopleVisibleTo(member.id());
+    Mentions found = known.filter(mentions.in(text, false), services.accounts()::named);
     Conversation where = conversation.get();
     Predicate<Long> mayRead = readers(where, member);
     Map<Long, Cause> reached =
@@ -177,15 +179,16 @@ public final class SubscriptionEndpoints extends ConversationResource {
             () ->
                 activity.audience(
                     member.id(), where, mayPost(where, member) ? found : found.withoutRoom()));
-    long notified = reached.keySet().stream().filter(mayRead).count();
+    long notified = reached.keySet().stream().filter(known::includes).filter(mayRead).count();
     List<String> unreachable =
         reached.keySet().stream()
+            .filter(known::includes)
             .filter(mayRead.negate())
             .flatMap(account -> services.accounts().withId(account).stream())
             .map(Account::name)
             .sorted(String.CASE_INSENSITIVE_ORDER)
             .toList();
-    List<Misnamed> misnamed = mentions.misnamed(text, found, member.id());
+    List<Misnamed> misnamed = mentions.misnamed(text, found, member.id(), known);
     boolean confirm = notified > MAX_UNASKED || !unreachable.isEmpty() || !misnamed.isEmpty();
     return Json.response(new Preview(notified, unreachable, misnamed, confirm));
   }

@@ -7,6 +7,7 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.conversation.Room;
+import dchat.chat.conversation.VisiblePeople;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.JsonFields;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /** Tells others that someone is typing, unless that person couldn't send the message. */
 final class TypingNotices {
@@ -66,7 +68,12 @@ final class TypingNotices {
     return user;
   }
 
-  void direct(Request request, Conversation where, Caller member, JsonFields fields) {
+  void direct(
+      Request request,
+      Conversation where,
+      Caller member,
+      JsonFields fields,
+      Function<Long, VisiblePeople> visibleTo) {
     Optional<String> thread = thread(fields);
     List<String> participants = where.participants(member.name());
     if (mayPublish(
@@ -75,6 +82,12 @@ final class TypingNotices {
         MessageCommand.DirectMessage.of(
             Request.newId(), member.session(), where, "...", Optional.empty()))) {
       for (Conversation.With to : where.partners()) {
+        VisiblePeople known = visibleTo.apply(to.partner());
+        // Before the first message, a limited account may not know the people in the notice.
+        if (!known.includes(member.id())
+            || !where.partners().stream().allMatch(other -> known.includes(other.partner()))) {
+          continue;
+        }
         services
             .presence()
             .publish(

@@ -20,6 +20,7 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -37,16 +38,21 @@ public final class PolicyEndpoints extends Endpoint {
             "/v1/policy",
             () ->
                 concat(
-                    get(() -> asReaderOrAdministrator(this::policy)),
+                    get(() -> asReaderOrAuthority(this::policy)),
                     patch(() -> asAuthority(this::change)))),
         api.resource(
             "/v1/accounts/{name}/role",
             name -> put(() -> asAuthority((request, by) -> setRole(request, by, name)))));
   }
 
-  private HttpResponse policy(Request request) {
+  private HttpResponse policy(Request request, Optional<Authority> reader) {
     request.parameters();
-    return Json.response(json(services.policy()));
+    ObjectNode body = json(services.policy());
+    if (reader.map(Authority::id).filter(services.moderation()::isLimited).isPresent()) {
+      // These settings name groups.
+      body.remove(services.policy().values().keySet().stream().filter(SsoPolicy::has).toList());
+    }
+    return Json.response(body);
   }
 
   private static ObjectNode json(Policy policy) {

@@ -1,0 +1,119 @@
+package dchat.chat.account;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.PeopleCommand.SetLimited;
+import dchat.chat.command.Role;
+import dchat.chat.conversation.LimitedRoomTables;
+import dchat.chat.conversation.Room;
+import dchat.chat.conversation.RoomMemberRules;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.moderation.AuditLog;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** The rules for limiting an account to the rooms that it is added to. */
+public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRules members) {
+
+  /** Sets or lifts the limit of an existing account. */
+  public ChatResult set(Actor actor, SetLimited command, Moment now) throws SQLException {
+    Optional<Reason> refusal = refusal(command);
+    if (refusal.isPresent()) {
+      return new Rejected(refusal.get());
+    }
+    Account account = batch.account(command.account()).orElseThrow();
+    Set<Long> before = new LimitedRoomTables(batch.tables().sql()).of(account.id());
+    Set<Long> rooms =
+        command.limited() ? command.rooms().map(Set::copyOf).orElse(before) : Set.of();
+    if (batch.moderation().isLimited(account.id()) == command.limited() && rooms.equals(before)) {
+      return new Accepted(now.index(), true);
+    }
+    batch.tables().moderation().limitChanged(account.id(), now.index());
+    store(account.id(), command.limited(), rooms, now);
+    if (command.limited()) {
+      // The person could go on reading with the token of a bot.
+      accounts.endPreparedAccess(account, now);
+      members.handOverAll(now);
+    }
+    batch.audit(
+        actor, AuditLog.Act.on(account, command.limited() ? "limit" : "lift-limit", ""), now);
+    return new Accepted(now.index(), false);
+  }
+
+  private Optional<Reason> refusal(SetLimited command) {
+    if (!batch.permissions().areInForce()) {
+      return Optional.of(Reason.NOT_ALLOWED);
+    }
+    if (batch.account(command.account()).isEmpty()) {
+      return Optional.of(Reason.UNKNOWN_ACCOUNT);
+    }
+    if (command.limited() && batch.moderation().role(command.account()).includes(Role.MODERATOR)) {
+      return Optional.of(Reason.LIMITED_ACCOUNT);
+    }
+    return command.rooms().orElse(List.of()).stream()
+        .filter(id -> batch.roomMadeAt(id).map(Room::isPrivate).orElse(true))
+        .findAny()
+        .map(id -> Reason.UNKNOWN_ROOM);
+  }
+
+  /**
+   * Limits the account that this entry creates, if its valid invitation says so. An inviter can't
+   * give access to a room that they have lost since.
+   */
+  void applyInvitation(String code, Moment now) throws SQLException {
+    List<Long> invited = batch.tables().codes().invitedRooms(code);
+    if (invited.isEmpty()) {
+      return;
+    }
+    long inviter =
+        new PreparedAccess(batch)
+            .inviter(code, now.atMillis())
+            .flatMap(batch.accounts()::named)
+            .map(Account::id)
+            .orElse(0L);
+    List<Room> rooms =
+        invited.stream()
+            .flatMap(id -> batch.roomMadeAt(id).stream())
+            .filter(room -> room.isVisibleTo(OptionalLong.of(inviter)))
+            .toList();
+    Set<Long> publicRooms = new HashSet<>();
+    for (Room room : rooms) {
+      if (room.isPrivate()) {
+        batch.tables().memberships().admit(room.createdIndex(), now.index());
+      } else {
+        publicRooms.add(room.createdIndex());
+      }
+    }
+    store(now.index(), true, publicRooms, now);
+  }
+
+  /** Otherwise a person could delete their account, and get a full one through single sign-on. */
+  void inherit(long former, Account heir, Moment now) throws SQLException {
+    if (batch.moderation().isLimited(former) && !batch.moderation().isLimited(heir.id())) {
+      store(heir.id(), true, Set.of(), now);
+    }
+  }
+
+  private void store(long account, boolean limited, Set<Long> rooms, Moment now)
+      throws SQLException {
+    for (Room room : batch.roomsByAge()) {
+      if (rooms.contains(room.createdIndex())) {
+        batch.tables().subscriptions().add(room, account, now.index());
+      }
+    }
+    batch.tables().moderation().setLimited(account, limited);
+    new LimitedRoomTables(batch.tables().sql()).set(account, rooms);
+    batch.change(batch.moderation().with(batch.tables().moderation().limited()));
+    batch.reloadRooms();
+    batch.tell(new PersonalEvent.PeopleChanged(now.index()));
+  }
+}

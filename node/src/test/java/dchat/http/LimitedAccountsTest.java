@@ -1,0 +1,279 @@
+package dchat.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.AccountCommand.InviteLimited;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.CommandCodec;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MessageCommand;
+import dchat.chat.command.Origin;
+import dchat.chat.command.PeopleCommand.SetLimited;
+import dchat.chat.command.Role;
+import dchat.http.HttpFixture.Reply;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Eve is limited to the public room "project", which she shares with Ann. Olga owns the chat. */
+@Tag("gate")
+class LimitedAccountsTest extends HttpTest {
+  private static final String LIMIT = "/v1/accounts/eve/limited";
+  private static final String PROJECT = "/v1/rooms/project";
+
+  private PopulatedChat chat;
+
+  @BeforeEach
+  void open() throws Exception {
+    chat = new PopulatedChat(start());
+    List.of("olga", "ann", "bob", "eve").forEach(chat::join);
+    done("olga", "PATCH /v1/policy {'new-rooms':'directory'}");
+    chat.createRoom("ann", "project");
+    done("olga", "PUT " + LIMIT + " {'rooms':['project']}");
+  }
+
+  private Reply ask(String who, String request) {
+    String[] parts = request.replace('\'', '"').split(" ", 3);
+    return chat.ask(who, parts[0], parts[1], parts.length == 3 ? parts[2] : "");
+  }
+
+  private JsonNode done(String who, String request) {
+    Reply reply = ask(who, request);
+    assertThat(reply.status()).as(request + reply.body()).isBetween(200, 204);
+    return reply.json();
+  }
+
+  private EventReader stream(String query) {
+    return node.events("/v1/events" + query, "Authorization", "Bearer token-eve");
+  }
+
+  private static JsonNode next(EventReader stream, String type) throws Exception {
+    EventReader.Event event = stream.nextChange();
+    while (List.of("people", "preferences").contains(event.type())) {
+      event = stream.nextChange();
+    }
+    assertThat(event.type()).as("%s", event).isEqualTo(type);
+    return event.data();
+  }
+
+  private static List<String> rooms(JsonNode list) {
+    return list.path("rooms").findValuesAsText("name");
+  }
+
+  private Person register(JsonNode invitation) {
+    done(
+        "guest",
+        "POST /v1/accounts {'name':'carl','password':'%s','invitation':%s}"
+            .formatted(Person.PASSWORD, invitation.path("code")));
+    return Person.signedIn(node, "carl");
+  }
+
+  @Test
+  void streams_follow_the_limit_and_the_rooms() throws Exception {
+    long before = node.chat.lastAppliedIndex();
+    try (EventReader open = stream("?scope=joined")) {
+      assertThat(rooms(next(open, "snapshot"))).containsExactly("project");
+      done("olga", "DELETE " + LIMIT);
+      assertThat(rooms(next(open, "snapshot"))).containsExactly("general", "project");
+      done("olga", "PUT " + LIMIT);
+      assertThat(rooms(next(open, "snapshot"))).isEmpty();
+      done("ann", "PUT " + PROJECT + "/members/eve");
+      next(open, "room_add");
+      chat.post("ann", "general", "internal");
+      chat.post("ann", "project", "welcome");
+      assertThat(next(open, "chat").path("text").asText()).isEqualTo("welcome");
+      done("ann", "DELETE " + PROJECT + "/members/eve");
+      next(open, "room_delete");
+    }
+    try (EventReader resumed = stream("?after=" + before)) {
+      assertThat(rooms(next(resumed, "snapshot"))).isEmpty();
+    }
+  }
+
+  @Test
+  void typing_comes_only_from_shared_conversations() throws Exception {
+    try (EventReader open = stream("")) {
+      next(open, "snapshot");
+      done("bob", "PUT /v1/dms/eve/star");
+      done("ann", "PUT /v1/rooms/general/typing");
+      done("bob", "PUT /v1/dms/eve/typing");
+      done("ann", "PUT /v1/dms/bob,eve/typing");
+      done("ann", "PUT " + PROJECT + "/typing");
+      assertThat(next(open, "typing").path("room").asText()).isEqualTo("project");
+    }
+  }
+
+  @Test
+  void a_stranger_and_their_avatar_appear_with_their_first_direct_message() {
+    done("bob", "PUT /v1/files/face?name=a.gif GIF89a!!!!!");
+    done("bob", "PUT /v1/accounts/me/picture {'file':'face'}");
+    assertProblem(ask("eve", "GET /v1/files/face"), 404, "unknown-file");
+    var toBob =
+        MessageCommand.DirectMessage.of(
+            "m",
+            chat.session("eve"),
+            new Conversation.With(chat.account("bob"), "bob"),
+            "hi",
+            Optional.empty());
+    assertThat(CommandCodec.decodeResult(node.apply(toBob.encoded())))
+        .isEqualTo(new Rejected(Reason.UNKNOWN_ACCOUNT));
+
+    done("bob", "PUT /v1/dms/eve/messages/m1 {'text':'hi'}");
+
+    assertThat(ask("eve", "GET /v1/files/face").status()).isEqualTo(200);
+    chat.apply(toBob);
+  }
+
+  @Test
+  void mentions_do_not_cross_the_limit() {
+    done("olga", "PUT /v1/groups/crew {'members':['ann','bob','eve']}");
+    assertThat(
+            done("ann", "POST /v1/rooms/general/audience {'text':'@eve'}")
+                .at("/unreachable/0")
+                .asText())
+        .isEqualTo("eve");
+    done("ann", "PUT /v1/rooms/general/messages/m1 {'text':'@eve'}");
+    done("eve", "PUT " + PROJECT + "/messages/m2 {'text':'@bob @crew'}");
+    done("olga", "DELETE " + LIMIT);
+
+    assertThat(done("eve", "GET /v1/activity").path("items")).isEmpty();
+    assertThat(done("bob", "GET /v1/activity").path("items")).isEmpty();
+    assertThat(done("ann", "GET /v1/activity").path("items")).hasSize(1);
+  }
+
+  @Test
+  void an_invitation_gives_only_the_rooms_that_its_maker_still_sees() throws Exception {
+    chat.promote("ann", Role.MODERATOR);
+    chat.post("ann", "general", "internal");
+    chat.createPrivateRoom("ann", "deal");
+    chat.createPrivateRoom("ann", "board");
+    done("ann", "PUT /v1/rooms/board/members/bob");
+    JsonNode invitation =
+        done("ann", "POST /v1/invitations {'limited':true,'rooms':['project','deal','board']}");
+    assertThat(done("ann", "GET /v1/invitations").at("/invitations/0/rooms")).hasSize(3);
+    assertThat(done("olga", "GET /v1/invitations").path("invitations")).isEmpty();
+    assertThat(done("olga", "GET /v1/accounts/ann/holdings").path("invitations")).isEmpty();
+    assertProblem(
+        ask("olga", "POST /v1/invitations {'limited':true,'rooms':['deal']}"), 404, "unknown-room");
+    done("ann", "DELETE /v1/rooms/board/members/me");
+
+    Person carl = register(invitation);
+
+    assertThat(rooms(carl.get("/v1/rooms").json())).containsExactly("project", "deal");
+    assertThat(carl.eventsAfter(0).toString()).doesNotContain("internal", "board");
+  }
+
+  @Test
+  void an_invitation_still_limits_after_its_room_is_deleted() {
+    JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
+    done("ann", "DELETE " + PROJECT);
+
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).isEmpty();
+  }
+
+  @Test
+  void a_half_filled_invitation_is_refused() {
+    for (String body : List.of("{'limited':true}", "{'rooms':['project']}", "{'rooms':[]}")) {
+      assertThat(ask("olga", "POST /v1/invitations " + body).status()).isEqualTo(400);
+    }
+  }
+
+  @Test
+  void a_former_room_owner_manages_nothing() {
+    chat.createPrivateRoom("ann", "deal");
+    done("ann", "PUT /v1/rooms/deal/members/eve");
+    done("ann", "PUT /v1/rooms/deal/members/bob");
+    String message = chat.post("bob", "project", "hi");
+    done("olga", "PUT /v1/accounts/ann/limited {'rooms':['project']}");
+
+    assertThat(done("ann", "GET /v1/rooms/deal").path("owner").asText()).isEqualTo("bob");
+    assertProblem(ask("bob", "PATCH /v1/rooms/deal {'owner':'ann'}"), 403, "limited-account");
+    assertThat(ask("ann", "DELETE " + PROJECT + "/messages/" + message).status()).isEqualTo(403);
+    assertThat(ask("ann", "GET " + PROJECT + "/messages/" + message + "/versions").status())
+        .isEqualTo(403);
+    """
+    GET /messages
+    GET /v1/deleted-rooms
+    GET /v1/restrictions
+    GET /v1/reports
+    GET /v1/rooms/project/preview
+    GET /v1/accounts/ann/export
+    PUT /v1/rooms/project/members/bob
+    PUT /v1/rooms/general/members/ann
+    POST /chat {'type':'room_add','user':'ann','room':'general'}
+    """
+        .lines()
+        .forEach(request -> assertProblem(ask("ann", request), 403, "limited-account"));
+  }
+
+  @Test
+  void a_limited_account_manages_itself() {
+    """
+    PUT /v1/accounts/me/display-name {'displayName':'Eve'}
+    PUT /v1/accounts/Eve/status {'text':'away'}
+    DELETE /v1/accounts/me/pause
+    POST /chat {'type':'chat','user':'eve','room':'project','text':'hi','id':'m1'}
+    PUT /v1/dms/eve/messages/m2 {'text':'note'}
+    DELETE /v1/sessions/1
+    DELETE /v1/rooms/project/members/me
+    DELETE /v1/session
+    """
+        .lines()
+        .forEach(request -> done("eve", request));
+  }
+
+  @Test
+  void a_restored_account_is_still_limited() {
+    done("olga", "DELETE /v1/accounts/eve");
+    JsonNode code = done("olga", "POST /v1/accounts/eve/reset").path("code");
+    done(
+        "guest",
+        "PUT /v1/accounts/eve/password {'resetCode':%s,'new':'%s'}"
+            .formatted(code, Person.PASSWORD));
+
+    assertThat(rooms(Person.signedIn(node, "eve").get("/v1/rooms").json())).isEmpty();
+  }
+
+  @Test
+  void public_rooms_stay_public_for_everybody_else() {
+    String message = chat.post("ann", "general", "oops");
+    assertThat(done("guest", "GET /v1/users/active").findValuesAsText("user")).contains("ann");
+    assertThat(done("eve", "GET /v1/users/active").path("spoke")).isEmpty();
+    long withdrawals = node.feed.withdrawals();
+    done("ann", "PATCH /v1/rooms/general/messages/" + message + " {'text':'hi'}");
+
+    assertThat(node.feed.withdrawals()).isGreaterThan(withdrawals);
+  }
+
+  @Test
+  void the_owner_is_warned_while_the_policy_defeats_the_limit() {
+    assertThat(done("olga", "PUT " + LIMIT).path("warning").asText())
+        .contains("without signing in");
+    done("olga", "PATCH /v1/policy {'guests':'deny'}");
+    assertThat(done("olga", "PUT " + LIMIT).path("warning").asText()).contains("another account");
+    assertThat(node.watch.health().matters()).anyMatch(matter -> "limited".equals(matter.name()));
+    done("olga", "PATCH /v1/policy {'registration':'invite'}");
+    assertThat(done("olga", "PUT " + LIMIT).has("warning")).isFalse();
+    assertThat(node.watch.health().matters()).noneMatch(matter -> "limited".equals(matter.name()));
+    assertThat(done("olga", "GET " + LIMIT).at("/rooms/0").asText()).isEqualTo("project");
+  }
+
+  /** A leader proposes a command only if every node can read its format. */
+  @Test
+  void the_commands_have_no_form_that_an_older_node_would_accept() {
+    Origin by = PopulatedChat.ADMINISTRATOR;
+    for (LogCommand command :
+        List.of(
+            new SetLimited(by, 1, true, Optional.empty()),
+            new InviteLimited(by, "code", 1, 1, List.of(0L)))) {
+      assertThat(LogCommand.formatOf(command.once(Optional.of("key")).encoded()))
+          .isEqualTo(LogCommand.RULES_OF_0_7_0);
+      assertThat(command.earlier()).isEmpty();
+    }
+  }
+}
