@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -160,8 +161,10 @@ class BrowserFilesIT {
       assertThat(ann.locator("[data-id] .picture-box img")).isVisible();
       String message = body(demo.page("").resolve("/v1/rooms/general/messages"), ofString());
       Assertions.assertThat(message).contains("\"width\":32,\"height\":64");
-      String sent = body(file(demo.page(""), message), ofString(StandardCharsets.ISO_8859_1));
-      Assertions.assertThat(sent).startsWith("\u00ff\u00d8").doesNotContain("Exif");
+      byte[] withoutGps = photo();
+      Arrays.fill(withoutGps, 50, 64, (byte) 0);
+      byte[] sent = body(file(demo.page(""), message), ofByteArray());
+      Assertions.assertThat(sent).isEqualTo(withoutGps);
 
       // Chromium can't draw HEIC.
       Path photos = Path.of("../node/src/test/examples/photos");

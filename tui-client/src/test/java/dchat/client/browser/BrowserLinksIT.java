@@ -68,7 +68,7 @@ class BrowserLinksIT {
           () -> assertThat(device.stored()).contains("#/message/").doesNotContain("raise"));
       bob.context().setOffline(true);
       bob.reload();
-      assertThat(lines(bob).first()).containsText("#/message/");
+      assertThat(lines(bob).first()).containsText("Forwarded message");
       assertThat(bob.content()).doesNotContain("raise");
       bob.context().setOffline(false);
 
@@ -135,9 +135,12 @@ class BrowserLinksIT {
     press(page, "More");
     press(page, "Forward");
     page.keyboard().type("gen\nGood news");
-    assertThat(page.locator("dialog")).containsText("Only members of #pay will see the text.");
+    assertThat(page.locator("dialog")).containsText("Only members of #pay will see the message.");
     assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
     page.keyboard().press("Enter");
+    assertThat(page.locator(".troubles")).containsText("Forwarded to #general.");
+    assertThat(page.locator("h1")).containsText("pay");
+    page.locator("nav").getByText("general").click();
   }
 
   private static void pasteAndCopy(Page page) {

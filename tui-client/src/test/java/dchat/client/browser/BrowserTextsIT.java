@@ -128,7 +128,7 @@ class BrowserTextsIT {
     Page rita = demo.member("rita");
     say(rita, "/dm paul is [this](" + link + ") final?");
     assertThat(rita.locator(".composer .their-status")).hasText("paul: on holiday");
-    rita.locator("[data-id] a:not(.linked)").click();
+    rita.locator("[data-id] a:not(.linked a)").click();
     assertThat(rita.locator(".line.found .what")).hasText("the plan");
     assertThat(rita.locator("h1")).hasText("#general");
   }
