@@ -360,16 +360,16 @@ public final class PlainChat {
       }
       return;
     }
-    model = model.pane(model.pane().mode(new Mode.Typing()).draft(Draft.of(Editor.of(text))));
+    model = model.pane(model.pane().mode(new Mode.Typing()).draft(Draft.of(Editor.typed(text))));
     apply(new Msg.Pressed(Key.of(Key.Name.ENTER)), effects);
     if (model.pane().mode() instanceof Mode.Help help) {
       Help.rows(help.commands(), 80).forEach(output::printRow);
     } else if (model.pane().mode() instanceof Mode.Choosing list
-        && list.source() instanceof Source.Forward(Line line, String words)) {
+        && list.source() instanceof Source.Forward(Line line, String words, var source)) {
       // There is no list to choose from, so the first word is the destination.
       if (words.matches("[#@]\\S.*")) {
         out.println("-- only those who can read the original will see its text");
-        enter("/msg " + words + " " + MessageLink.of(client, line.index()), effects);
+        enter("/msg " + words + "\n" + MessageLink.of(client, line.index()), effects);
       } else {
         model = model.mode(new Mode.Typing()).error("say where: /forward #ROOM or /forward @NAME");
       }

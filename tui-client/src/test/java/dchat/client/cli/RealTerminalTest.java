@@ -191,7 +191,7 @@ class RealTerminalTest {
   }
 
   @Test
-  void the_wheel_scrolls_and_a_click_leaves_the_mouse_to_the_terminal_until_the_next_key() {
+  void the_wheel_scrolls_and_a_drag_leaves_the_mouse_to_the_terminal_until_the_next_key() {
     for (int i = 1; i <= 40; i++) {
       cluster.say("bob", "line " + i + ".");
     }
@@ -200,7 +200,7 @@ class RealTerminalTest {
     terminal.type("\u001b[<64;30;9M".repeat(3)).awaitText("older lines, End");
     assertThat(terminal.screen()).doesNotContain("line 40.");
     assertThat(terminal.isReportingMouse()).isTrue();
-    terminal.type("\u001b[<0;30;9M");
+    terminal.type("\u001b[<0;30;9M\u001b[<0;40;9m");
     eventually(TIMEOUT, () -> assertThat(terminal.isReportingMouse()).isFalse());
     terminal.type("x").awaitText("ann> x");
     eventually(TIMEOUT, () -> assertThat(terminal.isReportingMouse()).isTrue());

@@ -120,7 +120,7 @@ class PlainChatTest {
     assertThat(chat(lines("/forward #ops look"))).as("%s", out).isZero();
     assertThat(posted()).hasSize(2);
     assertThat(posted().getLast())
-        .matches("ops: look http\\S+/#/message/" + cluster.log().get(1).index());
+        .matches("ops: look\nhttp\\S+/#/message/" + cluster.log().get(1).index());
   }
 
   @Test

@@ -1,35 +1,55 @@
 package dchat.client.tui.input;
 
+import dchat.client.tui.text.Emoji;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The input: its clusters, the cursor, and the last cut text. Immutable; each edit returns a new
  * one.
  *
  * @param cursor in clusters, from 0 to their number
+ * @param pasted everything that was pasted or recalled since the input was empty. Emoji names and
+ *     slashes that occur in it are sent literally
  */
-public record Editor(List<Grapheme> clusters, int cursor, String cut) {
+public record Editor(List<Grapheme> clusters, int cursor, String cut, String pasted) {
   /** The limit for the input's length. No server accepts longer texts. */
   private static final int MOST_CLUSTERS = 20_000;
 
-  public static final Editor EMPTY = new Editor(List.of(), 0, "");
+  public static final Editor EMPTY = new Editor(List.of(), 0, "", "");
 
   public Editor {
     clusters = List.copyOf(clusters);
     cursor = Math.clamp(cursor, 0, clusters.size());
+    pasted = clusters.isEmpty() ? "" : pasted;
   }
 
-  /** Returns an input with this text, however long it is. */
+  /** Returns an input with this text, however long it is. It counts as pasted. */
   public static Editor of(String text) {
+    return typed(text).withPasted(text);
+  }
+
+  /** Returns the input after typing this text. */
+  public static Editor typed(String text) {
     return EMPTY.replaceBefore(Sanitizer.sendable(text));
   }
 
   public String text() {
     return join(0, clusters.size());
+  }
+
+  /** Returns the text with emoji for the names that were typed. Only text for posting changes. */
+  public String withEmoji() {
+    String text = text();
+    return text.contains(":") && Slash.isPosted(text)
+        ? Emoji.writtenExcept(text, pasted::contains)
+        : text;
+  }
+
+  /** Returns the text to post. */
+  public String message() {
+    return Slash.message(withEmoji(), pasted);
   }
 
   public boolean isEmpty() {
@@ -48,11 +68,11 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut) {
     if (all.size() > MOST_CLUSTERS) {
       return this;
     }
-    return new Editor(all, Math.min(head.size(), all.size()), cut);
+    return new Editor(all, Math.min(head.size(), all.size()), cut, pasted);
   }
 
   public Editor replaceBefore(String text) {
-    return new Editor(Grapheme.split(text + after()), Grapheme.split(text).size(), cut);
+    return new Editor(Grapheme.split(text + after()), Grapheme.split(text).size(), cut, pasted);
   }
 
   public Editor left() {
@@ -61,42 +81,6 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut) {
 
   public Editor right() {
     return at(cursor + 1);
-  }
-
-  /** Returns the lines of the input. */
-  public List<List<Grapheme>> lines() {
-    List<List<Grapheme>> lines = new ArrayList<>();
-    int start = 0;
-    for (int i = 0; i <= clusters.size(); i++) {
-      if (i == clusters.size() || clusters.get(i).text().equals("\n")) {
-        lines.add(clusters.subList(start, i));
-        start = i + 1;
-      }
-    }
-    return lines;
-  }
-
-  /** Returns the line of the cursor, from 0. */
-  public int cursorLine() {
-    return (int) clusters.stream().limit(cursor).filter(c -> c.text().equals("\n")).count();
-  }
-
-  /** Returns the position of the cursor in its line. */
-  public int cursorInLine() {
-    return cursor - startOf(cursorLine());
-  }
-
-  private int startOf(int line) {
-    return lines().stream().limit(line).mapToInt(before -> before.size() + 1).sum();
-  }
-
-  /** Moves the cursor to another line, or returns empty if there is none. */
-  public Optional<Editor> toLine(int step) {
-    int line = cursorLine() + step;
-    List<List<Grapheme>> lines = lines();
-    return line < 0 || line >= lines.size()
-        ? Optional.empty()
-        : Optional.of(at(startOf(line) + Math.min(cursorInLine(), lines.get(line).size())));
   }
 
   public Editor home() {
@@ -130,6 +114,15 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut) {
     return without(cursor, cursor + 1, cut);
   }
 
+  /** Removes the line breaks at the end, which come along when whole lines are copied. */
+  public Editor withoutFinalBreaks() {
+    int end = clusters.size();
+    while (end > 0 && clusters.get(end - 1).text().equals("\n")) {
+      end--;
+    }
+    return without(end, clusters.size(), cut);
+  }
+
   public Editor cutWord() {
     return without(wordStart(), cursor, join(wordStart(), cursor));
   }
@@ -143,21 +136,31 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut) {
   }
 
   public Editor paste() {
-    return insert(cut);
+    return paste(cut);
+  }
+
+  /** Inserts text that has to be sent literally. */
+  public Editor paste(String text) {
+    Editor longer = insert(text);
+    return longer == this ? this : longer.withPasted(text);
+  }
+
+  private Editor withPasted(String text) {
+    return new Editor(clusters, cursor, cut, pasted + text);
   }
 
   /** Returns this input with the text that was cut in another one. */
   public Editor withCutOf(Editor other) {
-    return new Editor(clusters, cursor, other.cut);
+    return new Editor(clusters, cursor, other.cut, pasted);
   }
 
   /** Returns an empty input. The cut text can still be pasted. */
   public Editor cleared() {
-    return new Editor(List.of(), 0, cut);
+    return new Editor(List.of(), 0, cut, pasted);
   }
 
-  private Editor at(int position) {
-    return new Editor(clusters, position, cut);
+  public Editor at(int position) {
+    return new Editor(clusters, position, cut, pasted);
   }
 
   private Editor without(int from, int to, String nowCut) {
@@ -166,7 +169,7 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut) {
     }
     String rest = join(0, from) + join(to, clusters.size());
     List<Grapheme> left = Grapheme.split(Sanitizer.sendable(rest));
-    return new Editor(left, Math.min(from, left.size()), nowCut);
+    return new Editor(left, Math.min(from, left.size()), nowCut, pasted);
   }
 
   private int wordStart() {

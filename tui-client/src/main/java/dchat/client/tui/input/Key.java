@@ -1,12 +1,22 @@
 package dchat.client.tui.input;
 
+import java.util.Optional;
+
 /**
  * A key press.
  *
  * @param text the character of a {@link Name#CHAR}, with control a lower case letter; otherwise
  *     empty
+ * @param pointer where the mouse is, for a click and the wheel
  */
-public record Key(Name name, String text, boolean control, boolean alt) {
+public record Key(Name name, String text, boolean control, boolean alt, Optional<Pointer> pointer) {
+  /** A cell of the screen, counted from 0. */
+  public record Pointer(int column, int row) {}
+
+  public Key(Name name, String text, boolean control, boolean alt) {
+    this(name, text, control, alt, Optional.empty());
+  }
+
   /** The known keys. */
   public enum Name {
     CHAR,
@@ -26,6 +36,7 @@ public record Key(Name name, String text, boolean control, boolean alt) {
     PAGE_DOWN,
     WHEEL_UP,
     WHEEL_DOWN,
+    CLICK,
     F1,
     F2,
     F3,
@@ -37,6 +48,10 @@ public record Key(Name name, String text, boolean control, boolean alt) {
 
   public static Key of(Name name) {
     return new Key(name, "", false, false);
+  }
+
+  public static Key mouse(Name name, int column, int row) {
+    return new Key(name, "", false, false, Optional.of(new Pointer(column, row)));
   }
 
   public static Key ofChar(String text) {

@@ -1,9 +1,16 @@
 package dchat.client.tui.input;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Tells commands from messages. */
 public final class Slash {
+  /** Includes slips such as {@code /dm@bob}, which would otherwise post a private text. */
+  private static final Pattern COMMAND =
+      Pattern.compile("/(?:$|(?:[A-Za-z0-9-]+|\\?)(?:$|[\\s\\p{Z}\\p{Cf}@#]))");
+
+  private static final Pattern POSTING = Pattern.compile("/(?:me|msg|dm|query|forward|upload)\\s");
+
   private Slash() {}
 
   /**
@@ -13,15 +20,31 @@ public final class Slash {
    */
   public static Optional<String> command(String typed) {
     String text = typed.substring(start(typed));
-    return text.startsWith("/") && !text.startsWith("//") ? Optional.of(text) : Optional.empty();
+    return COMMAND.matcher(text).lookingAt() ? Optional.of(text) : Optional.empty();
   }
 
-  /** Returns the text of a message: a slash at its beginning was typed twice. */
-  public static String message(String typed) {
+  /** Returns whether this is a message, or a command that contains one. */
+  static boolean isPosted(String typed) {
+    return command(typed).map(text -> POSTING.matcher(text).lookingAt()).orElse(true);
+  }
+
+  /** Removes the slash that was typed to keep a message from being taken for a command. */
+  static String message(String typed, String pasted) {
     int start = start(typed);
-    return typed.startsWith("//", start)
-        ? typed.substring(0, start) + typed.substring(start + 1)
-        : typed;
+    String text = typed.substring(start);
+    boolean isEscaped =
+        text.startsWith("//")
+            && command(text.substring(1)).isPresent()
+            && !pasted.contains(text.substring(0, Math.min(3, text.length())));
+    return isEscaped ? typed.substring(0, start) + text.substring(1) : typed;
+  }
+
+  /** Returns the input that posts exactly this message. */
+  public static Editor escaped(String message) {
+    int start = start(message);
+    return command(message).isEmpty()
+        ? Editor.of(message)
+        : Editor.typed(message.substring(0, start) + "/").paste(message.substring(start));
   }
 
   private static int start(String typed) {

@@ -86,6 +86,15 @@ public record Line(
     return "~" + name;
   }
 
+  /** Returns the author's name as a quote shows it. */
+  public String author(DisplayNames names) {
+    return switch (kind) {
+      case CHAT_OF_GUEST -> guest(user);
+      case CHAT_OF_GONE -> user + " (deleted)";
+      default -> names.of(user);
+    };
+  }
+
   static Line note(Kind kind, Instant at, String text) {
     // Sanitize it, because it may contain typed text.
     return new Line(LOCAL, at, kind, "", Sanitizer.text(text), "");

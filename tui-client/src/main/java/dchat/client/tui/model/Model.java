@@ -217,6 +217,7 @@ public record Model(
     return desks(more)
         .chat(Chat.EMPTY.presence(chat.presence()))
         .outbox(outbox.pending(List.of()))
+        .ui(ui.search(Optional.empty()))
         .marks(Marks.START)
         .mode(pane().draft(Draft.EMPTY).mode());
   }
@@ -269,8 +270,8 @@ public record Model(
             .toList());
   }
 
-  /** Forgets a command of somebody who has left, because it has been committed. */
-  public Model committed(String id) {
+  /** Forgets a command of somebody who has left, because it has been committed or has failed. */
+  public Model settled(String id) {
     boolean waits =
         desks.values().stream().flatMap(d -> d.pending().stream()).anyMatch(p -> p.id().equals(id));
     if (!waits) {

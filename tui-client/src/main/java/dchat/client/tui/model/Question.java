@@ -47,6 +47,9 @@ public sealed interface Question {
   /** Asks whether to open one of a message's links and rooms. If not, the next one is offered. */
   record Open(List<String> targets, int at) implements Question {}
 
+  /** Asks whether to forward a copy of a message below a comment. If not, its link is sent. */
+  record Copy(Line line, Command.Say comment) implements Question {}
+
   /** What a typed line means as an answer. */
   enum Answer {
     YES,
@@ -88,6 +91,7 @@ public sealed interface Question {
           "%d/%d open %s? y/n "
               .formatted(
                   at + 1, targets.size(), Grapheme.fit(targets.get(at), Math.max(8, columns - 28)));
+      case Copy any -> "forward a quoted copy (y) or only a link (n)? ";
       case AsFile(String text) -> "too long for a message; send it as a file? y/n ";
       case Paste(String text) ->
           text.length() > TextSplitter.LONGEST_MESSAGE

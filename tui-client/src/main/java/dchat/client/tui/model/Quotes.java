@@ -21,8 +21,9 @@ public record Quotes(Map<MessageLink, Quote> byLink) {
   public record Original(ConversationId conversation, Line line) {}
 
   /** A message, if the reader can read it, and when to fetch it again. */
-  public record Quote(Optional<Original> original, Instant dueAt, boolean isLoading) {
-    public static final Quote UNKNOWN = new Quote(Optional.empty(), Instant.MIN, false);
+  public record Quote(
+      Optional<Original> original, Instant dueAt, boolean isLoading, boolean isRefused) {
+    public static final Quote UNKNOWN = new Quote(Optional.empty(), Instant.MIN, false, false);
 
     /** Applies an event. One that may change the reader's access causes another lookup. */
     public Quote after(ChatEvent event) {
@@ -32,9 +33,13 @@ public record Quotes(Map<MessageLink, Quote> byLink) {
       }
       return switch (event.type()) {
         case ROOM_ADD, ROOM_DELETE, ROOM_CHANGE ->
-            new Quote(Optional.empty(), Instant.MIN, isLoading);
+            new Quote(Optional.empty(), Instant.MIN, isLoading, isRefused);
         default ->
-            new Quote(original.map(o -> new Original(id, o.line.changed(event))), dueAt, isLoading);
+            new Quote(
+                original.map(o -> new Original(id, o.line.changed(event))),
+                dueAt,
+                isLoading,
+                isRefused);
       };
     }
   }
@@ -53,6 +58,18 @@ public record Quotes(Map<MessageLink, Quote> byLink) {
             .distinct()
             .limit(MAX_PER_MESSAGE)
             .toList();
+  }
+
+  /** Returns the link of a forward, which has the last line to itself. */
+  public static Optional<MessageLink> forwardedBy(Line line) {
+    return mayLink(line)
+        ? finalLink(line.text()).filter(linksIn(line)::contains)
+        : Optional.empty();
+  }
+
+  public static Optional<MessageLink> finalLink(String text) {
+    return MessageLink.parse(text.substring(text.lastIndexOf('\n') + 1))
+        .filter(link -> link.base().isPresent());
   }
 
   public Quote get(MessageLink link) {

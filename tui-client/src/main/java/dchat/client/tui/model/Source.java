@@ -1,5 +1,8 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
+import java.util.Optional;
+
 /** What the list shows. */
 public sealed interface Source {
   /**
@@ -9,8 +12,13 @@ public sealed interface Source {
    */
   record Switcher(boolean joins) implements Source {}
 
-  /** The rooms and people to which a message of the open conversation can be forwarded. */
-  record Forward(Line line, String comment) implements Source {}
+  /**
+   * The rooms and people to which a message of the open conversation can be forwarded.
+   *
+   * @param privateSource the conversation of the message, unless everybody can read it
+   */
+  record Forward(Line line, String comment, Optional<ConversationId> privateSource)
+      implements Source {}
 
   /** Mentions and replies, newest first. */
   record Activity(boolean onlyUnread) implements Source {}

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param rang the times of the latest notifications, by what they are limited for
  * @param awaited the request that may still move the keyboard, because no key was pressed since
  * @param isOwner whether the reader owns the chat
+ * @param search the results from which the reader last opened a message
  */
 public record Ui(
     Size size,
@@ -22,7 +23,8 @@ public record Ui(
     Map<String, Instant> rang,
     Optional<String> awaited,
     boolean isOwner,
-    Gaze gaze) {
+    Gaze gaze,
+    Optional<Mode.Choosing> search) {
   /** The size of the screen in cells; at least 1 each. */
   public record Size(int columns, int rows) {
     public Size {
@@ -44,43 +46,51 @@ public record Ui(
         Map.of(),
         Optional.empty(),
         false,
-        Gaze.AWAY);
+        Gaze.AWAY,
+        Optional.empty());
   }
 
   public Ui size(int columns, int rows) {
     Size next = new Size(columns, rows);
-    return new Ui(next, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, gaze);
+    return new Ui(
+        next, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, gaze, search);
   }
 
   public Ui sidebars(Sidebars next) {
-    return new Ui(size, next, settings, touched, quitAsked, rang, awaited, isOwner, gaze);
+    return new Ui(size, next, settings, touched, quitAsked, rang, awaited, isOwner, gaze, search);
   }
 
   public Ui quitAsked(Instant asked) {
-    return new Ui(size, sidebars, settings, touched, asked, rang, awaited, isOwner, gaze);
+    return new Ui(size, sidebars, settings, touched, asked, rang, awaited, isOwner, gaze, search);
   }
 
   public Ui rang(Map<String, Instant> at) {
-    return new Ui(size, sidebars, settings, touched, quitAsked, at, awaited, isOwner, gaze);
+    return new Ui(size, sidebars, settings, touched, quitAsked, at, awaited, isOwner, gaze, search);
   }
 
   public Ui touched(Instant at) {
-    return new Ui(size, sidebars, settings, at, quitAsked, rang, awaited, isOwner, gaze);
+    return new Ui(size, sidebars, settings, at, quitAsked, rang, awaited, isOwner, gaze, search);
   }
 
   public Ui settings(Settings next) {
-    return new Ui(size, sidebars, next, touched, quitAsked, rang, awaited, isOwner, gaze);
+    return new Ui(size, sidebars, next, touched, quitAsked, rang, awaited, isOwner, gaze, search);
   }
 
   public Ui owner(boolean is) {
-    return new Ui(size, sidebars, settings, touched, quitAsked, rang, awaited, is, gaze);
+    return new Ui(size, sidebars, settings, touched, quitAsked, rang, awaited, is, gaze, search);
   }
 
   public Ui awaited(Optional<String> request) {
-    return new Ui(size, sidebars, settings, touched, quitAsked, rang, request, isOwner, gaze);
+    return new Ui(
+        size, sidebars, settings, touched, quitAsked, rang, request, isOwner, gaze, search);
   }
 
   public Ui gaze(Gaze next) {
-    return new Ui(size, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, next);
+    return new Ui(
+        size, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, next, search);
+  }
+
+  public Ui search(Optional<Mode.Choosing> next) {
+    return new Ui(size, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, gaze, next);
   }
 }

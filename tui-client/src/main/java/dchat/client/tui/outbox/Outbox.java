@@ -1,10 +1,12 @@
 package dchat.client.tui.outbox;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
  * @param inFlight the commands being sent
  * @param onDisk whether messages survive the end of this program
  * @param chat the id of the present chat; empty until a node has reported it
- * @param uploads files whose messages follow
+ * @param uploads the files that pending messages still wait for
  */
 public record Outbox(
     List<Pending> pending,
@@ -62,11 +64,40 @@ public record Outbox(
   public List<Command> due(Instant now) {
     Set<ConversationId> busy = inFlight.stream().map(Flight::queue).collect(Collectors.toSet());
     return pending.stream()
+        .filter(p -> uploadAhead(p).isEmpty())
         .filter(p -> !p.isRejected() && busy.add(p.command().conversation()))
         .filter(p -> !p.notBefore().isAfter(now))
         .limit(Math.max(0, MOST_FLIGHTS - inFlight.size()))
         .map(Pending::command)
         .toList();
+  }
+
+  /**
+   * Returns the first upload that a message waits for: an earlier one in its conversation, or its
+   * own. Reactions, edits and deletions don't wait.
+   */
+  public Optional<Upload> uploadAhead(Pending message) {
+    if (uploads.isEmpty() || !(message.command() instanceof Command.Say say)) {
+      return Optional.empty();
+    }
+    return pending.stream()
+        .takeWhile(p -> !p.id().equals(say.id()))
+        .filter(p -> !p.isRejected() && p.command().conversation().equals(say.conversation()))
+        .flatMap(p -> upload(p.id()).stream())
+        .findFirst()
+        .or(() -> upload(say.id()));
+  }
+
+  /** Lets the messages of a conversation pass its unfinished uploads. */
+  public Outbox uploadsLast(ConversationId conversation) {
+    Comparator<Pending> order =
+        Comparator.comparing(
+            p -> isUploading(p) && p.command().conversation().equals(conversation));
+    return pending(pending.stream().sorted(order).toList());
+  }
+
+  public boolean isUploading(Pending message) {
+    return upload(message.id()).isPresent();
   }
 
   public Outbox sending(Command command, Instant now) {
@@ -133,14 +164,14 @@ public record Outbox(
                 : p.rejected(reason));
   }
 
-  /** Addresses all commands and uploads to the new names of their conversations. */
+  /** Addresses all commands to the new names of their conversations. */
   public Outbox renamed(UnaryOperator<ConversationId> rename) {
     return new Outbox(
         pending.stream().map(p -> p.to(rename.apply(p.command().conversation()))).toList(),
         inFlight.stream().map(f -> new Flight(f.id(), rename.apply(f.queue()), f.since())).toList(),
         onDisk,
         chat,
-        uploads.stream().map(upload -> upload.to(rename.apply(upload.conversation()))).toList());
+        uploads);
   }
 
   /**
@@ -171,7 +202,7 @@ public record Outbox(
 
   /** Removes a message that the reader has dropped. An answer to it may still come. */
   public Outbox givenUp(String id) {
-    return pending(pending.stream().filter(p -> !p.id().equals(id)).toList());
+    return pending(pending.stream().filter(p -> !p.id().equals(id)).toList()).withoutUpload(id);
   }
 
   /** Adds earlier messages before the current ones. */
@@ -196,7 +227,7 @@ public record Outbox(
    */
   public List<Pending> kept() {
     return pending.stream()
-        .filter(p -> survives(p.command()))
+        .filter(this::survives)
         .map(
             p ->
                 Pending.kept(
@@ -207,13 +238,12 @@ public record Outbox(
   /** Returns how many waiting commands would be lost if this program ended now. */
   public int endangered() {
     return onDisk
-        ? (int) pending.stream().filter(p -> !p.isRejected() && !survives(p.command())).count()
-            + uploads.size()
+        ? (int) pending.stream().filter(p -> !p.isRejected() && !survives(p)).count()
         : waiting();
   }
 
-  private static boolean survives(Command command) {
-    return !(command instanceof Command.Change change) || change.lasts();
+  private boolean survives(Pending p) {
+    return p.command() instanceof Command.Change change ? change.lasts() : !isUploading(p);
   }
 
   /** Adds files that are being sent. */
@@ -225,11 +255,16 @@ public record Outbox(
   public Outbox uploading(String id, String names, long sent, long size, String waitingFor) {
     return uploads(
         uploads.stream()
-            .map(u -> u.id().equals(id) ? u.at(names, sent, size, waitingFor) : u)
+            .map(u -> u.id().equals(id) ? new Upload(id, names, sent, size, waitingFor) : u)
             .toList());
   }
 
-  public Outbox withoutUpload(String id) {
+  /** Completes a message with its stored files. */
+  public Outbox uploaded(String id, List<SharedFile> files) {
+    return update(id, p -> p.withFiles(files)).withoutUpload(id);
+  }
+
+  private Outbox withoutUpload(String id) {
     return uploads(uploads.stream().filter(upload -> !upload.id().equals(id)).toList());
   }
 
@@ -250,7 +285,7 @@ public record Outbox(
   }
 
   public int waiting() {
-    return pending.size() - rejected() + uploads.size();
+    return pending.size() - rejected();
   }
 
   public boolean isUnderWay(Pending p) {

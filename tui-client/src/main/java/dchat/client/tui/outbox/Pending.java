@@ -1,8 +1,10 @@
 package dchat.client.tui.outbox;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -82,6 +84,21 @@ public record Pending(
   public Pending withoutConversationId() {
     return command instanceof Command.Say say
         ? command(say.to(say.conversation(), OptionalLong.empty()))
+        : this;
+  }
+
+  Pending withFiles(List<SharedFile> files) {
+    return command instanceof Command.Say say
+        ? command(
+            new Command.Say(
+                say.id(),
+                say.user(),
+                say.conversation(),
+                say.text(),
+                say.replyTo(),
+                files,
+                say.thread(),
+                say.conversationId()))
         : this;
   }
 

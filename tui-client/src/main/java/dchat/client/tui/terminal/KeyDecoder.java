@@ -32,7 +32,8 @@ final class KeyDecoder {
   private final StringBuilder typed = new StringBuilder();
   private byte[] rest = {};
   private boolean pasting;
-  private boolean clicked;
+  private boolean wantsMouse;
+  private Key.Pointer pressedAt = new Key.Pointer(0, 0);
 
   /** Decodes bytes, together with earlier ones that were incomplete. */
   List<Msg> feed(byte[] bytes, int length) {
@@ -47,10 +48,13 @@ final class KeyDecoder {
     return rest.length > 0;
   }
 
-  /** Returns whether a mouse button was pressed since the last call. */
-  boolean hasClicked() {
-    boolean was = clicked;
-    clicked = false;
+  /**
+   * Returns whether the reader has dragged, or used another button than the left, since the last
+   * call.
+   */
+  boolean wantsMouse() {
+    boolean was = wantsMouse;
+    wantsMouse = false;
     return was;
   }
 
@@ -86,14 +90,17 @@ final class KeyDecoder {
     }
     if (matching == PASTE_ENDS.length) {
       pasting = false;
-      messages.add(new Msg.Pasted(Sanitizer.sendable(pasted.toString(StandardCharsets.UTF_8))));
+      messages.add(
+          pasted.size() > LONGEST_PASTE_BYTES
+              ? new Msg.Told("can't paste more than 1 MiB; /upload sends a file", true)
+              : new Msg.Pasted(Sanitizer.sendable(pasted.toString(StandardCharsets.UTF_8))));
       pasted.reset();
       return matching;
     }
     if (matching > 0 && at + matching == bytes.length) {
       return 0;
     }
-    if (pasted.size() < LONGEST_PASTE_BYTES) {
+    if (pasted.size() <= LONGEST_PASTE_BYTES) {
       pasted.write(bytes[at]);
     }
     return 1;
@@ -246,7 +253,7 @@ final class KeyDecoder {
     } else if (parameters.isEmpty() && (last == 'I' || last == 'O')) {
       messages.add(new Msg.Focused(last == 'I'));
     } else if (parameters.startsWith("<")) {
-      mouse(number(parameters.substring(1), 0).orElse(0) & ~MOUSE_MODIFIERS, last == 'M');
+      mouse(parameters.substring(1), last == 'M');
     } else if (last == '~' && first == PASTE_BEGINS) {
       pasting = true;
     } else if (last == '~') {
@@ -258,11 +265,22 @@ final class KeyDecoder {
     }
   }
 
-  private void mouse(int button, boolean pressed) {
+  private void mouse(String parameters, boolean pressed) {
+    int button = number(parameters, 0).orElse(0) & ~MOUSE_MODIFIERS;
+    int column = number(parameters, 1).orElse(1) - 1;
+    int row = number(parameters, 2).orElse(1) - 1;
     if (button == WHEEL_UP || button == WHEEL_DOWN) {
-      press(button == WHEEL_UP ? Key.Name.WHEEL_UP : Key.Name.WHEEL_DOWN, false, false);
+      Key.Name name = button == WHEEL_UP ? Key.Name.WHEEL_UP : Key.Name.WHEEL_DOWN;
+      messages.add(new Msg.Pressed(Key.mouse(name, column, row)));
     } else if (pressed) {
-      clicked = true;
+      pressedAt = new Key.Pointer(column, row);
+    } else if (button == 0
+        && row == pressedAt.row()
+        && Math.abs(column - pressedAt.column()) <= 1) {
+      messages.add(new Msg.Pressed(Key.mouse(Key.Name.CLICK, column, row)));
+    } else {
+      // Touchpads report sideways scrolling as higher buttons.
+      wantsMouse |= button < WHEEL_UP;
     }
   }
 

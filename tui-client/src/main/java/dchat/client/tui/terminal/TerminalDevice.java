@@ -192,7 +192,7 @@ public final class TerminalDevice implements AutoCloseable {
   }
 
   /**
-   * Switches mouse reports off after a click, because terminals allow selecting text only without
+   * Switches mouse reports off after a drag, because terminals allow selecting text only without
    * them. The next key switches them on again.
    */
   private synchronized void select(boolean now) throws IOException {
@@ -211,7 +211,7 @@ public final class TerminalDevice implements AutoCloseable {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
         List<Msg> messages = decoder.feed(buffer, n);
         messages.stream().map(msg -> checkFocus(msg, System.getenv())).forEach(events);
-        if (decoder.hasClicked()) {
+        if (decoder.wantsMouse()) {
           select(true);
         } else if (!messages.isEmpty()) {
           select(false);

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -44,8 +45,8 @@ public record Emoji(String emoji, List<String> names) {
   }
 
   /** Writes emoji for their names between colons, but not in code and addresses. */
-  public static String written(String text) {
-    return written(text, Emoji::withEmoji);
+  public static String writtenExcept(String text, Predicate<String> isLiteral) {
+    return written(text, words -> withEmoji(words, isLiteral));
   }
 
   /**
@@ -57,7 +58,7 @@ public record Emoji(String emoji, List<String> names) {
         .collect(Collectors.joining());
   }
 
-  private static String withEmoji(String words) {
+  private static String withEmoji(String words, Predicate<String> isLiteral) {
     return NAMED
         .matcher(words)
         .replaceAll(
@@ -65,6 +66,7 @@ public record Emoji(String emoji, List<String> names) {
                 all().stream()
                     .filter(emoji -> emoji.names.contains(found.group(1)))
                     .findFirst()
+                    .filter(emoji -> !isLiteral.test(found.group()))
                     .map(Emoji::emoji)
                     .orElse(found.group()));
   }

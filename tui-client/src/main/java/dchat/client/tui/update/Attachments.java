@@ -14,7 +14,6 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Upload;
-import dchat.client.tui.text.Emoji;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -36,7 +35,7 @@ final class Attachments {
   static Step upload(Model model, String id, String typed) {
     Optional<MatchResult> dashes = beforeCaption(typed);
     String files = dashes.map(at -> typed.substring(0, at.start())).orElse(typed).strip();
-    String caption = dashes.map(at -> Emoji.written(typed.substring(at.end()).strip())).orElse("");
+    String caption = dashes.map(at -> typed.substring(at.end()).strip()).orElse("");
     return files.isEmpty()
         ? Step.of(model.error("add a file: /upload ~/log.txt -- a caption, if you like"))
         : begin(model, id, caption, files, new Cmd.Upload(id, files));
@@ -76,29 +75,19 @@ final class Attachments {
         model.identity() instanceof Identity.Member
             ? DirectMessages.obstacle(model, conversation)
             : Optional.of("sign in to send files: /login");
-    return obstacle
-        .map(why -> Step.of(model.error(why)))
-        .orElseGet(
-            () ->
-                Step.of(
-                    model
-                        .pane(model.pane().alsoInRoom(false))
-                        .outbox(
-                            model
-                                .outbox()
-                                .uploading(
-                                    new Upload(
-                                        id,
-                                        model.me().orElse(""),
-                                        conversation,
-                                        model.chat().currentRoom().permanentId(),
-                                        model.pane().thread(),
-                                        caption,
-                                        names,
-                                        0,
-                                        0,
-                                        ""))),
-                    command));
+    if (obstacle.isPresent()) {
+      return Step.of(model.error(obstacle.get()));
+    }
+    Optional<String> quoted =
+        model
+            .pane()
+            .about()
+            .filter(about -> about.act() == Mode.Act.REPLY)
+            .map(about -> about.line().id());
+    Model uploading =
+        Moves.await(quoted.isPresent() ? Prompts.withoutAbout(model) : model, id)
+            .outbox(model.outbox().uploading(new Upload(id, names, 0, 0, "")));
+    return Outgoing.sayHere(uploading, id, caption, quoted).then(m -> Step.of(m, command));
   }
 
   static Model onProgress(Model model, Msg.Uploading progress) {
@@ -115,31 +104,30 @@ final class Attachments {
 
   /** Sends the message of stored files. */
   static Step onUploaded(Model model, Msg.Uploaded uploaded) {
-    Optional<Upload> upload = model.outbox().upload(uploaded.id());
-    Model without = model.outbox(model.outbox().withoutUpload(uploaded.id()));
-    if (upload.isEmpty()) {
-      return Step.of(without);
-    }
-    String user = upload.get().user();
-    return model.me().equals(Optional.of(user))
-        ? Outgoing.add(
-            without,
-            new Command.Say(
-                uploaded.id(),
-                user,
-                upload.get().conversation(),
-                upload.get().caption(),
-                Optional.empty(),
-                uploaded.files(),
-                upload.get().thread(),
-                upload.get().conversationId()))
-        : Step.of(without.error(upload.get().names() + " wasn't sent, because " + user + " left"));
+    String id = uploaded.id();
+    return model.outbox().find(id).isPresent()
+        ? Outgoing.pump(model.outbox(model.outbox().uploaded(id, uploaded.files())))
+        : onFailed(model, id, "an upload wasn't posted, because its sender has left");
   }
 
-  /** Says why files weren't sent, unless the reader has dropped them. */
-  static Model onFailed(Model model, String id, String reason) {
-    boolean waits = model.outbox().upload(id).isPresent();
-    return waits ? model.outbox(model.outbox().withoutUpload(id)).error(reason) : model;
+  /** Says why files weren't sent, unless the reader has dropped them. Later messages go ahead. */
+  static Step onFailed(Model model, String id, String reason) {
+    return model.outbox().upload(id).isEmpty()
+        ? Step.of(model)
+        : Outgoing.pump(
+            quotingAgain(model, id).outbox(model.outbox().givenUp(id)).settled(id).error(reason));
+  }
+
+  /** Restores the quote for another attempt, unless the reader has moved on. */
+  private static Model quotingAgain(Model model, String id) {
+    return model
+        .outbox()
+        .find(id)
+        .filter(failed -> Moves.isAwaited(model, id))
+        .flatMap(failed -> ((Command.Say) failed.command()).replyTo())
+        .flatMap(model.chat().shown()::message)
+        .map(line -> Picker.write(model, Mode.Act.REPLY, line))
+        .orElse(model);
   }
 
   /** {@code /save}: saves a message's files, or the one with this name. */

@@ -11,7 +11,6 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.text.Emoji;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -125,7 +124,7 @@ final class DirectMessages {
     Model told = isElsewhere ? model.note("sending to " + conversation.label()) : model;
     return obstacle(model, conversation)
         .map(why -> Step.of(model.error(why)))
-        .orElseGet(() -> Outgoing.say(told, newId.get(), conversation, Emoji.written(text)));
+        .orElseGet(() -> Outgoing.say(told, newId.get(), conversation, text));
   }
 
   /** Returns the conversation with the people in a list such as {@code bob,@carl}. */

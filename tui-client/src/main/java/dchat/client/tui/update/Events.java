@@ -73,7 +73,7 @@ final class Events {
                     model.link().isNew(event.index())))
             .link(model.link().reached(event.index()))
             .outbox(model.outbox().without(event.id()))
-            .committed(event.id());
+            .settled(event.id());
     if (event.type() == ChatEvent.Type.ROOM_DELETE) {
       after =
           after.outbox(
@@ -82,6 +82,13 @@ final class Events {
                   .heldBack(conversation, conversation.label() + " was closed meanwhile"));
     }
     after = Rooms.settle(model, missed(after, event), Optional.of(event));
+    after =
+        model
+            .outbox()
+            .find(event.id())
+            .flatMap(sent -> Forwarding.confirmation(model, sent.command()))
+            .map(after::note)
+            .orElse(after);
     if (own && event.type() == ChatEvent.Type.ROOM_ADD) {
       after = Rooms.created(after, event.id(), conversation);
     }

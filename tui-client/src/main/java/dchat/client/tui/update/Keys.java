@@ -16,8 +16,8 @@ import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
-import dchat.client.tui.text.Emoji;
 import dchat.client.tui.text.TextSplitter;
+import dchat.client.tui.view.InputLine;
 import dchat.client.tui.view.Timeline;
 import dchat.client.unicode.Sanitizer;
 import java.util.Optional;
@@ -41,6 +41,7 @@ public final class Keys {
   private final Prompts prompts;
   private final Picker picker;
   private final ListKeys lists;
+  private final Mouse mouse;
   private final Supplier<String> newId;
 
   Keys(
@@ -52,6 +53,7 @@ public final class Keys {
     this.picker = picker;
     this.lists = new ListKeys(timeline, picker, newId);
     this.scrolling = new Scrolling(timeline, picker);
+    this.mouse = new Mouse(scrolling, picker);
     this.commands = commands;
     this.prompts = new Prompts(new RoomCommands(newId), signingIn, picker, newId);
     this.newId = newId;
@@ -74,9 +76,11 @@ public final class Keys {
       return Step.of(model, new Cmd.Suspend());
     }
     boolean isWheel = key.name() == Key.Name.WHEEL_UP || key.name() == Key.Name.WHEEL_DOWN;
+    if (key.name() == Key.Name.CLICK) {
+      return key.pointer().map(at -> mouse.click(model, at)).orElse(Step.of(model));
+    }
     if (isWheel && !model.pane().mode().isPage()) {
-      return Step.of(
-          scrolling.scroll(model, key.name() == Key.Name.WHEEL_UP ? WHEEL_ROWS : -WHEEL_ROWS));
+      return Step.of(mouse.wheel(model, key));
     }
     Mode mode = model.pane().mode();
     if (leadsOn(model, key)
@@ -127,7 +131,7 @@ public final class Keys {
       return Step.of(Prompts.pasted(before, asking, text));
     }
     String stripped = text.stripTrailing();
-    if (stripped.isEmpty()) {
+    if (stripped.isEmpty() && !(before.pane().mode() instanceof Mode.Typing)) {
       return Step.of(before);
     }
     if (before.pane().mode() instanceof Mode.Choosing list) {
@@ -151,13 +155,11 @@ public final class Keys {
       return Step.of(edit(model, model.pane().editor().insert(Sanitizer.line(stripped))));
     }
     if (large && mode instanceof Mode.Typing && model.pane().about().isEmpty()) {
-      boolean asFile =
-          TextSplitter.isTooLong(stripped) && model.identity() instanceof Identity.Member;
+      boolean asFile = TextSplitter.isTooLong(text) && model.identity() instanceof Identity.Member;
       return Step.of(
-          Prompts.ask(
-              model, asFile ? new Question.AsFile(stripped) : new Question.Paste(stripped)));
+          Prompts.ask(model, asFile ? new Question.AsFile(text) : new Question.Paste(text)));
     }
-    Editor longer = model.pane().editor().insert(stripped);
+    Editor longer = model.pane().editor().paste(mode instanceof Mode.Typing ? text : stripped);
     return Step.of(
         longer == model.pane().editor()
             ? model.error("the pasted text is too long")
@@ -178,16 +180,15 @@ public final class Keys {
       case BACK_TAB -> tab(model, -1);
       case UP ->
           Step.of(
-              pane.editor()
-                  .toLine(-1)
+              InputLine.toRow(model, -1)
                   .map(moved -> edit(model, moved))
-                  .orElseGet(() -> history(model, pane.history().back(pane.editor().text()))));
+                  .orElseGet(() -> history(model, pane.history().back(pane.editor().withEmoji()))));
       case DOWN ->
           Step.of(
-              pane.editor()
-                  .toLine(1)
+              InputLine.toRow(model, 1)
                   .map(moved -> edit(model, moved))
-                  .orElseGet(() -> history(model, pane.history().forward(pane.editor().text()))));
+                  .orElseGet(
+                      () -> history(model, pane.history().forward(pane.editor().withEmoji()))));
       case PAGE_UP -> Step.of(scrolling.scroll(model, scrolling.page(model)));
       case PAGE_DOWN -> Step.of(scrolling.scroll(model, -scrolling.page(model)));
       case HOME -> Step.of(pane.editor().isEmpty() ? scrolling.toStart(model) : edited(model, key));
@@ -205,7 +206,7 @@ public final class Keys {
                   ? ThreadPanes.close(model)
                   : toNow(Prompts.withoutAbout(model)));
       case CHAR, BACKSPACE, DELETE, LEFT, RIGHT -> Step.of(edited(model, key));
-      case WHEEL_UP, WHEEL_DOWN -> Step.of(model);
+      case WHEEL_UP, WHEEL_DOWN, CLICK -> Step.of(model);
     };
   }
 
@@ -254,6 +255,7 @@ public final class Keys {
     return switch (key.text()) {
       case "a" -> ReadCommands.next(model, picker);
       case "s" -> Step.of(ThreadPanes.toggleAlso(model));
+      case "/" -> Lists.search(model, "");
       case "u" -> Step.of(ReadCommands.more(model));
       case "+", "=" -> Step.of(RoomListKeys.askForRoom(model));
       case "-" -> RoomCommands.askToDelete(model, model.chat().current().key());
@@ -267,7 +269,8 @@ public final class Keys {
   }
 
   private Step enter(Model model) {
-    String text = model.pane().editor().text();
+    Editor input = model.pane().editor().withoutFinalBreaks();
+    String text = input.withEmoji();
     if (text.isBlank()) {
       return Step.of(toNow(edit(model, model.pane().editor().cleared())));
     }
@@ -285,26 +288,22 @@ public final class Keys {
     if (TextSplitter.isTooLong(text)
         && about.isEmpty()
         && model.identity() instanceof Identity.Member) {
-      return Step.of(Prompts.ask(model, new Question.AsFile(Slash.message(text))));
+      return Step.of(Prompts.ask(model, new Question.AsFile(model.pane().editor().text())));
     }
     return about
-        .map(
-            message ->
-                picker.send(model, message, Emoji.written(edits ? text : Slash.message(text))))
+        .map(message -> picker.send(model, message, edits ? text : input.message()))
         .orElseGet(
             () ->
                 Outgoing.sayHere(
-                    posting(taken(model, text)),
-                    newId.get(),
-                    Emoji.written(Slash.message(text)),
-                    Optional.empty()));
+                    posting(taken(model, text)), newId.get(), input.message(), Optional.empty()));
   }
 
   private Step command(Model model, String text) {
     // A command doesn't take the reader away from unread messages, or from the one it acts on.
     boolean stays =
         model.chat().shown().reading().hasNews()
-            || SlashCommands.actsOnMessage(text) && picker.highlighted(model).isPresent();
+            || SlashCommands.actsOnMessage(text)
+                && (picker.highlighted(model).isPresent() || picker.isScrolledBack(model));
     Model cleared = stays ? taken(model, text) : toNow(taken(model, text));
     return commands
         .run(cleared, text)

@@ -19,6 +19,7 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.ListPage;
 import dchat.client.tui.view.Timeline;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -69,9 +70,13 @@ record ListKeys(Timeline timeline, Picker picker, Supplier<String> newId) {
     }
     if (list.source() instanceof Source.Forward what
         && choices.chosen().get() instanceof Entry.Chatting to) {
-      return MessageLinks.forward(Prompts.back(model), what, to.id(), newId.get());
+      return Forwarding.forward(Prompts.back(model), what, to.id(), newId.get());
     }
-    Step there = go(Prompts.back(model), choices.chosen().get(), picker);
+    Model left =
+        list.source() instanceof Source.Search
+            ? model.ui(model.ui().search(Optional.of(list)))
+            : model;
+    Step there = go(Prompts.back(left), choices.chosen().get(), picker);
     return list.source().equals(new Source.Switcher(true))
         ? there.then(m -> OwnRooms.joinIfVisiting(m, m.chat().current()))
         : there;

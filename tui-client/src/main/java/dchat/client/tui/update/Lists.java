@@ -72,11 +72,48 @@ final class Lists {
     return Step.of(model.note("rooms: " + (names.isEmpty() ? "none" : String.join(" ", names))));
   }
 
+  /** {@code /search}. Without words, it returns to the result that was opened last. */
   static Step search(Model model, String words) {
+    if (words.isEmpty() && model.ui().search().isPresent()) {
+      Mode.Choosing last = model.ui().search().get();
+      return restore(show(model, Mode.Choosing.loading(last.source())), last, Optional.empty());
+    }
     return words.isEmpty()
         ? Step.of(
             model.error("add words to search for: /search red fish; " + ListPage.SEARCH_FILTERS))
         : open(model, new Source.Search(words), "");
+  }
+
+  /** Reads the pages of an earlier list again, because messages may have been deleted since. */
+  private static Step restore(Model model, Mode.Choosing last, Optional<Loaded> known) {
+    return read(
+        model,
+        last.source(),
+        known.flatMap(Loaded::older),
+        (m, page) -> {
+          if (!(m.pane().mode() instanceof Mode.Choosing list
+              && list.source().equals(last.source()))) {
+            return Step.of(m);
+          }
+          Outcome<Loaded> all = known.map(first -> page.map(first::followedBy)).orElse(page);
+          Optional<Loaded> partial =
+              all.answer()
+                  .filter(some -> some.older().isPresent() && some.pages() < last.loaded().pages());
+          return partial.isPresent()
+              ? restore(m, last, partial)
+              : Step.of(show(m, (list.filter().isEmpty() ? last : list).outcome(all)));
+        });
+  }
+
+  /** Asks again for an open list that no node has answered. */
+  static Step retry(Model model) {
+    return model.link().isConnected()
+            && model.pane().mode() instanceof Mode.Choosing list
+            && list.outcome()
+                .filter(one -> one instanceof Outcome.Unavailable || one instanceof Outcome.Unknown)
+                .isPresent()
+        ? open(model, list.source(), list.filter())
+        : Step.of(model);
   }
 
   /** {@code /activity} and {@code /threads}. With a number, they go to that entry at once. */

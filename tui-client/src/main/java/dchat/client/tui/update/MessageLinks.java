@@ -1,20 +1,15 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Library;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Line;
-import dchat.client.tui.model.Loaded;
-import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Request;
-import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.text.Emoji;
 import dchat.client.tui.text.KnownNames;
 import dchat.client.tui.text.Links;
 import dchat.client.tui.text.Paragraph;
@@ -102,30 +97,6 @@ final class MessageLinks {
       case Outcome.Failed<?> failed ->
           Step.of(model.error("can't open the message: " + failed.detail()));
     };
-  }
-
-  /** {@code /forward}: asks where to. */
-  static Model offer(Model model, String comment, Picker picker) {
-    return picker
-        .target(model, "")
-        .map(line -> offer(model, line, comment))
-        .orElseGet(() -> model.error("there is no message here to forward"));
-  }
-
-  static Model offer(Model model, Line line, String comment) {
-    return Lists.show(model, Mode.Choosing.of(new Source.Forward(line, comment), Loaded.NONE));
-  }
-
-  /** Posts only the link, so the text never reaches anybody who can't read the original. */
-  static Step forward(Model model, Source.Forward what, ConversationId to, String id) {
-    Optional<String> obstacle = DirectMessages.obstacle(model, to);
-    String comment = what.comment().isEmpty() ? "" : Emoji.written(what.comment()) + "\n";
-    return obstacle.isPresent()
-        ? Step.of(model.error("not forwarded: " + obstacle.get()))
-        : Actions.send(
-            model.note("forwarding to " + to.label()),
-            new Request.LinkTo(what.line().index()),
-            (m, link) -> Outgoing.say(m, id, to, comment + link));
   }
 
   /** {@code /link}. */

@@ -61,12 +61,14 @@ public final class Outgoing {
             .in(pane.thread()));
   }
 
-  private static Step say(Model model, Command.Say say) {
+  static Step say(Model model, Command.Say say) {
     ConversationId conversation = say.conversation();
     Model there = conversation.isDirect() ? model.chat(model.chat().withRoom(conversation)) : model;
     return add(
         Statuses.written(there, conversation, say.text()),
-        say.to(conversation, model.chat().permanentId(conversation)));
+        say.conversationId().isPresent()
+            ? say
+            : say.to(conversation, model.chat().permanentId(conversation)));
   }
 
   static Step add(Model model, Command command) {
@@ -144,7 +146,7 @@ public final class Outgoing {
     if (pending.isEmpty()) {
       // The event arrived before the answer, the reader has dropped the message, or has left.
       Model known =
-          answered.outcome() instanceof Outcome.Done ? model.committed(answered.id()) : model;
+          answered.outcome() instanceof Outcome.Done ? model.settled(answered.id()) : model;
       return pump(known.outbox(known.outbox().without(answered.id())));
     }
     Command command = pending.get().command();
@@ -203,6 +205,10 @@ public final class Outgoing {
             say.id(),
             details(model, say));
     Model shown = model.chat(EventChanges.own(model.chat(), conversation, line));
+    Optional<String> forwarded = Forwarding.confirmation(model, say);
+    if (forwarded.isPresent()) {
+      return shown.note(forwarded.get());
+    }
     return conversation.isDirect() && !conversation.equals(model.chat().current())
         ? shown.note("to " + conversation.label() + ": " + start(say.shown()))
         : shown;

@@ -34,21 +34,26 @@ final class Picker {
 
   private final Timeline timeline;
   private final Supplier<String> newId;
+  private final boolean hasScreen;
 
-  Picker(Timeline timeline, Supplier<String> newId) {
+  Picker(Timeline timeline, Supplier<String> newId, boolean hasScreen) {
+    this.hasScreen = hasScreen;
     this.timeline = timeline;
     this.newId = newId;
   }
 
   /**
    * Chooses the message that a key or command acts on: the highlighted one while it is on the
-   * screen, otherwise the last in the given order.
+   * screen, otherwise the last in the given order. While the pane is scrolled back, those on the
+   * screen are preferred.
    */
   Optional<Line> target(Model model, Predicate<Line> eligible, Comparator<Line> order) {
     List<Line> candidates = messages(model).stream().filter(eligible).toList();
+    List<Line> shown = isScrolledBack(model) ? Viewport.of(timeline, model).shown() : List.of();
+    Comparator<Line> visible = Comparator.comparing(shown::contains);
     return highlighted(model)
         .filter(candidates::contains)
-        .or(() -> candidates.stream().max(order.thenComparing(Line::index)));
+        .or(() -> candidates.stream().max(visible.thenComparing(order).thenComparing(Line::index)));
   }
 
   /** Chooses among the messages that aren't deleted, falling back to the newest. */
@@ -61,6 +66,10 @@ final class Picker {
   Optional<Line> target(Model model, String name) {
     String author = DirectMessages.bare(name);
     return target(model, line -> author.isEmpty() || author.equalsIgnoreCase(line.user()));
+  }
+
+  boolean isScrolledBack(Model model) {
+    return hasScreen && model.pane().anchor().isPresent();
   }
 
   Optional<Line> highlighted(Model model) {
@@ -178,7 +187,7 @@ final class Picker {
               : Attachments.save(Prompts.back(model), line, true);
       case "g" -> MessageLinks.openIn(Prompts.back(model), line, this);
       case "l" -> Step.of(Prompts.back(model), new Cmd.CopyLink(line.index()));
-      case "f" -> Step.of(MessageLinks.offer(Prompts.back(model), line, ""));
+      case "f" -> Step.of(Forwarding.offer(Prompts.back(model), line, ""));
       case "u" -> ReadCommands.markUnread(Prompts.back(model), line);
       case "b" -> SavedMessages.save(Prompts.back(model), line);
       case "m" -> Step.of(write(model, Mode.Act.REMINDER, line));

@@ -111,13 +111,13 @@ final class Prompts {
     if (key.name() != Key.Name.ENTER && !isLeaving(key)) {
       return Step.of(Keys.edited(model, key));
     }
-    String typed = model.pane().editor().text();
+    String typed = model.pane().editor().withEmoji();
     Model typing = back(model);
     return switch (question.answer(typed)) {
       case YES -> isLeaving(key) ? Step.of(refused(typing, question)) : agreed(typing, question);
-      case NO -> Step.of(isLeaving(key) ? refused(typing, question) : declined(typing, question));
+      case NO -> isLeaving(key) ? Step.of(refused(typing, question)) : declined(typing, question);
       case NEITHER ->
-          Step.of(refused(Keys.edit(typing, typing.pane().editor().insert(typed)), question));
+          Step.of(refused(Keys.edit(typing, typing.pane().editor().paste(typed)), question));
     };
   }
 
@@ -132,6 +132,7 @@ final class Prompts {
       case Question.Notify(String id, String warning) -> Audiences.agreed(model, id);
       case Question.Open(List<String> targets, int at) ->
           MessageLinks.follow(model, targets.get(at), picker);
+      case Question.Copy(var line, var comment) -> Forwarding.copy(model, line, comment);
       case Question.Paste(String text) -> insert(model, text);
       case Question.AsFile(String text) -> sendAsFile(model, text);
       case Question.SendUnencrypted(Cmd command, String node) ->
@@ -142,11 +143,13 @@ final class Prompts {
     };
   }
 
-  private static Model declined(Model model, Question question) {
-    return question instanceof Question.Open(List<String> targets, int at)
-            && at + 1 < targets.size()
-        ? ask(model, new Question.Open(targets, at + 1))
-        : refused(model, question);
+  private static Step declined(Model model, Question question) {
+    return switch (question) {
+      case Question.Copy(var line, var comment) -> Forwarding.link(model, line, comment);
+      case Question.Open(List<String> targets, int at) when at + 1 < targets.size() ->
+          Step.of(ask(model, new Question.Open(targets, at + 1)));
+      default -> Step.of(refused(model, question));
+    };
   }
 
   private static Model refused(Model model, Question question) {
@@ -158,6 +161,7 @@ final class Prompts {
       case Question.SendUnencrypted s -> model.note("the password was not sent");
       case Question.GoOn(ApiAction<?> change) -> model.note("nothing was changed");
       case Question.Notify(String id, String warning) -> Audiences.refused(model, id);
+      case Question.Copy c -> model.note("not forwarded");
       case Question.Open o -> model;
       case Question.TakeBack t -> model;
       case Question.Paste p -> model;
@@ -181,7 +185,7 @@ final class Prompts {
   private Step sendAsFile(Model typing, String text) {
     Editor typed = typing.pane().editor();
     Model cleared =
-        Slash.message(typed.text()).equals(text)
+        typed.text().equals(text)
             ? typing.pane(typing.pane().history(remembering(typing, typed)).editor(typed.cleared()))
             : typing;
     return Attachments.sendAsFile(cleared, newId.get(), text);
@@ -193,12 +197,12 @@ final class Prompts {
    */
   private Step insert(Model typing, String text) {
     if (text.length() <= TextSplitter.LONGEST_MESSAGE) {
-      return Step.of(Keys.edit(typing, typing.pane().editor().insert(text)));
+      return Step.of(Keys.edit(typing, typing.pane().editor().paste(text)));
     }
     ConversationId conversation = typing.chat().current();
     Optional<String> obstacle = DirectMessages.obstacle(typing, conversation);
     if (obstacle.isPresent()) {
-      return Step.of(Keys.edit(typing, typing.pane().editor().insert(text)).error(obstacle.get()));
+      return Step.of(Keys.edit(typing, typing.pane().editor().paste(text)).error(obstacle.get()));
     }
     Step step = Step.of(typing);
     for (String portion : TextSplitter.of(text)) {
@@ -295,7 +299,7 @@ final class Prompts {
   /** Returns the history with a text that is about to leave the input. */
   static History remembering(Model model, Editor typed) {
     History history = model.pane().history();
-    return typed.text().isBlank() ? history : history.add(typed.text());
+    return typed.text().isBlank() ? history : history.add(typed.withEmoji());
   }
 
   /** Returns to the draft. */

@@ -47,7 +47,8 @@ final class QuoteLookup {
   }
 
   private static Step fetch(Model model, MessageLink link) {
-    Quote loading = new Quote(model.chat().quotes().get(link).original(), model.now(), true);
+    Quote old = model.chat().quotes().get(link);
+    Quote loading = new Quote(old.original(), model.now(), true, old.isRefused());
     return Step.of(
         with(model, link, loading),
         new Cmd.Query<>(
@@ -67,8 +68,8 @@ final class QuoteLookup {
     Quote quote =
         found.isPresent()
                 || outcome instanceof Outcome.Rejected && !outcome.isRejected(Library.FOREIGN_LINK)
-            ? new Quote(found, model.now().plus(REFRESH), false)
-            : new Quote(old.original(), model.now().plus(RETRY), false);
+            ? new Quote(found, model.now().plus(REFRESH), false, found.isEmpty())
+            : new Quote(old.original(), model.now().plus(RETRY), false, old.isRefused());
     for (ChatEvent event : later.get()) {
       quote = quote.after(event);
     }

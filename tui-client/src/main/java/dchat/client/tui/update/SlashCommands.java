@@ -15,7 +15,6 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Usage;
-import dchat.client.tui.text.Emoji;
 import dchat.client.tui.view.Timeline;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -133,7 +132,7 @@ final class SlashCommands {
     add("/members", "who is in this room; * marks who is online", inRoom(member(People::members)));
     add("/whois [NAME]", "show someone's account, role, status and groups", People::whois);
     add("/users PREFIX", "find registered names", DirectMessages::find);
-    add("/search WORDS", "find messages; also from: in: has:file on:", Lists::search);
+    add("/search [WORDS]", "find messages; also from: in: has:file on:", Lists::search);
     add(
         "/upload FILE [-- TEXT]",
         "send files, with a caption",
@@ -157,8 +156,8 @@ final class SlashCommands {
         (m, a) -> MessageLinks.copy(m, a, picker));
     add(
         "/forward [COMMENT]",
-        "post that link in another conversation",
-        local((m, a) -> MessageLinks.offer(m, a, picker)));
+        "forward that message to another conversation",
+        local((m, a) -> Forwarding.offer(m, a, picker)));
     add(
         "/saved [add or remove]",
         "list the messages saved for later",
@@ -172,6 +171,7 @@ final class SlashCommands {
         "delete your highlighted or last message",
         inRoom((m, a) -> directs.askToTakeBack(m, picker)));
     add("/retry [all]", "send a rejected message again", Waiting::retry);
+    add("/now", "send messages without waiting for an upload", (m, a) -> Waiting.now(m));
     add("/edit", "edit a waiting message", (m, a) -> Waiting.edit(m, picker));
     add("/drop [all]", "discard a waiting message", Waiting::drop);
   }
@@ -401,10 +401,7 @@ final class SlashCommands {
         .orElseGet(
             () ->
                 Outgoing.sayHere(
-                    model,
-                    newId.get(),
-                    Timeline.action(model.me(), Emoji.written(what)),
-                    Optional.empty()));
+                    model, newId.get(), Timeline.action(model.me(), what), Optional.empty()));
   }
 
   /** {@code /node}: shows the serving node, or switches to another one. */

@@ -47,6 +47,8 @@ import java.util.stream.Stream;
  * ids are passed in.
  */
 public final class Update {
+  private static final int LIST_RETRY_SECONDS = 3;
+
   private final Keys keys;
   private final Timeline timeline;
   private final ReadingPosition position;
@@ -59,16 +61,27 @@ public final class Update {
    * @param asksForPasswords whether someone can enter one when a session has ended
    */
   public Update(View view, Supplier<String> newId, boolean asksForPasswords) {
-    this(view, newId, asksForPasswords, true);
+    this(view, newId, asksForPasswords, true, true);
   }
 
   /**
+   * Creates the update of the plain chat.
+   *
    * @param isWatched whether anybody sees the screen; otherwise nothing on it counts as read
    */
   public Update(View view, Supplier<String> newId, boolean asksForPasswords, boolean isWatched) {
+    this(view, newId, asksForPasswords, isWatched, false);
+  }
+
+  private Update(
+      View view,
+      Supplier<String> newId,
+      boolean asksForPasswords,
+      boolean isWatched,
+      boolean hasScreen) {
     this.timeline = view.timeline();
     this.asksForPasswords = asksForPasswords;
-    Picker picker = new Picker(timeline, newId);
+    Picker picker = new Picker(timeline, newId, hasScreen);
     this.scrolling = new Scrolling(timeline, picker);
     this.position = new ReadingPosition(timeline, scrolling, isWatched);
     this.keys =
@@ -115,8 +128,7 @@ public final class Update {
       case Msg.Uploaded uploaded -> Attachments.onUploaded(model, uploaded);
       case Msg.PathsFound found -> Step.of(Attachments.onPaths(model, found));
       case Msg.Ended e -> Step.of(model);
-      case Msg.NotUploaded(String id, String reason) ->
-          Step.of(Attachments.onFailed(model, id, reason));
+      case Msg.NotUploaded(String id, String reason) -> Attachments.onFailed(model, id, reason);
       case Msg.Polled(Survey survey) -> onPolled(model, survey);
       case Msg.Recalled recalled -> Outgoing.onRecalled(model, recalled);
       case Msg.Keeping(Optional<String> reason) -> Step.of(Outgoing.onKeeping(model, reason));
@@ -158,6 +170,10 @@ public final class Update {
     Step step = Outgoing.pump(later).then(m -> Step.of(m, triesAgain(model, now)));
     if (now.getEpochSecond() != model.now().getEpochSecond()) {
       step = step.then(RoomLookup::checkAgain);
+    }
+    if (now.getEpochSecond() / LIST_RETRY_SECONDS
+        != model.now().getEpochSecond() / LIST_RETRY_SECONDS) {
+      step = step.then(Lists::retry);
     }
     if (!later.link().isPollDue(now, !later.outbox().isStuck(now))) {
       return step;

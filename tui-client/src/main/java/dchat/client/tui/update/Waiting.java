@@ -4,6 +4,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
 import dchat.client.api.threads.ThreadRef;
 import dchat.client.tui.input.Editor;
+import dchat.client.tui.input.Slash;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Mode;
@@ -30,23 +31,22 @@ final class Waiting {
   /** {@code /drop} drops one waiting message of this room, {@code /drop all} drops all. */
   static Step drop(Model model, String argument) {
     List<Pending> here = here(model);
-    List<Upload> uploads = uploads(model);
-    if (here.isEmpty() && uploads.isEmpty()) {
+    if (here.isEmpty()) {
       return nothing(model);
     }
     Step step = Step.of(model);
-    if (argument.equals("all") || here.isEmpty()) {
-      for (Upload upload : uploads) {
-        step = step.then(m -> giveUp(m, upload));
-      }
-    }
-    if (here.isEmpty()) {
-      return step;
-    }
     for (Pending line : argument.equals("all") ? here : List.of(next(here))) {
       step = step.then(m -> giveUp(m, line));
     }
     return step.then(Outgoing::pump);
+  }
+
+  /** {@code /now} sends the messages that wait for an upload in this conversation. */
+  static Step now(Model model) {
+    Outbox passed = model.outbox().uploadsLast(model.chat().current());
+    return passed.equals(model.outbox())
+        ? Step.of(model.note("no message is waiting for an upload here"))
+        : Outgoing.pump(model.outbox(passed));
   }
 
   /** {@code /retry} sends the last rejected message again, and {@code /retry all} all of them. */
@@ -66,7 +66,10 @@ final class Waiting {
 
   /** {@code /edit} puts a waiting message of this room back into the input. */
   static Step edit(Model model, Picker picker) {
-    List<Pending> here = here(model).stream().filter(p -> text(p.command()).isPresent()).toList();
+    List<Pending> here =
+        here(model).stream()
+            .filter(p -> text(p.command()).isPresent() && !model.outbox().isUploading(p))
+            .toList();
     if (here.isEmpty()) {
       return nothing(model);
     }
@@ -113,7 +116,7 @@ final class Waiting {
     return switch (command) {
       case Command.Say say when say.replyTo().isPresent() -> {
         String answered = say.conversation().path(say.replyTo().get());
-        yield about(model, say, Mode.Act.REPLY, answered, typed(say.text()))
+        yield about(model, say, Mode.Act.REPLY, answered, Slash.escaped(say.text()))
             .or(
                 () ->
                     say.thread().isEmpty() && mayBeLoaded(model, say.conversation())
@@ -121,20 +124,20 @@ final class Waiting {
                         : plain(say));
       }
       case Command.Change change when change.body().containsKey("text") ->
-          about(model, change, Mode.Act.EDIT, change.path(), change.body().get("text"));
+          about(model, change, Mode.Act.EDIT, change.path(), Editor.of(change.body().get("text")));
       default -> plain(command);
     };
   }
 
   private static Optional<Draft> plain(Command command) {
-    return text(command).map(typed -> Draft.of(Editor.of(typed)));
+    return text(command).map(Draft::of);
   }
 
   /**
    * @param path of the earlier message in the HTTP API
    */
   private static Optional<Draft> about(
-      Model model, Command command, Mode.Act act, String path, String text) {
+      Model model, Command command, Mode.Act act, String path, Editor text) {
     ConversationId conversation = command.conversation();
     return Stream.of(OutboxRows.place(model, command), Place.of(conversation))
         .flatMap(place -> model.chat().find(place).stream())
@@ -142,7 +145,7 @@ final class Waiting {
         .filter(line -> line.isSaid() && conversation.path(line.id()).equals(path))
         .findFirst()
         .map(line -> new Mode.About(act, line, Editor.EMPTY))
-        .map(about -> new Draft(Editor.of(text), Optional.of(about)));
+        .map(about -> new Draft(text, Optional.of(about)));
   }
 
   /** Returns whether a message that isn't here may still exist. */
@@ -172,20 +175,13 @@ final class Waiting {
   private static Step giveUp(Model model, Pending line) {
     boolean underWay = model.outbox().isUnderWay(line);
     Model without = model.outbox(model.outbox().givenUp(line.id()));
+    Optional<Upload> upload = model.outbox().upload(line.id());
+    if (upload.isPresent()) {
+      return Step.of(
+          without.note("not sent: " + upload.get().names()), new Cmd.Withdraw(line.id()));
+    }
     Model told = underWay || line.mayBeCommitted() ? without.warning(MAY_BE_SENT) : without;
     return underWay ? Step.of(told, new Cmd.Withdraw(line.id())) : Step.of(told);
-  }
-
-  private static Step giveUp(Model model, Upload upload) {
-    return Step.of(
-        model.outbox(model.outbox().withoutUpload(upload.id())).note("not sent: " + upload.names()),
-        new Cmd.Withdraw(upload.id()));
-  }
-
-  private static List<Upload> uploads(Model model) {
-    return model.outbox().uploads().stream()
-        .filter(upload -> OutboxRows.belongsHere(model, upload))
-        .toList();
   }
 
   private static List<Pending> here(Model model) {
@@ -211,20 +207,19 @@ final class Waiting {
   }
 
   /** Returns what was typed for a command, or empty if it can't be edited. */
-  private static Optional<String> text(Command command) {
+  private static Optional<Editor> text(Command command) {
     return switch (command) {
       case Command.Say say ->
-          say.files().isEmpty() ? Optional.of(typed(say.text())) : Optional.empty();
-      case Command.AddRoom add -> Optional.of("/create " + add.conversation().name());
+          say.files().isEmpty() ? Optional.of(Slash.escaped(say.text())) : Optional.empty();
+      case Command.AddRoom add -> Optional.of(Editor.of("/create " + add.conversation().name()));
       case Command.Change change ->
           Optional.ofNullable(change.body().get("text"))
-              .map(Waiting::typed)
-              .or(() -> Optional.of(change.shown()).filter(shown -> shown.startsWith("/")));
+              .map(Slash::escaped)
+              .or(
+                  () ->
+                      Optional.of(change.shown())
+                          .filter(shown -> shown.startsWith("/"))
+                          .map(Editor::of));
     };
-  }
-
-  /** Returns what was typed for a message: one that begins with a slash was typed with two. */
-  private static String typed(String message) {
-    return message.startsWith("/") ? "/" + message : message;
   }
 }

@@ -15,16 +15,12 @@ import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The last row of the screen: the prompt and the input. */
+/** The last rows of the screen: the prompt and the input. */
 public final class InputLine {
-  /** Shown instead of line breaks and tabs in a single row. */
-  private static final String BREAK = "\u21b5";
-
-  private static final String TAB = "\u2192";
-
   /** A long prompt leaves this many columns for the input. */
   private static final int LEAST_INPUT = 10;
 
@@ -71,64 +67,39 @@ public final class InputLine {
       drawHint(canvas, InputHint.of(model), row, start + 2, area.end() - 1);
       return;
     }
-    if (layout.inputRows() > 1) {
-      drawLines(canvas, model.pane().editor(), area, start);
-      return;
-    }
-    int space = area.end() - start - 1;
-    List<Grapheme> clusters =
-        model.pane().editor().clusters().stream().map(InputLine::shown).toList();
-    int cursor = model.pane().editor().cursor();
-    int first = firstShown(clusters, cursor, space);
+    WrappedInput input =
+        WrappedInput.of(model.pane().editor(), area.end() - start - 1, Integer.MAX_VALUE);
+    int first = Math.max(0, input.cursorRow() - layout.inputRows() + 1);
+    int count = Math.min(layout.inputRows(), input.starts().size() - first);
     int at = start;
-    for (int i = first; i < clusters.size(); i++) {
-      String text = clusters.get(i).text();
-      boolean stands = text.equals(BREAK) || text.equals(TAB);
-      at = canvas.put(row, at, area.end(), text, stands ? Tone.QUIET : Tone.NORMAL);
+    for (int i = 0; i < count; i++) {
+      at = start;
+      for (Grapheme cluster : input.row(first + i)) {
+        Tone shade = WrappedInput.TAB.equals(cluster.text()) ? Tone.QUIET : Tone.NORMAL;
+        at = canvas.put(row + i, at, area.end(), cluster.text(), shade);
+      }
     }
-    canvas.cursor(row, start + width(clusters, first, cursor));
-    drawHint(canvas, InputHint.of(model), row, at + 2, area.end() - 1);
+    canvas.cursor(row + input.cursorRow() - first, start + input.cursorColumn());
+    drawHint(canvas, InputHint.of(model), row + count - 1, at + 2, area.end() - 1);
+  }
+
+  /** Returns the first rows of the text that is being typed. */
+  static WrappedInput wrapped(Model model, Layout layout, int maxRows) {
+    Area area = layout.isSplit() ? Area.below(layout) : new Area(layout, 0, layout.columns());
+    int columns = area.end() - area.column() - 1;
+    String prompt = fitting(prompt(model, layout), model.pane().mode(), columns);
+    return WrappedInput.of(model.pane().editor(), columns - Grapheme.width(prompt) - 1, maxRows);
+  }
+
+  /** Moves the cursor to another row of the input, or returns empty if there is none. */
+  public static Optional<Editor> toRow(Model model, int step) {
+    return wrapped(model, Layout.of(model), Integer.MAX_VALUE).moved(step);
   }
 
   private static void drawHint(Canvas canvas, String hint, int row, int from, int end) {
     if (!hint.isEmpty() && end - from >= LEAST_HINT) {
       canvas.putBefore(row, end, Grapheme.fit(hint, end - from), Tone.NOTICE);
     }
-  }
-
-  /** Draws several lines below each other, as many as there is room for. */
-  private static void drawLines(Canvas canvas, Editor editor, Area area, int start) {
-    Layout layout = area.layout();
-    int space = area.end() - start - 1;
-    int firstLine = Math.max(0, editor.cursorLine() - layout.inputRows() + 1);
-    for (int i = 0; i < layout.inputRows(); i++) {
-      int line = firstLine + i;
-      if (line == editor.lines().size()) {
-        return;
-      }
-      List<Grapheme> clusters = editor.lines().get(line).stream().map(InputLine::shown).toList();
-      boolean here = line == editor.cursorLine();
-      int first = here ? firstShown(clusters, editor.cursorInLine(), space) : 0;
-      int at = start;
-      for (Grapheme cluster : clusters.subList(first, clusters.size())) {
-        at = canvas.put(layout.inputRow() + i, at, area.end(), cluster.text(), Tone.NORMAL);
-      }
-      if (here) {
-        int column = start + width(clusters, first, editor.cursorInLine());
-        canvas.cursor(layout.inputRow() + i, column);
-      }
-    }
-  }
-
-  /** Returns a cluster as the screen can show it. An invisible one takes no columns. */
-  private static Grapheme shown(Grapheme typed) {
-    String text =
-        switch (typed.text()) {
-          case "\n" -> BREAK;
-          case "\t" -> TAB;
-          default -> Sanitizer.line(typed.text());
-        };
-    return text.equals(typed.text()) ? typed : new Grapheme(text, Grapheme.width(text));
   }
 
   private static boolean hasEditor(Mode mode) {
@@ -279,9 +250,5 @@ public final class InputLine {
       used += clusters.get(first).width();
     }
     return first;
-  }
-
-  private static int width(List<Grapheme> clusters, int from, int to) {
-    return clusters.subList(from, to).stream().mapToInt(Grapheme::width).sum();
   }
 }

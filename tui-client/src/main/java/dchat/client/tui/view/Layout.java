@@ -41,6 +41,18 @@ public record Layout(
   private static final int PEOPLE_WIDTH = 17;
 
   public static Layout of(Model model) {
+    int rows = 1;
+    for (Pane pane : model.visible()) {
+      if (pane.mode() instanceof Mode.Typing && !pane.editor().isEmpty()) {
+        Model typing = model.focus(pane.place());
+        int maxRows = model.ui().size().rows() / MOST_OF_SCREEN;
+        rows = Math.max(rows, InputLine.wrapped(typing, of(typing, 1), maxRows).starts().size());
+      }
+    }
+    return of(model, rows);
+  }
+
+  private static Layout of(Model model, int inputRows) {
     Ui ui = model.ui();
     int columns = ui.size().columns();
     boolean inThread = model.chat().panes().inThread();
@@ -50,17 +62,12 @@ public record Layout(
                 && ui.sidebars().rooms()
             ? roomsWidth(model, columns)
             : 0;
-    int lines = 1;
-    for (Pane pane : model.visible()) {
-      lines =
-          Math.max(lines, pane.mode() instanceof Mode.Typing ? pane.editor().lines().size() : 1);
-    }
     return new Layout(
         columns,
         ui.size().rows(),
         rooms,
         !hasThread && columns >= COLUMNS_FOR_PEOPLE && ui.sidebars().people() ? PEOPLE_WIDTH : 0,
-        Math.min(lines, Math.max(1, ui.size().rows() / MOST_OF_SCREEN)),
+        inputRows,
         model.isSplit() ? (columns - rooms) / 2 : inThread ? columns : 0,
         inThread);
   }
@@ -107,7 +114,7 @@ public record Layout(
   }
 
   /** Returns the column at which the thread's pane begins, with its border. */
-  int threadColumn() {
+  public int threadColumn() {
     return columns - threadWidth;
   }
 

@@ -33,15 +33,15 @@ public final class ListPage {
     this.list = list;
     choices = Choices.of(model, list);
     entries = new EntryRows(timeline, model, list, width);
-    if (list.source() instanceof Source.Forward(var line, var comment)) {
+    if (list.source() instanceof Source.Forward(var line, var comment, var privateSource)) {
       String excerpt = ThreadRows.excerpt(model, line.user(), line.text());
       notices.add(Row.of(Grapheme.fit("| " + excerpt, width), Tone.QUIET));
       comment
           .lines()
           .limit(1)
           .forEach(first -> notices.add(Row.of(Grapheme.fit(first, width), Tone.OWN)));
-      if (model.chat().current().isDirect() || model.chat().currentRoom().isPrivate()) {
-        String warning = "only members of this conversation will see the text; others see a link";
+      if (privateSource.isPresent()) {
+        String warning = "only members of its conversation can open a link to this message";
         notices.addAll(Row.wrap(List.of(), warning, Tone.WARNING, width));
       }
     }
@@ -171,7 +171,7 @@ public final class ListPage {
               Stream.of("Enter opens", tab(onlyUnread), "Delete unfollows");
           case Source.Saved() -> Stream.of("Enter opens", "Tab sets a reminder", "Delete removes");
           case Source.Directory() -> Stream.of("Enter opens", "Tab joins or leaves a public room");
-          case Source.Search any -> Stream.of("Enter opens");
+          case Source.Search any -> Stream.of("Enter opens", "Alt-/ returns here");
         };
     return Stream.concat(own, Stream.of("Esc closes"))
         .map(key -> isNarrow ? key.split(" ")[0] : key)

@@ -1,13 +1,11 @@
 package dchat.client.tui.view;
 
 import dchat.client.api.messages.Command;
-import dchat.client.api.threads.ThreadRef;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.outbox.Pending;
-import dchat.client.tui.outbox.Upload;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Sanitizer;
@@ -23,17 +21,6 @@ public final class OutboxRows {
   static List<Row> rows(Model model, int width) {
     List<Row> rows = new ArrayList<>();
     boolean explained = false;
-    for (Upload upload : model.outbox().uploads()) {
-      if (belongsHere(model, upload)) {
-        List<Row.Span> head = pendingHead(model, "...", Tone.PENDING);
-        rows.addAll(
-            Row.wrap(
-                head,
-                where(model, place(upload)) + "sending " + upload.label(),
-                Tone.PENDING,
-                width));
-      }
-    }
     for (Pending pending : model.outbox().pending()) {
       if (!belongsHere(model, pending)) {
         continue;
@@ -41,8 +28,7 @@ public final class OutboxRows {
       Tone tone = pending.isRejected() ? Tone.ERROR : Tone.PENDING;
       List<Row.Span> head = pendingHead(model, mark(model, pending), tone);
       String text =
-          Sanitizer.text(
-              where(model, place(model, pending.command())) + Timeline.text(pending.command()));
+          Sanitizer.text(where(model, place(model, pending.command())) + text(model, pending));
       rows.addAll(Row.wrap(head, text, tone, width));
       if (pending.isRejected()) {
         String why = pending.rejection().orElse("") + "  (/retry /edit /drop)";
@@ -68,7 +54,21 @@ public final class OutboxRows {
   }
 
   private static String waitingFor(Model model, Pending pending) {
-    return model.identity().maySend() ? pending.waitingFor() : "kept until you sign in";
+    if (!model.identity().maySend()) {
+      return "kept until you sign in";
+    }
+    return model.outbox().uploadAhead(pending).isPresent() && !model.outbox().isUploading(pending)
+        ? "waiting for the upload; /now sends it first"
+        : pending.waitingFor();
+  }
+
+  private static String text(Model model, Pending pending) {
+    String text = Timeline.text(pending.command());
+    return model
+        .outbox()
+        .upload(pending.id())
+        .map(upload -> (text + "\nsending " + upload.label()).strip())
+        .orElse(text);
   }
 
   static String mark(Model model, Pending pending) {
@@ -98,11 +98,6 @@ public final class OutboxRows {
   public static boolean belongsHere(Model model, Pending pending) {
     boolean isAlwaysShown = pending.isRejected() || !(pending.command() instanceof Command.Say);
     return isHere(model, place(model, pending.command()), isAlwaysShown);
-  }
-
-  /** Returns whether a pane shows the progress of files. */
-  public static boolean belongsHere(Model model, Upload upload) {
-    return isHere(model, place(upload), false);
   }
 
   private static boolean isHere(Model model, Place typed, boolean isAlwaysShown) {
@@ -135,10 +130,6 @@ public final class OutboxRows {
                                 (change.path() + "/")
                                     .startsWith(thread.conversation().path(line.id()) + "/")))
         .orElse(Place.of(command));
-  }
-
-  private static Place place(Upload upload) {
-    return new Place(upload.conversation(), upload.thread().map(ThreadRef::id));
   }
 
   /** Names the place of something that is shown in another one. */

@@ -1,5 +1,6 @@
 package dchat.client.tui.view;
 
+import dchat.client.api.files.SharedFile;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Quotes;
@@ -14,6 +15,29 @@ final class QuoteRows {
 
   private QuoteRows() {}
 
+  /** Replaces the URL of a forward, once a node has returned or refused the original. */
+  static Line withoutUrl(Model model, Line line) {
+    return Quotes.forwardedBy(line)
+        .filter(link -> model.identity().locked().isEmpty())
+        .map(model.chat().quotes()::get)
+        .filter(quote -> quote.isRefused() || quote.original().isPresent())
+        .map(
+            quote ->
+                quote.isRefused() ? "(forwarded a message that you can't read)" : "(forwarded)")
+        .map(label -> line.text().substring(0, line.text().lastIndexOf('\n') + 1) + label)
+        .map(
+            text ->
+                new Line(
+                    line.index(),
+                    line.at(),
+                    line.kind(),
+                    line.user(),
+                    text,
+                    line.id(),
+                    line.details()))
+        .orElse(line);
+  }
+
   static List<Row> of(Timeline timeline, Model model, Line line, int width) {
     var bar = new Row.Span(" ".repeat(Timeline.indent(model)) + "| ", Tone.NOTICE);
     return Quotes.linksIn(line).stream()
@@ -26,22 +50,22 @@ final class QuoteRows {
 
   private static Stream<Row> rows(Timeline timeline, Model model, Quotes.Original one, int width) {
     Line line = one.line();
-    var names = model.chat().displayNames();
-    String author =
-        switch (line.kind()) {
-          case CHAT_OF_GUEST -> Line.guest(line.user());
-          case CHAT_OF_GONE -> line.user() + " (deleted)";
-          default -> names.of(line.user());
-        };
+    String author = line.author(model.chat().displayNames());
     String when = timeline.recent(line.at(), model.now());
     String edited = line.details().is("edited") ? " (edited)" : "";
     String head = author + " in " + one.conversation().label() + ", " + when + edited;
     var layout = new TextRows(Timeline.known(model, line), Tone.QUIET, false, 0, width);
-    List<Row> body = layout.of(List.of(), line.isTakenBack() ? "(deleted)" : line.text());
+    List<SharedFile> files = line.details().files();
+    List<Row> body =
+        SharedFile.isOnlyNames(line.text(), files) && !line.isTakenBack()
+            ? List.of()
+            : layout.of(List.of(), line.isTakenBack() ? "(deleted)" : line.text());
     return Stream.of(
             Row.wrap(List.of(), head, Tone.of(line.user()), width).stream(),
             body.stream().limit(MAX_ROWS),
-            Stream.of(Row.of("...", Tone.QUIET)).filter(more -> body.size() > MAX_ROWS))
+            Stream.of(Row.of("...", Tone.QUIET)).filter(more -> body.size() > MAX_ROWS),
+            files.stream()
+                .flatMap(file -> Row.wrap(List.of(), file.bracketed(), Tone.CODE, width).stream()))
         .flatMap(rows -> rows);
   }
 }

@@ -8,13 +8,15 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.text.Canvas;
 import dchat.client.tui.text.Tone;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Draws the list of conversations. If it is too long, those that need the reader stay in sight. */
-final class RoomsPane {
+public final class RoomsPane {
   private static final String STARRED = "STARRED";
   private static final String ROOMS = "ROOMS";
   private static final String DIRECT = "DIRECT";
@@ -29,19 +31,11 @@ final class RoomsPane {
     Listing listing = model.listing();
     List<ConversationId> all = listing.ids();
     boolean browsing = model.pane().mode() instanceof Mode.Browsing;
-    ConversationId marked =
-        model.pane().mode() instanceof Mode.Browsing(ConversationId room)
-            ? room
-            : model.chat().current();
-    int space =
-        layout.height() - (int) all.stream().map(id -> section(listing, id)).distinct().count();
-    Set<ConversationId> shown =
-        all.size() <= space
-            ? Set.copyOf(all)
-            : mostNeeded(listing, all, marked, browsing, space - 1);
+    ConversationId marked = marked(model);
+    List<ConversationId> shown = shown(model, all);
     int row = layout.top();
     String section = "";
-    for (ConversationId id : all.stream().filter(shown::contains).toList()) {
+    for (ConversationId id : shown) {
       if (!section.equals(section(listing, id))) {
         section = section(listing, id);
         canvas.put(
@@ -64,6 +58,43 @@ final class RoomsPane {
       canvas.put(
           row, 0, end, more, waiting > 0 ? Tone.MENTION : unread > 0 ? Tone.HEADING : Tone.QUIET);
     }
+  }
+
+  /** Returns the conversation in a row of the screen. */
+  public static Optional<ConversationId> at(Model model, int row) {
+    Set<String> headings = new HashSet<>();
+    int entry = Layout.of(model).top();
+    for (ConversationId id : shown(model, model.listing().ids())) {
+      headings.add(section(model.listing(), id));
+      if (entry++ + headings.size() == row) {
+        return Optional.of(id);
+      }
+    }
+    return Optional.empty();
+  }
+
+  public static boolean overflows(Model model) {
+    List<ConversationId> all = model.listing().ids();
+    return shown(model, all).size() < all.size();
+  }
+
+  public static ConversationId marked(Model model) {
+    return model.pane().mode() instanceof Mode.Browsing(ConversationId room)
+        ? room
+        : model.chat().current();
+  }
+
+  private static List<ConversationId> shown(Model model, List<ConversationId> all) {
+    Listing listing = model.listing();
+    boolean browsing = model.pane().mode() instanceof Mode.Browsing;
+    int space =
+        Layout.of(model).height()
+            - (int) all.stream().map(id -> section(listing, id)).distinct().count();
+    return all.size() <= space
+        ? all
+        : all.stream()
+            .filter(mostNeeded(listing, all, marked(model), browsing, space - 1)::contains)
+            .toList();
   }
 
   private static String section(Listing listing, ConversationId id) {

@@ -89,7 +89,7 @@ public final class Timeline {
 
   /** Returns the rows of a line, with those about its thread. */
   List<Row> body(Model model, Line line, int width) {
-    List<Row> rows = new ArrayList<>(rows(model, line, width));
+    List<Row> rows = new ArrayList<>(rows(model, QuoteRows.withoutUrl(model, line), width));
     if (line.isSaid()) {
       int aboveReactions =
           rows.size() - (line.details().reactions().isEmpty() || isAction(line) ? 0 : 1);

@@ -88,13 +88,25 @@ class KeyDecoderTest {
   }
 
   @Test
-  void the_wheel_is_a_key_and_a_click_is_not() {
-    assertThat(feed("\u001b[<64;10;5M\u001b[<69;10;5M"))
-        .containsExactly(key(Key.Name.WHEEL_UP), key(Key.Name.WHEEL_DOWN));
-    assertThat(decoder.hasClicked()).isFalse();
+  void the_wheel_and_a_click_have_a_position_and_only_a_drag_releases_the_mouse() {
+    assertThat(
+            feed(
+                "\u001b[<64;10;5M\u001b[<69;10;5M\u001b[<66;10;5M\u001b[<0;300;2M\u001b[<0;300;2m"))
+        .containsExactly(
+            key(Key.mouse(Key.Name.WHEEL_UP, 9, 4)),
+            key(Key.mouse(Key.Name.WHEEL_DOWN, 9, 4)),
+            key(Key.mouse(Key.Name.CLICK, 299, 1)));
+    assertThat(decoder.wantsMouse()).isFalse();
     assertThat(feed("\u001b[<0;10;5M\u001b[<0;12;5m")).isEmpty();
-    assertThat(decoder.hasClicked()).isTrue();
-    assertThat(decoder.hasClicked()).isFalse();
+    assertThat(decoder.wantsMouse()).isTrue();
+    assertThat(decoder.wantsMouse()).isFalse();
+  }
+
+  @Test
+  void a_huge_paste_is_refused_instead_of_cut() {
+    assertThat(feed("\u001b[200~" + "x".repeat((1 << 20) + 1) + "\u001b[201~"))
+        .extracting(msg -> msg instanceof Msg.Told)
+        .containsExactly(true);
   }
 
   @Test

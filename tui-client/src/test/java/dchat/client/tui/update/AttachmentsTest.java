@@ -64,13 +64,13 @@ class AttachmentsTest {
   }
 
   @Test
-  void an_upload_shows_its_progress_and_becomes_a_message_while_others_are_sent() {
+  void an_upload_shows_its_progress_and_becomes_a_message_after_those_that_were_sent_ahead() {
     String id = upload();
     assertThat(c.commands).contains(new Cmd.Upload(id, "~/a.log"));
     c.send(new Msg.Uploading(id, "a.log", 1_000, 2_000, "no leader"));
     assertThat(c.screen()).contains("a.log, 50 % of 2 KiB (no leader)");
 
-    c.enter("meanwhile");
+    c.enter("meanwhile").enter("/now");
     assertThat(c.sent()).hasSize(1);
     c.send(new Msg.Uploaded(id, List.of(LOG))).answered(c.sent().getFirst(), committed(800));
     assertThat(c.commands)
@@ -83,6 +83,52 @@ class AttachmentsTest {
         .containsPattern("you +meanwhile\\R +14:00 +\\[a.log, 2 KiB]")
         .doesNotContain("(deleted)");
     assertThat(c.model.outbox().waiting()).isZero();
+  }
+
+  @Test
+  void text_and_smaller_files_wait_behind_an_upload_but_other_rooms_and_reactions_do_not() {
+    c.connect("ops")
+        .said("bob", "general", "hi")
+        .enter("/upload big -- load this one")
+        .enter("no, do NOT load it");
+    c.enter("/upload small").send(new Msg.Uploaded("id-3", List.of(CAT)));
+    assertThat(c.sent()).isEmpty();
+    assertThat(c.screen())
+        .containsSubsequence("load this one", "sending big", "do NOT", "/now", "a.png");
+    c.enter("/msg #ops elsewhere")
+        .press(Key.control('x'))
+        .type("1")
+        .answered("id-5", committed(799));
+    c.send(new Msg.Uploaded("id-1", List.of(LOG)))
+        .answered("id-1", committed(800))
+        .answered("id-2", committed(801));
+    assertThat(c.sent()).containsExactly("id-4", "id-5", "id-1", "id-2", "id-3");
+  }
+
+  @Test
+  void a_refused_upload_releases_what_waits() {
+    String id = upload();
+    assertThat(c.enter("later").sent()).isEmpty();
+    assertThat(c.send(new Msg.NotUploaded(id, "too large")).sent()).containsExactly("id-2");
+  }
+
+  @Test
+  void an_upload_takes_the_quote_also_at_the_second_attempt() {
+    receive("can you send me the log?");
+    c.press(Key.control('x')).type("r");
+    c.enter("/upload typo").send(new Msg.NotUploaded("id-1", "no such file"));
+    c.enter("/upload a.log").send(new Msg.Uploaded("id-2", List.of(LOG))).enter("next");
+    assertThat(c.model.outbox().pending())
+        .extracting(one -> ((Command.Say) one.command()).replyTo())
+        .containsExactly(Optional.of("m1"), Optional.empty());
+  }
+
+  @Test
+  void a_caption_is_never_posted_without_its_file_after_a_change_of_user() {
+    c.enter("/upload a.log -- see this").signedIn(new Session("eve", "other")).connect();
+    c.send(new Msg.Uploaded("id-1", List.of(LOG))).signedIn(new Session("ann", "new")).connect();
+    assertThat(c.sent()).isEmpty();
+    assertThat(c.model.everything().waiting()).isZero();
   }
 
   private static Outcome<Reply> committed(long index) {

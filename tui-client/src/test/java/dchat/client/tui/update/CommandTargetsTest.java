@@ -144,4 +144,16 @@ class CommandTargetsTest {
   void help_explains_a_named_command() {
     assertThat(ann.connect().c.enter("/help remind").lastNote()).startsWith("/remind [WHEN]: ");
   }
+
+  @Test
+  void in_a_pane_that_is_scrolled_back_commands_take_a_message_on_the_screen() {
+    TestClient reader = TestClient.live(80, 12);
+    for (int i = 1; i <= 30; i++) {
+      reader.said("bob", "general", "entry " + 2 * i + ".");
+    }
+    String screen = reader.press(Key.Name.PAGE_UP).screen();
+    long linked = reader.enter("/link").requested(Cmd.CopyLink.class).getLast().index();
+    assertThat(screen).contains("entry " + linked + ".");
+    assertThat(reader.press(Key.control('t')).screen()).contains("THREAD", "entry " + linked + ".");
+  }
 }

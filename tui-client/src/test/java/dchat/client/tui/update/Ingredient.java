@@ -9,6 +9,7 @@ enum Ingredient {
   COMMANDS,
   KEYS,
   WRITING,
+  UPLOADS,
   PICKING,
   RESIZING,
   ABSENCE,

@@ -238,7 +238,7 @@ class InputTest {
     c.enter("n");
     assertThat(c.model.pane().editor().isEmpty()).isTrue();
     c.send(new Msg.Pasted("a\nb\n"));
-    assertThat(c.model.pane().editor().text()).isEqualTo("a\nb");
+    assertThat(c.model.pane().editor().text()).isEqualTo("a\nb\n");
     assertThat(c.sent()).isEmpty();
   }
 
@@ -309,5 +309,21 @@ class InputTest {
     fresh.press(Key.control('u')).enter("zoe");
     assertThat(fresh.model.me()).contains("zoe");
     assertThat(fresh.commands).contains(new Cmd.Remember("zoe"), new Cmd.Recall("zoe"));
+  }
+
+  @Test
+  void a_long_line_wraps_between_words_and_up_moves_within_it() {
+    String text =
+        "the quick 日本語 fox 👍 jumps over a lazy dog and goes on until the row is full twice";
+    c.enter("earlier").type(text);
+    for (int columns = 40; columns < 100; columns += 3) {
+      assertThat(c.send(new Msg.Resized(columns, 24)).screen().replaceAll("\\s+", " "))
+          .contains(text);
+    }
+    c.press(Key.Name.UP).type("X");
+    var frame = c.view.draw(c.model);
+    assertThat(frame.cursorRow()).isEqualTo(22);
+    assertThat(frame.cells().get(22).get(frame.cursorColumn() - 1).text()).isEqualTo("X");
+    assertThat(c.press(Key.Name.UP).model.pane().editor().text()).isEqualTo("earlier");
   }
 }

@@ -33,7 +33,9 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
     List<Pending> removed = new ArrayList<>();
     for (Pending old : before.outbox().pending()) {
       Optional<Pending> now = after.outbox().find(old.id());
-      if (now.isEmpty()) {
+      if (msg instanceof Msg.NotUploaded failed && failed.id().equals(old.id())) {
+        assertThat(now).as("7: a caption isn't posted without its file").isEmpty();
+      } else if (now.isEmpty()) {
         removed.add(old);
       } else {
         checkState(old, now.get(), msg, entered);
@@ -124,6 +126,7 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
       for (Pending one : after.outbox().pending()) {
         // A text with mentions waits for its audience.
         if (!one.isRejected()
+            && !waitsForUpload(one)
             && busy.add(one.command().conversation())
             && !Timeline.text(one.command()).contains("@")) {
           assertThat(!reconnects && one.notBefore().isAfter(after.now()))
@@ -134,19 +137,47 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
     }
   }
 
+  private boolean waitsForUpload(Pending one) {
+    List<Pending> all = after.outbox().pending();
+    return simulation.uploading.contains(one.id())
+        || simulation.count(
+            Situation.BEHIND_UPLOAD,
+            one.command() instanceof Command.Say say
+                && all.subList(0, all.indexOf(one)).stream()
+                    .anyMatch(
+                        earlier ->
+                            simulation.uploading.contains(earlier.id())
+                                && !earlier.isRejected()
+                                && earlier.command().conversation().equals(say.conversation())));
+  }
+
   private void checkOrder() {
     List<Pending> all = after.outbox().pending();
+    if (!simulation.uploading.isEmpty()) {
+      assertThat(all)
+          .extracting(Pending::id)
+          .as("7: an upload has its place in the outbox")
+          .containsAll(simulation.uploading);
+      assertThat(all)
+          .as("7: no message overtakes an upload")
+          .noneMatch(one -> waitsForUpload(one) && simulation.c.sent().contains(one.id()));
+    }
     if (all.size() < 2) {
       return;
     }
-    assertThat(all.stream().map(one -> Integer.valueOf(one.id().split("\\D+")[1])).toList())
+    assertThat(
+            all.stream()
+                .filter(one -> !simulation.overtaken.contains(one.id()))
+                .map(one -> Integer.valueOf(one.id().split("\\D+")[1]))
+                .toList())
         .as("7: the outbox keeps the order of typing")
         .isSorted()
         .doesNotHaveDuplicates();
     Set<ConversationId> busy = new HashSet<>();
     for (Pending one : all) {
       if (simulation.count(
-          Situation.QUEUED, !one.isRejected() && !busy.add(one.command().conversation()))) {
+          Situation.QUEUED,
+          !one.isRejected() && !waitsForUpload(one) && !busy.add(one.command().conversation()))) {
         assertThat(simulation.c.sent())
             .as("7: no command overtakes another")
             .doesNotContain(one.id());
@@ -177,7 +208,7 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
     }
   }
 
-  /** Checks a restart. Only deletions are forgotten. */
+  /** Checks a restart. Only deletions and unfinished uploads are forgotten. */
   void checkRecalled() {
     List<Pending> kept =
         before.outbox().pending().stream()
@@ -185,6 +216,7 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
                 old ->
                     !(old.command() instanceof Command.Change change
                         && "/del".equals(change.shown())))
+            .filter(old -> !before.outbox().isUploading(old))
             .toList();
     simulation.count(Situation.OUTBOX_RECALLED, !kept.isEmpty());
     assertThat(

@@ -184,7 +184,7 @@ class PanesTest {
         new Msg.Uploaded("id-1", List.of(new SharedFile("f", "log.txt", "text/plain", 3, 0, 0))));
     assertThat(c.model.outbox().pending())
         .map(pending -> Place.of(pending.command()).key())
-        .containsExactly("general/" + root, "@bob", "general/" + root);
+        .containsExactly("general/" + root, "general/" + root, "@bob");
   }
 
   @Test

@@ -114,7 +114,7 @@ class PastTest {
   void opening_a_message_that_is_ahead_of_the_stream_shows_it_when_it_arrives() {
     begin(c, 201, 300);
     c.press(Key.Name.PAGE_UP);
-    c.model = new Picker(c.view.timeline(), () -> "id").highlight(c.model, 301);
+    c.model = new Picker(c.view.timeline(), () -> "id", true).highlight(c.model, 301);
     c.stream(new StreamEvent.Happened(line(301)));
     assertThat(c.screen()).contains("line 301").doesNotContain("doesn't exist");
   }

@@ -6,9 +6,13 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.MessageLink;
+import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
@@ -72,9 +76,11 @@ class QuotesTest {
   }
 
   @Test
-  void an_outsider_sees_only_the_link() {
-    String before = c.screen();
-    assertThat(answer(UNREADABLE).screen()).contains(URL + 1).isEqualTo(before);
+  void an_outsider_sees_a_notice_instead_of_a_dead_link() {
+    assertThat(answer(UNREADABLE).screen())
+        .contains("a message that you can't read")
+        .doesNotContain(URL);
+    assertThat(c.pass(Duration.ofMinutes(1)).screen()).doesNotContain(URL);
   }
 
   @ParameterizedTest
@@ -124,11 +130,12 @@ class QuotesTest {
   }
 
   @Test
-  void forwarding_warns_of_a_private_source_and_posts_only_the_link() {
+  void forwarding_warns_of_a_private_source_and_can_post_only_the_link() {
     c.sentDirect("bob", "secret").enter("/dm bob").enter("/forward have a look");
     assertThat(c.screen()).contains("FORWARD TO", "bob: secret", "only members");
     c.type("dana").answerLast(Request.Names.class, new Outcome.Done<>(List.of("dana")));
     c.press(Key.Name.ENTER)
+        .enter("n")
         .answer(
             new Request.LinkTo(4), new Outcome.Done<>(MessageLink.parse(URL + 4).orElseThrow()));
     var sent = (Command.Say) c.requested(Cmd.Send.class).getLast().command();
@@ -142,5 +149,45 @@ class QuotesTest {
     assertThat(c.screen()).contains("FORWARD TO").doesNotContain("only members");
     assertThat(c.enter("pay").requests()).contains(new Request.LinkTo(2));
     assertThat(c.model.pane().editor().text()).isEqualTo("draft");
+  }
+
+  @Test
+  void a_forward_shows_the_files_without_the_url_and_passes_on_the_original() {
+    var files = List.of(new SharedFile("f", "a.png", "image/png", 10, 640, 480));
+    answer(
+        new Outcome.Done<>(
+            new ChatEvent(
+                1,
+                ChatEvent.Type.CHAT,
+                "bob",
+                "this cable?",
+                ConversationId.room("pay"),
+                "m",
+                TestClient.START,
+                ChatEvent.Standing.MEMBER,
+                MessageDetails.answering(Optional.empty(), files))));
+    assertThat(c.screen()).contains("| this cable?", "| [a.png, 640x480").doesNotContain(URL);
+    assertThat(c.enter("/forward").enter("pay").requests(Request.LinkTo.class))
+        .containsExactly(new Request.LinkTo(1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void a_copy_needs_consent_and_is_confirmed_once_it_is_stored(boolean eventComesFirst) {
+    c.sentDirect("bob", "ask @carl\n:key: a@b.c").enter("/dm bob");
+    assertThat(c.enter("/forward").enter("pay").press(Key.Name.ESCAPE).lastNote())
+        .isEqualTo("not forwarded");
+    assertThat(c.enter("/forward look").enter("pay").enter("y").screen())
+        .doesNotContain("forwarded to");
+    c.answerLast(Request.Reach.class, new Outcome.Done<>(Audience.NOBODY)).pass(Duration.ZERO);
+    var sent = (Command.Say) c.requested(Cmd.Send.class).getLast().command();
+    assertThat(sent.text())
+        .isEqualTo("look\n> Forwarded from bob:\n> ask @\u2060carl\n> :key: a@b.c");
+    if (eventComesFirst) {
+      c.happened(ChatEvent.Type.CHAT, "ann", "pay", sent.text(), sent.id());
+    }
+    assertThat(c.answered(sent.id(), Examples.committed(6, false)).screen())
+        .contains("[@bob]")
+        .containsOnlyOnce("forwarded to #pay");
   }
 }

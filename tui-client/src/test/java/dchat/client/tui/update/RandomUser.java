@@ -59,6 +59,7 @@ final class RandomUser {
               Collections.nCopies(4, Ingredient.WRITING),
               Collections.nCopies(4, Ingredient.PICKING),
               Collections.nCopies(3, Ingredient.COMMANDS),
+              Collections.nCopies(2, Ingredient.UPLOADS),
               List.of(
                   Ingredient.LISTS,
                   Ingredient.REMINDERS,
@@ -111,6 +112,7 @@ final class RandomUser {
       case LISTS -> useList();
       case REMINDERS -> remind();
       case WRITING -> write();
+      case UPLOADS -> upload();
       case COMMANDS -> command();
       case PICKING -> pick();
       case RESIZING ->
@@ -174,6 +176,18 @@ final class RandomUser {
       if (random.nextInt(4) > 0) {
         post(c.model.pane().about().map(about -> about.line().id()));
       }
+    }
+  }
+
+  private void upload() {
+    leaveList();
+    if (c.model.pane().editor().isEmpty()) {
+      enter("/upload a.log -- u" + ++words + ".");
+      write();
+    }
+    if (c.model.pane().editor().isEmpty() && random.nextInt(3) == 0) {
+      simulation.overtaken.addAll(simulation.uploading);
+      enter("/now");
     }
   }
 
@@ -406,7 +420,7 @@ final class RandomUser {
   }
 
   private void actWildly() {
-    switch (random.nextInt(10)) {
+    switch (random.nextInt(11)) {
       case 0 -> press(Key.control((char) ('a' + random.nextInt(26))));
       case 1 -> press(Key.alt(String.valueOf((char) (' ' + random.nextInt(95)))));
       case 2 -> press(Key.of(any(List.of(Key.Name.values()))));
@@ -417,6 +431,12 @@ final class RandomUser {
           simulation.send(
               new Msg.Pasted(Sanitizer.text(any(WILD_TEXTS).repeat(random.nextInt(40)))));
       case 7 -> simulation.send(surprise());
+      case 8 ->
+          press(
+              Key.mouse(
+                  any(List.of(Key.Name.CLICK, Key.Name.WHEEL_UP)),
+                  random.nextInt(90),
+                  random.nextInt(12)));
       default -> enter(any(WILD_COMMANDS));
     }
   }

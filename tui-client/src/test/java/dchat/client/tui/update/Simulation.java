@@ -34,6 +34,7 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,12 @@ final class Simulation {
 
   /** Whether the user presses arbitrary keys, so that no check can know what they intended. */
   final boolean isWild;
+
+  /** The ids of the messages whose files are on their way. */
+  final Set<String> uploading = new HashSet<>();
+
+  /** The uploads that the user has allowed later messages to pass. */
+  final Set<String> overtaken = new HashSet<>();
 
   final ReadingCheck reading;
   private final Set<Ingredient> ingredients = EnumSet.noneOf(Ingredient.class);
@@ -234,7 +241,11 @@ final class Simulation {
     Model before = c.model;
     c.commands.clear();
     c.send(msg);
+    c.requested(Cmd.Upload.class).forEach(upload -> uploading.add(upload.id()));
+    c.requested(Cmd.Withdraw.class).forEach(dropped -> uploading.remove(dropped.id()));
     switch (msg) {
+      case Msg.Uploaded done -> uploading.remove(done.id());
+      case Msg.NotUploaded failed -> uploading.remove(failed.id());
       case Msg.Pressed key -> touch(before);
       case Msg.Pasted text -> touch(before);
       case Msg.Focused(boolean here, boolean isReliable) when here -> {
@@ -271,6 +282,12 @@ final class Simulation {
   private void execute(Cmd command) {
     switch (command) {
       case Cmd.Send(Command sent) -> submit(sent);
+      // The nodes store no files here, so only the caption is posted.
+      case Cmd.Upload(String id, String typed) ->
+          responses.add(
+              random.nextInt(4) > 0
+                  ? new Msg.Uploaded(id, List.of())
+                  : new Msg.NotUploaded(id, "too large"));
       case Cmd.Query<?> query -> query(query);
 
       case Cmd.SignIn in ->
@@ -453,6 +470,7 @@ final class Simulation {
     }
     final Model before = c.model;
     responses.clear();
+    uploading.clear();
     visited = Set.of();
     isConnected = false;
     startOver();

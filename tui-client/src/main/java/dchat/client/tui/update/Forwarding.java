@@ -1,0 +1,118 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Command;
+import dchat.client.tui.model.Chat;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Link;
+import dchat.client.tui.model.Loaded;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Place;
+import dchat.client.tui.model.Question;
+import dchat.client.tui.model.Quotes;
+import dchat.client.tui.model.Request;
+import dchat.client.tui.model.Source;
+import dchat.client.tui.model.Step;
+import dchat.client.tui.text.KnownNames;
+import dchat.client.tui.text.Paragraph;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Forwards a message as a link or as a quoted copy, in the same formats as the browser client. */
+final class Forwarding {
+  private static final String COPY = "> Forwarded from ";
+  private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9])@");
+
+  /** A word joiner after the sign keeps a mention from notifying anybody again. */
+  private static final String SILENT_MENTION = "@\u2060";
+
+  private static final Set<Paragraph.Kind> PREFORMATTED =
+      Set.of(Paragraph.Kind.BLOCK, Paragraph.Kind.OUTPUT, Paragraph.Kind.TABLE);
+
+  private Forwarding() {}
+
+  /** {@code /forward}: asks where to. */
+  static Model offer(Model model, String comment, Picker picker) {
+    return picker
+        .target(model, "")
+        .map(line -> offer(model, line, comment))
+        .orElseGet(() -> model.error("there is no message here to forward"));
+  }
+
+  /** Asks where to forward a message, or its original if it is a forward itself. */
+  static Model offer(Model model, Line line, String comment) {
+    Chat chat = model.chat();
+    Quotes.Original original =
+        Quotes.forwardedBy(line)
+            .flatMap(link -> chat.quotes().get(link).original())
+            .filter(
+                one ->
+                    line.details().files().isEmpty()
+                        && !one.line().isTakenBack()
+                        && model.identity().locked().isEmpty())
+            .orElse(new Quotes.Original(chat.current(), line));
+    Optional<ConversationId> privateSource =
+        Optional.of(original.conversation())
+            .filter(id -> id.isDirect() || !chat.has(id) || chat.room(id).isPrivate());
+    Source what = new Source.Forward(original.line(), comment, privateSource);
+    return Lists.show(model, Mode.Choosing.of(what, Loaded.NONE));
+  }
+
+  /** Posts a link, or offers a copy first if the recipients may be unable to open it. */
+  static Step forward(Model model, Source.Forward what, ConversationId to, String id) {
+    Optional<String> obstacle = DirectMessages.obstacle(model, to);
+    if (obstacle.isPresent()) {
+      return Step.of(model.error("not forwarded: " + obstacle.get()));
+    }
+    String me = model.me().orElse("");
+    var comment = new Command.Say(id, me, to, what.comment()).to(to, model.chat().permanentId(to));
+    Line line = what.line();
+    boolean offersCopy =
+        what.privateSource().filter(from -> !from.equals(to)).isPresent()
+            && !to.equals(ConversationId.direct(me))
+            && !SharedFile.isOnlyNames(line.text(), line.details().files());
+    String warning =
+        to.label()
+            + " may not have access to the original"
+            + (line.details().files().isEmpty() ? "" : "; a copy leaves out its files");
+    return offersCopy
+        ? Step.of(Prompts.ask(model.warning(warning), new Question.Copy(line, comment)))
+        : link(model, line, comment);
+  }
+
+  static Step link(Model model, Line line, Command.Say comment) {
+    return Actions.send(
+        model, new Request.LinkTo(line.index()), (m, link) -> post(m, comment, link.toString()));
+  }
+
+  static Step copy(Model model, Line line, Command.Say comment) {
+    boolean isPreformatted =
+        Paragraph.in(line.text(), KnownNames.NOTHING).stream()
+            .anyMatch(part -> PREFORMATTED.contains(part.kind()));
+    String text = isPreformatted ? line.text() : "> " + line.text().replace("\n", "\n> ");
+    String copy = COPY + line.author(model.chat().displayNames()) + ":\n" + text;
+    return post(model, comment, MENTION.matcher(copy).replaceAll(SILENT_MENTION));
+  }
+
+  private static Step post(Model model, Command.Say comment, String forwarded) {
+    ConversationId to = comment.conversation();
+    String text = comment.text().isEmpty() ? forwarded : comment.text() + "\n" + forwarded;
+    return Outgoing.say(
+        model.link().health() == Link.Health.LIVE
+            ? model
+            : model.note("waiting to forward to " + to.label()),
+        new Command.Say(comment.id(), comment.user(), to, text).to(to, comment.conversationId()));
+  }
+
+  /** Returns the notice for a committed command, if it is a forward to another place. */
+  static Optional<String> confirmation(Model model, Command command) {
+    return command instanceof Command.Say say
+            && !model.isVisible(Place.of(say))
+            && (Quotes.finalLink(say.text()).isPresent() || say.text().contains(COPY))
+        ? Optional.of("forwarded to " + say.conversation().label())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,93 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.view.Timeline;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** A paste arrives unchanged, whichever way it takes through the input. */
+class PastingTest {
+  private static final List<String> STARTS =
+      List.of(
+          "// retry twice",
+          "//TODO ",
+          "/* a */",
+          "/var/log/x ",
+          "///",
+          " //x ",
+          "/ x",
+          "\tx",
+          ":key: ");
+  private static final List<String> PARTS =
+      List.of(
+          " ", "\n", "\n\n\n", "\t", ":key:", ":+1:", "//", "/quit", "`", "**", "a", "日本", "👍🏽",
+          "\\");
+
+  private static String queued(TestClient c) {
+    assertThat(c.model.outbox().pending()).hasSize(1);
+    return Timeline.text(c.model.outbox().pending().getFirst().command());
+  }
+
+  @Test
+  void a_paste_is_never_altered() {
+    Random random = new Random(1);
+    for (int round = 0; round < 150; round++) {
+      TestClient c = TestClient.live(80, 24, "ops");
+      List<String> pastes = new ArrayList<>(List.of(STARTS.get(random.nextInt(STARTS.size()))));
+      for (int i = random.nextInt(3); i > 0; i--) {
+        pastes.add(
+            random
+                .ints(random.nextInt(30), 0, PARTS.size())
+                .mapToObj(PARTS::get)
+                .collect(Collectors.joining()));
+      }
+      for (String paste : pastes) {
+        if (c.send(new Msg.Pasted(paste)).model.pane().mode() instanceof Mode.Confirming) {
+          c.enter("y");
+        }
+      }
+      detour(c, random.nextInt(6));
+      assertThat(queued(c.press(Key.Name.ENTER)))
+          .as("round %d", round)
+          .isEqualTo(String.join("", pastes).replaceAll("\n+\\z", ""));
+    }
+  }
+
+  private static void detour(TestClient c, int way) {
+    switch (way) {
+      case 0 -> c.press(Key.control('c')).press(Key.Name.UP);
+      case 1 -> c.press(Key.control('u')).press(Key.control('y'));
+      case 2 -> c.press(Key.control('n')).press(Key.control('p'));
+      case 3 -> c.press(Key.Name.ENTER).enter("/edit");
+      case 4 -> c.type("x").press(Key.Name.BACKSPACE);
+      default -> {
+        Map<String, String> drafts = c.drafts();
+        c.restart().recalled(List.of(), drafts).connect("ops");
+      }
+    }
+  }
+
+  @Test
+  void typed_names_beside_a_paste_become_emoji() {
+    for (String command : List.of("", "/me ", "/msg #general ")) {
+      TestClient c = TestClient.live(80, 24).type(command).send(new Msg.Pasted(":key: value"));
+      assertThat(queued(c.enter(" :smile:"))).endsWith(":key: value 😄");
+    }
+  }
+
+  @Test
+  void a_mistyped_command_is_not_posted() {
+    for (String slip :
+        List.of("/dmm bob psst", "/dm@bob psst", "/dm\u00a0bob psst", "/DM bob psst")) {
+      assertThat(TestClient.live(80, 24).enter(slip).sent()).as(slip).isEmpty();
+    }
+  }
+}
