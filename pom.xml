@@ -52,6 +52,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
     <lanterna.version>3.1.5</lanterna.version>
+    <mcp.version>2.2.0</mcp.version>
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -475,6 +476,12 @@
                       <exclude>META-INF/MANIFEST.MF</exclude>
                       <exclude>module-info.class</exclude>
                       <exclude>META-INF/versions/*/module-info.class</exclude>
+                    </excludes>
+                  </filter>
+                  <filter>
+                    <artifact>io.projectreactor:*</artifact>
+                    <excludes>
+                      <exclude>META-INF/LICENSE</exclude>
                     </excludes>
                   </filter>
                   <filter>

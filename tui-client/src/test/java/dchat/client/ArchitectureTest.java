@@ -30,6 +30,7 @@ class ArchitectureTest {
           "dchat.client.bench",
           "dchat.client.demo",
           "dchat.client.importer",
+          "dchat.client.mcp",
           "dchat.client.cli.messages",
           "dchat.client.cli.accounts",
           "dchat.client.cli.cluster",

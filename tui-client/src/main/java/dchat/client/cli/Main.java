@@ -29,6 +29,7 @@ import dchat.client.demo.Demo;
 import dchat.client.importer.ImportCommand;
 import dchat.client.local.PrivateFile;
 import dchat.client.local.Shell;
+import dchat.client.mcp.McpCommand;
 import dchat.net.ProxyRules;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -87,6 +88,7 @@ public final class Main implements Runnable {
           SaveCommand.class,
           PinCommand.class,
           FilesCommand.class,
+          McpCommand.class,
           RoomCommand.class,
           LoginCommand.class,
           LogoutCommand.class,

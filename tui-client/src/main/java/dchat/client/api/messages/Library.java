@@ -258,6 +258,12 @@ public final class Library {
         .map(reply -> Json.room(reply.body()));
   }
 
+  /** Lists either the archived rooms or the others. */
+  public Outcome<List<Room>> rooms(boolean archived) {
+    return ask("/v1/rooms?" + (archived ? "archived=true" : "unread=false"), "rooms")
+        .map(reply -> reply.body().path("rooms").valueStream().map(Json::room).toList());
+  }
+
   /** Sends a call that only reads. */
   public <T> Outcome<T> read(Call<T> call) {
     return ask(call.path(), body -> true, cluster.session()).flatMap(call::read);

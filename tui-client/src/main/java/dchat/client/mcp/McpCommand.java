@@ -1,0 +1,43 @@
+package dchat.client.mcp;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.common.NameOption;
+import dchat.client.cli.common.NodesOption;
+import dchat.client.cli.common.TimeoutOption;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Serves the Model Context Protocol until standard input ends. */
+@Command(
+    name = "mcp",
+    description = "Let an AI assistant read the chat: an MCP server on standard input and output.")
+public final class McpCommand implements Callable<Integer> {
+  @Mixin private NodesOption nodes;
+  @Mixin private NameOption name;
+  @Mixin private TimeoutOption timeout;
+
+  @Option(names = "--allow-posting", description = "Let the assistant post in your name.")
+  private boolean allowsPosting;
+
+  @Option(names = "--rooms", paramLabel = "ROOM,...", description = "Hide all other conversations.")
+  private Optional<String> rooms = Optional.empty();
+
+  @Override
+  public Integer call() throws IOException {
+    // The SDK would warn that the client has no logging backend.
+    System.setProperty("slf4j.internal.verbosity", "ERROR");
+    // Only the given addresses select a session, not those that a node reports later.
+    try (ClusterClient given = nodes.connect();
+        ClusterClient client = nodes.connect()) {
+      var access = new Access(client, name.given(), who -> NameOption.session(who, given), rooms);
+      var posting = Optional.of(new Posting(timeout.value())).filter(any -> allowsPosting);
+      new Tools(access, posting, System.out).serve(System.in);
+    }
+    return ExitCode.OK;
+  }
+}
