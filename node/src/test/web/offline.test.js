@@ -183,6 +183,16 @@ test('the current messages open at the first unread one, unless the reader has s
   assert.deepEqual(await startAfter(placed, shown(1, 1, { copied: true, atEnd: false })), { index: 1, exact: true });
 });
 
+test('the view stays in place when the copy extends a short conversation', async () => {
+  const page = await browser().open();
+  await page.receive(snapshot({ cursor: 9, lines: [line(7), line(8), line(9)] }));
+  for (const atEnd of [false, true]) {
+    await page.tell(shown(7, 8, { atEnd }));
+    const { chats, panes } = presented({ ...page.model, fallback: { lines: [line(1)] } });
+    assert.deepEqual([chats['#general'].copied, panes.main.atEnd], [true, atEnd]);
+  }
+});
+
 test('the copy marks nothing as read, and what is written there has its conversation’s id', async () => {
   const page = await openedOffline((await visited()).device);
   const started = page.model.panes.main.start;
@@ -330,6 +340,7 @@ test('a room is read again if the reader was out of it for a moment', async () =
   const { device, page } = await visited();
   const counts = (cursor, joined) => ({ type: 'unread', cursor, rooms: [{ room: 'ops', joined }], dms: [] });
   device.lines = [...device.lines, line(6, { room: 'ops' })];
+  await page.receive(['preferences', { index: 7 }]);
   await page.tell(counts(5, false), counts(7, true));
   await device.pass(1000, 10);
   assert.ok(device.stored().includes('line 6'));
@@ -338,6 +349,7 @@ test('a room is read again if the reader was out of it for a moment', async () =
 test('a room is read again if it was left and joined between two counts', async () => {
   const { device, page } = await visited();
   device.lines = [...device.lines, line(6, { room: 'ops' })];
+  await page.receive(['preferences', { index: 7 }]);
   await page.tell({ type: 'unread', cursor: 7, rooms: [{ room: 'ops', joined: true, joinIndex: 7 }], dms: [] });
   await device.pass(1000, 10);
   assert.ok(device.stored().includes('line 6'));

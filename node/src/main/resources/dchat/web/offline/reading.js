@@ -49,7 +49,7 @@ export function presented(model) {
 
 /** @param {Model} model @param {Line[]} stored */
 function withMessages(model, stored) {
-  const { chat: key, jump, start, inCopy } = model.panes[MAIN];
+  const { chat: key, jump, start, atEnd, inCopy } = model.panes[MAIN];
   const chat = chatOf(model, key);
   const current = chat.live ? chat.lines : [];
   const lines = [
@@ -57,8 +57,8 @@ function withMessages(model, stored) {
     ...current,
   ];
   const target = lines.some(({ id }) => id === jump?.id) ? jump : null;
-  const position =
-    start && start === inCopy?.start ? { start: null, atEnd: inCopy.atEnd } : { atEnd: !start && !target };
+  const hasPlace = start || target || (current.length > 0 && !atEnd);
+  const position = start && start === inCopy?.start ? { start: null, atEnd: inCopy.atEnd } : { atEnd: !hasPlace };
   const next = withChat(model, key, { lines, older: true, live: true, loading: false, copied: true });
   return withPane(next, MAIN, { ...position, jump: target });
 }
