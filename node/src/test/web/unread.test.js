@@ -18,6 +18,8 @@ const started = (room, more) => opened({ me: MEMBER }, snapshot({ cursor: 9, lin
 const general = (model) => model.chats['#general'];
 const asks = ([, commands]) => commands.some((command) => command.do === 'unread');
 const deletion = (index, message) => ['message_delete', { index, room: 'general', message }];
+const JOIN = ['preferences', { index: 12 }];
+const REJOINED = counts({ joinIndex: 12 }, { cursor: 12 });
 const EDITED = { mentions: 1, mentionItems: [{ index: 8, messageIndex: 2 }] };
 
 test('a marker of another device lowers a badge without loaded messages or a request', () => {
@@ -79,7 +81,7 @@ test('a thread that was read opens at a mention from an edit, and reads it', () 
 });
 
 test('a room is loaded again if it was left and joined between two counts', () => {
-  const [model, commands] = update(started(), counts({ joinIndex: 12 }, { cursor: 12 }));
+  const [model, commands] = update(receive(started(), JOIN)[0], REJOINED);
   assert.deepEqual([general(model).lines, commands], [[], [{ do: 'open', chat: '#general' }]]);
 });
 
@@ -153,9 +155,9 @@ test('an open thread leaves its root unread after that was marked so, until the 
 });
 
 test('a late page from before a join is dropped, because the stream may have left out what followed it', () => {
-  const left = after(started({ joined: false }), { type: 'open', chat: '#ops' });
+  const [left] = receive(after(started({ joined: false }), { type: 'open', chat: '#ops' }), JOIN);
   const page = { type: 'page', chat: '#general', place: 'latest', lines, since: 9 };
-  for (const join of [{ type: 'join', chat: '#general' }, counts({ joinIndex: 12 }, { cursor: 12 })])
+  for (const join of [{ type: 'join', chat: '#general' }, REJOINED])
     assert.deepEqual(general(after(left, join, page)).lines, []);
 });
 
@@ -172,9 +174,17 @@ test('the line above new messages stays when an older node has not yet received 
   assert.equal(general(after(read, late)).newAfter, 2);
 });
 
-test('a lagging stream adds no messages from before a rejoin, because it skips those that follow them', () => {
-  const rejoined = after(started(), { type: 'open', chat: '#ops' }, counts({ joinIndex: 13 }, { cursor: 13 }));
-  const [model] = receive(rejoined, ['chat', line(10)], ['chat', line(14)]);
-  const indexes = general(model).lines.map(({ index }) => index);
-  assert.deepEqual(indexes, [14]);
+test('a room is loaded again when a lagging stream has passed a rejoin that the counts reported first', () => {
+  const page = { type: 'page', chat: '#general', place: 'latest', lines, since: 9 };
+  for (const chat of ['#general', '#ops']) {
+    const early = after(started(), { type: 'open', chat }, REJOINED, page);
+    const [passed] = receive(early, ['chat', line(10)], JOIN);
+    assert.deepEqual(general(after(passed, REJOINED, page)).lines, [], chat);
+  }
+});
+
+test('a rejoin is noticed although the room was left while a setting was being saved', () => {
+  const saving = after(started(), { type: 'level', chat: '#general', level: 'all' }, counts({ joined: false }));
+  const [saved] = receive(after(saving, { type: 'preferred', chat: '#general' }), JOIN);
+  assert.deepEqual(general(after(saved, REJOINED)).lines, []);
 });

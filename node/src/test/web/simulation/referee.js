@@ -238,8 +238,11 @@ export class Referee {
     if (!lines.length && older) return;
     const [from, to] = [older ? lines[0].index : 0, live ? Infinity : lines.at(-1)?.index];
     const expected = all.filter(({ index }) => index >= from && index <= to).map((one) => this.node.line(one));
+    // A page shows a stub for a deleted direct message, of which nodes keep nothing.
     const present = (list) =>
-      list.filter(({ deleted, index }) => !deleted || this.node.summary(this.node.messageAt(index)).replies);
+      list.filter(
+        ({ room, deleted, index }) => room || !deleted || this.node.summary(this.node.messageAt(index)).replies,
+      );
     assert.deepEqual(
       present(lines).map((line) => (summaryOf(model, line) === line ? ownLooks(line) : looks(model, line))),
       present(expected).map(ownLooks),

@@ -133,11 +133,8 @@ export function withCounts(model, answer) {
       if (isNew) commands.push(...notification(next, counted, chat.edit, true));
       counted.edit = undefined;
     }
-    // The stream has left out this room for a while.
-    const wasLeft =
-      (counted.joined === false && chat.joined !== false) || entry.joinIndex > (chat.joinIndex ?? Infinity);
-    const isStale = model.started && (wasLeft || (chat.joined === false && counted.joined));
-    if (isStale && (wasLeft || !isOpen(model, chat.key))) counted = withoutLines(counted);
+    const isStale = model.started && hasGap(model, chat, counted);
+    if (isStale) counted = withoutLines(counted);
     for (const event of own) {
       const [after, more] = applied(next, counted, event);
       counted = after;
@@ -146,7 +143,7 @@ export function withCounts(model, answer) {
     const mayBeRead = counted.lacksIndexes && counted.marker > entry.marker;
     if (counted.unread && !chat.unread && !mayBeRead) counted.newAfter = counted.marker;
     next.chats[chat.key] = counted;
-    if (isStale && wasLeft && isOpen(model, chat.key) && (chat.lines.length || chat.loading || !chat.older)) {
+    if (isStale && isOpen(model, chat.key) && (chat.lines.length || chat.loading || !chat.older)) {
       const [emptied, loads] = reloaded(next, chat.key);
       next = emptied;
       commands.push(...loads);
@@ -155,6 +152,11 @@ export function withCounts(model, answer) {
   return [next, commands];
 }
 
+/** Whether the stream may have left out a room between two counts. @param {Model} model @param {Chat} old @param {Chat} now */
+const hasGap = (model, old, now) =>
+  Number(now.joinIndex) > Number(old.joinIndex) ||
+  (now.joined === false ? old.joined !== false : !isFollowed(model, old));
+
 /** @param {Model} model @param {Chat} chat @param {any} entry @param {Marker[]} pending @returns {Chat} */
 function withEntry(model, chat, entry, pending) {
   const { unread, marker = 0, joined, joinIndex = 0, starred, level, conversationId: id } = entry;
@@ -162,12 +164,14 @@ function withEntry(model, chat, entry, pending) {
   const isOwn = (/** @type {Marker} */ one) =>
     !one.thread && (one.conversationId === undefined ? one.chat === chat.key : one.conversationId === id);
   const seenTo = Math.max(0, ...pending.filter(isOwn).map(({ index }) => index));
+  // A stream that is behind the counts may still skip messages, so this grows again once it has reached the join.
+  const joinedAt = Math.max(Math.min(joinIndex, model.cursor), chat.joinIndex ?? model.cursor);
   const stated = {
     ...chat,
     ...unreadSets(joined === false ? [] : unreadIndexes, model.personal || !unread ? mentionItems : chat.mentionItems),
     ...(chat.kind === 'direct' && { conversationId: chat.conversationId ?? id }),
-    ...(!chat.saving && { joined, starred, level }),
-    joinIndex: joined ? Math.max(joinIndex, chat.joinIndex ?? model.countedAt) : undefined,
+    ...(!chat.saving && { joined, starred, level, joinIndex: undefined }),
+    ...(joined && { joinIndex: joinedAt }),
     lacksIndexes: unread > 0 && !entry.unreadIndexes,
     marker: entry.user && unread && unread < MAX_UNREAD && entry.unreadIndexes ? unreadIndexes[0] - 1 : marker,
     seenTo,

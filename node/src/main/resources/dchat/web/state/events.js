@@ -229,10 +229,8 @@ function arrived(model, message) {
 function arrivedInRoom(model, key, line) {
   const chat = chatOf(model, key);
   if (line.index <= Math.min(chat.lastIndex, chat.lines.at(-1)?.index ?? 0)) return [withoutKnown(model, [line]), []];
-  // A lagging stream may still bring messages from before the reader left and rejoined, and then skip those in between.
-  const precedesGap = chat.older && !chat.lines.length && !isOpen(model, key) && line.index < (chat.joinIndex ?? 0);
   // It may have been read from the history a moment ago.
-  const grows = !precedesGap && chat.live && isFollowed(model, chat) && line.index > (chat.lines.at(-1)?.index ?? 0);
+  const grows = chat.live && isFollowed(model, chat) && line.index > (chat.lines.at(-1)?.index ?? 0);
   const most = isOpen(model, key) ? MOST_LINES : MOST_LINES_IN_BACKGROUND;
   const lines = grows ? trimmed([...chat.lines, line], most) : chat.lines;
   const change = {

@@ -43,7 +43,7 @@
  * @prop {number} seenTo          this page's marker until a node confirms it, otherwise 0
  * @prop {boolean} [lacksIndexes] an older node has sent only the number of unread messages
  * @prop {boolean} [awaitsPaint]  the unread messages arrived while the reader was watching
- * @prop {number} [joinIndex]     since when the reader is known to be in the room
+ * @prop {number} [joinIndex]     from here on, the stream is known to have all of a joined room's events
  * @prop {Line} [edit]            notifies if the next counts show that it has added a mention
  * @prop {boolean} [added]       the room has appeared, and the next counts may bring earlier mentions or unread messages
  * @prop {boolean} [joined]

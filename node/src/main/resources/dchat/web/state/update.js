@@ -133,7 +133,7 @@ const HANDLERS = {
     if (!old) return model;
     const lines = replayed(model, chat, page, isInRoom);
     // The stream leaves out a room that is neither open nor joined.
-    const hasGap = model.personal && old.kind === 'room' && !isOpen(model, chat) && page.since < (old.joinIndex ?? Infinity);
+    const hasGap = model.personal && old.kind === 'room' && page.since < (old.joinIndex ?? (isOpen(model, chat) ? 0 : Infinity));
     if (!lines || hasGap || (edge && !old.lines.some(({ index }) => index === edge))) return reloaded(model, chat);
     const known = old.kind === 'direct' && page.conversationId ? withChat(model, chat, { conversationId: page.conversationId }) : model;
     // The stream reports when a room's name changes hands, but not when an account's does.
