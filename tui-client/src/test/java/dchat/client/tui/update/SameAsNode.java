@@ -201,17 +201,16 @@ record SameAsNode(Simulation simulation) {
       return;
     }
     if (place.isThread()) {
-      assertThat(describe(place, chat.in(place).root().stream()))
+      assertThat(describe(chat.in(place).root().stream()))
           .as("2: the root of %s", place)
-          .isEqualTo(describe(place, stored.get().stream().limit(1)));
+          .isEqualTo(describe(stored.get().stream().limit(1)));
     } else if (!simulation.isWild) {
       checkRoots(chat.room(place.conversation()), stored.get());
     }
-    assertThat(describe(place, shown.stream()))
+    assertThat(describe(shown.stream()))
         .as("2: the messages of %s", place)
         .isEqualTo(
             describe(
-                place,
                 stored.get().stream()
                     .filter(line -> line.index() >= first && line.index() <= last)));
   }
@@ -243,10 +242,8 @@ record SameAsNode(Simulation simulation) {
     return simulation.cluster.ask(0, request).answer();
   }
 
-  private static List<List<Object>> describe(Place place, Stream<Line> lines) {
-    // In direct messages, a deleted root stays as a stub until it is loaded again.
+  private static List<List<Object>> describe(Stream<Line> lines) {
     return lines
-        .filter(line -> !place.conversation().isDirect() || line.isChoosable())
         .map(
             line ->
                 List.<Object>of(

@@ -67,6 +67,16 @@ class ThreadReadingTest {
   }
 
   @Test
+  void the_stub_of_a_direct_thread_disappears_with_its_last_reply() {
+    String direct = node.connect().post("@bob", "lunch?");
+    String reply = node.reply(direct, "or dinner?");
+    node.delete(direct);
+    assertThat(c.texts("@bob")).containsExactly("");
+    node.delete(reply);
+    assertThat(c.texts("@bob")).isEmpty();
+  }
+
+  @Test
   void an_alert_shows_its_present_state_in_words() {
     node.states.put(root, ThreadSummary.State.FIRING);
     node.connect();
