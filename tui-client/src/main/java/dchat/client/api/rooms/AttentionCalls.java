@@ -30,8 +30,12 @@ public final class AttentionCalls {
         "GET", "/v1/activity?limit=" + PAGE + (onlyUnread ? "&unread=true" : "") + older);
   }
 
-  public static Call<Reply> markItemRead(long index) {
-    return Call.of("PUT", "/v1/activity/" + index + "/read");
+  /**
+   * An edit can turn a mention into the item of its thread, which stands for all unread replies.
+   */
+  public static Call<Reply> markItemRead(long index, boolean skipsThreads) {
+    return Call.of(
+        "PUT", "/v1/activity/" + index + "/read" + (skipsThreads ? "?threads=false" : ""));
   }
 
   public static Call<Reply> setJoined(ConversationId room, boolean joined) {

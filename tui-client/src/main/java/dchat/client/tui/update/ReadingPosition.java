@@ -281,9 +281,17 @@ final class ReadingPosition {
 
   /** If this fails, the next counts lead to another attempt while the item is on the screen. */
   static Cmd markRead(Model model, Activity.Item item) {
+    return markRead(model, item.index(), true);
+  }
+
+  /** Nodes before 0.7.0 refuse the parameter that skips threads. */
+  private static Cmd markRead(Model model, long item, boolean skipsThreads) {
     return Cmd.Query.of(
         model,
-        AttentionCalls.markItemRead(item.index()),
-        (m, outcome) -> Step.of(outcome instanceof Outcome.Done ? m : Badges.stale(m)));
+        AttentionCalls.markItemRead(item, skipsThreads),
+        (m, outcome) ->
+            skipsThreads && outcome.isRejected("invalid-parameter")
+                ? Step.of(m, markRead(m, item, false))
+                : Step.of(outcome instanceof Outcome.Done ? m : Badges.stale(m)));
   }
 }

@@ -215,6 +215,13 @@ final class Account {
     }
   }
 
+  /** Joins a room on another device, and returns the index of that. */
+  long rejoin(String room) {
+    joined.add(room);
+    joinIndexes.put(room, ++index);
+    return index;
+  }
+
   private JsonNode read(String path) {
     String[] parts = path.split("[/?]");
     return switch (parts[2]) {
@@ -237,7 +244,7 @@ final class Account {
 
   private JsonNode change(Call<?> call) {
     changes.add(call.method() + " " + call.path());
-    String[] parts = call.path().split("/");
+    String[] parts = call.path().split("\\?")[0].split("/");
     JsonNode body = call.body().orElseGet(Json::object);
     String key = parts.length < 4 ? "" : ("dms".equals(parts[2]) ? "@" : "") + parts[3];
     boolean puts = "PUT".equals(call.method());

@@ -171,7 +171,8 @@ final class ReadingCheck {
   <T> Outcome<T> check(Request<T> request, Supplier<Outcome<T>> send) {
     boolean isRead =
         request instanceof Request.Marker
-            || request instanceof Request.Api<T>(Call<T> call) && call.path().endsWith("/read");
+            || request instanceof Request.Api<T>(Call<T> call)
+                && call.path().startsWith("/v1/activity/");
     if (simulation.isWild || !isRead) {
       return send.get();
     }

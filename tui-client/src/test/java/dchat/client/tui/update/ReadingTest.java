@@ -109,7 +109,7 @@ class ReadingTest {
             "2 unread", "* 1 bob replied in #ops", "the answer", "* 2 bob mentioned you in #ops");
     ann.press(Key.Name.ENTER);
     assertThat(c.screen()).contains("the answer", "unread above");
-    assertThat(ann.changes).containsOnly("PUT /v1/activity/" + reply + "/read");
+    assertThat(ann.changes).containsOnly("PUT /v1/activity/" + reply + "/read?threads=false");
     assertThat(ann.marker(OPS)).isEqualTo(6);
     assertThat(ann.badge("ops")).isOne();
     assertThat(ann.enter("").press(Key.Name.ESCAPE).enter("/activity unread 1").c.screen())
@@ -439,7 +439,7 @@ class ReadingTest {
     ann.post("ops", "also sent to the room", Optional.of(Cause.THREAD));
     long mention = ann.mention("ops", "@ann look");
     ann.connect().enter("/room ops");
-    assertThat(ann.changes).containsOnly("PUT /v1/activity/" + mention + "/read");
+    assertThat(ann.changes).containsOnly("PUT /v1/activity/" + mention + "/read?threads=false");
   }
 
   @Test

@@ -325,13 +325,8 @@ final class SimulatedNode {
         pausedUntil = Json.optional(body, "until");
         yield preferences();
       }
-      case "activity" -> {
-        posts.values().forEach(post -> post.isRead |= post.item == Long.parseLong(path.get(1)));
-        posts
-            .values()
-            .forEach(post -> post.isReminderRead |= post.reminder == Long.parseLong(path.get(1)));
-        yield preferences();
-      }
+      case "activity" ->
+          markItem(Long.parseLong(path.get(1)), call.path().endsWith("?threads=false"));
       default -> rejected("not-simulated");
     };
   }
@@ -466,6 +461,23 @@ final class SimulatedNode {
                 place.isThread()
                     ? markThread(place.thread().orElseThrow(), upTo)
                     : markRoom(conv, upTo));
+  }
+
+  /** The item of a thread's last reply stands for all of its unread replies. */
+  private Outcome<Reply> markItem(long item, boolean skipsThreads) {
+    if (isOld && skipsThreads) {
+      return rejected("invalid-parameter");
+    }
+    for (Post post : posts.values()) {
+      post.isRead |= post.item == item;
+      post.isReminderRead |= post.reminder == item;
+      if (!skipsThreads && post.index == item && "thread".equals(post.cause)) {
+        post.root
+            .filter(root -> root.replies.getLast() == post)
+            .ifPresent(root -> root.marker = Math.max(root.marker, item));
+      }
+    }
+    return preferences();
   }
 
   private Outcome<Reply> markThread(String id, long upTo) {
