@@ -100,12 +100,6 @@ public record Conversation(
     return ThreadChanges.reloaded(main(state -> state.loaded(Lines::reloaded)));
   }
 
-  /** Closes the gap before a join. A private room has its own event for that, and no gap. */
-  public Conversation reloadedIfJoinedAfter(long index) {
-    long joined = subscription.joinIndex();
-    return joined > Math.max(0, index) && !main().loaded().has(joined) ? reloaded() : this;
-  }
-
   /** Shows the latest messages, as a snapshot has them. */
   Conversation latest(List<ChatEvent> messages) {
     List<Line> lines =

@@ -132,7 +132,10 @@ public final class EventChanges {
                         known -> known.existedAt(event.at()).identified(event.conversationId())))
             .change(
                 id,
-                room -> joined ? room : room.subscription(Subscription.of(Unread.Entry.UNJOINED)));
+                room ->
+                    joined
+                        ? room
+                        : room.subscription(Subscription.of(Unread.Entry.UNJOINED, event.index())));
     return archived(with(added, id, Line.of(event)), event);
   }
 

@@ -45,7 +45,7 @@ public final class Reports {
     Reader reader = new Reader(me, attention.kept());
     Map<ConversationId, Conversation> all = conversations(chat, snapshot, seesAll);
     if (unread.isPresent()) {
-      tell(all, unread.get(), true, reader);
+      tell(all, unread.get(), snapshot.cursor(), true, reader);
     } else {
       all.replaceAll((id, conversation) -> conversation.subscription(Subscription.USUAL));
     }
@@ -108,26 +108,32 @@ public final class Reports {
   public static Chat unread(Chat chat, Unread unread, Reader reader) {
     Map<ConversationId, Conversation> all = new LinkedHashMap<>();
     chat.conversations().all().forEach(known -> all.put(known.id(), known));
-    tell(all, unread, false, reader);
+    tell(all, unread, chat.lastIndex(), false, reader);
     UnreadThreads threads = UnreadThreads.of(unread);
     all.replaceAll((id, now) -> ThreadChanges.reported(now, threads, reader));
     all.replaceAll(
-        (id, now) -> chat.has(id) ? withoutGap(chat.room(id), now, chat.isOpen(id)) : now);
+        (id, now) ->
+            chat.has(id) && hasGap(chat.room(id), now, chat.isOpen(id)) ? now.reloaded() : now);
     return chat.conversations(chat.conversations().only(all.values()))
         .attention(chat.attention().told(Optional.of(unread)));
   }
 
   /** The stream leaves out unjoined rooms. Another device may leave and join between reports. */
-  private static Conversation withoutGap(Conversation old, Conversation now, boolean isOpen) {
-    if (old.isJoined() != now.isJoined()) {
-      return isOpen ? now : now.reloaded();
-    }
-    return now.reloadedIfJoinedAfter(old.main().reading().cursor());
+  private static boolean hasGap(Conversation old, Conversation now, boolean isOpen) {
+    long joined = now.subscription().joinIndex();
+    // A private room has its own line for a join, and no gap.
+    return old.isJoined() == now.isJoined()
+        ? joined > old.subscription().joinIndex() && !now.main().loaded().has(joined)
+        : !isOpen;
   }
 
   /** Applies the counts, also of people who have just begun to write. */
   private static void tell(
-      Map<ConversationId, Conversation> all, Unread unread, boolean afterGap, Reader reader) {
+      Map<ConversationId, Conversation> all,
+      Unread unread,
+      long streamed,
+      boolean afterGap,
+      Reader reader) {
     unread.entries().keySet().stream()
         .filter(ConversationId::isDirect)
         .forEach(id -> all.putIfAbsent(id, Conversation.empty(id)));
@@ -146,7 +152,10 @@ public final class Reports {
                       Optional.of(Unread.Entry.UNJOINED)
                           .filter(none -> isActiveRoom && reader.getsCauses()))
               .filter(entry -> known.gone().isEmpty())
-              .map(entry -> reported(known, entry, unread.cursor(), afterGap, reader))
+              .map(
+                  entry ->
+                      reported(known, entry, unread.cursor(), afterGap, reader)
+                          .subscription(Subscription.of(entry, streamed)))
               .orElse(known);
         });
   }
@@ -166,7 +175,6 @@ public final class Reports {
     Reading known = isBack ? state.reading().back(marker) : state.reading();
     Reading next = known.reported(unread, marker, cursor);
     return room.origin(origin -> origin.identified(entry.conversationId()))
-        .subscription(Subscription.of(entry))
         .main(old -> old.reading(next, reader).withOwnMentions(reader));
   }
 }

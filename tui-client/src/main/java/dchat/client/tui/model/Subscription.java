@@ -8,12 +8,15 @@ import java.util.Optional;
  * What the reader has chosen for a conversation. The nodes keep it with the account.
  *
  * @param level empty for guests
+ * @param joinIndex where the reader last joined, but at most the stream's next index. A stream that
+ *     is behind a report may still skip messages, so this grows again once it has reached the join
  */
 public record Subscription(boolean joined, boolean starred, Optional<Level> level, long joinIndex) {
   /** Guests have all public rooms. */
   static final Subscription USUAL = new Subscription(true, false, Optional.empty(), 0);
 
-  static Subscription of(Unread.Entry entry) {
-    return new Subscription(entry.joined(), entry.starred(), entry.level(), entry.joinIndex());
+  static Subscription of(Unread.Entry entry, long streamed) {
+    return new Subscription(
+        entry.joined(), entry.starred(), entry.level(), Math.min(entry.joinIndex(), streamed + 1));
   }
 }

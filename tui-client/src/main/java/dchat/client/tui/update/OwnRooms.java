@@ -140,15 +140,6 @@ final class OwnRooms {
     return Step.of(next, new Cmd.Visit(open));
   }
 
-  /** A report can announce a join while the stream still leaves out the room's messages. */
-  static Model reloadJoinedAt(Model model, long index) {
-    return model.chat().ids().stream()
-        .filter(id -> model.chat().room(id).subscription().joinIndex() == index)
-        .findFirst()
-        .map(id -> model.change(id, room -> room.reloadedIfJoinedAfter(0)))
-        .orElse(model);
-  }
-
   /**
    * Moves what is muted or closed on this device to the account. What fails stays here and is tried
    * again after the next snapshot. Private rooms stay closed only here: leaving would end the

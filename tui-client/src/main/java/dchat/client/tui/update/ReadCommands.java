@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The commands that go to unread messages, and mark messages as read or unread. */
 final class ReadCommands {
@@ -69,15 +68,7 @@ final class ReadCommands {
 
   /** {@code /read}. */
   static Step read(Model model, String argument) {
-    Stream<PlaceState> places =
-        argument.isEmpty()
-            ? Stream.of(model.chat().shown())
-            : model.chat().ids().stream().map(id -> model.chat().room(id).main());
-    // The stream never delivers the messages that were posted before the user joined.
-    long upTo =
-        places
-            .flatMap(place -> place.reading().unread().messages().stream())
-            .reduce(model.chat().lastIndex(), Math::max);
+    long upTo = model.chat().lastIndex();
     ConversationId here = model.chat().current();
     return argument.isEmpty()
         ? Step.of(

@@ -225,7 +225,9 @@ public final class Update {
               .then(Posting::recheck);
       case StreamEvent.Read read -> Step.of(Badges.onRead(model, read));
       case StreamEvent.PreferencesChanged(long index) ->
-          Lists.reload(Badges.stale(OwnRooms.reloadJoinedAt(model, index)), Source.Saved.class);
+          // Another event with the same index may follow.
+          Lists.reload(
+              Badges.stale(model.chat(model.chat().passed(index - 1))), Source.Saved.class);
       case StreamEvent.Reminded(long index, long message) ->
           Reminders.onDue(Badges.stale(model.chat(model.chat().passed(index))), message);
       case StreamEvent.SessionOver over -> SessionEnd.onSessionOver(model, over);

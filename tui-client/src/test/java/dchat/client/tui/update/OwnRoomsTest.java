@@ -65,30 +65,31 @@ class OwnRoomsTest {
   @Test
   void a_room_has_no_gap_after_another_device_has_left_and_rejoined_it() {
     ann.chatter("ops", 1).connect().enter("/room ops").joined.remove("ops");
-    ann.joinIndexes.put("ops", ann.post("ops", "meanwhile", Optional.empty()));
-    ann.joined.add("ops");
-    c.stream(new StreamEvent.PreferencesChanged(0));
+    ann.post("ops", "meanwhile", Optional.empty());
+    c.stream(new StreamEvent.PreferencesChanged(ann.rejoin("ops")));
     ann.settle();
     assertThat(c.texts("ops")).containsExactly("line 1.", "meanwhile");
   }
 
   @Test
   void a_room_is_loaded_again_if_the_counts_report_a_join_before_the_stream_does() {
-    ann.joinIndexes.put("ops", 9L);
-    ann.connect().enter("/room ops");
-    c.commands.clear();
-    c.stream(new StreamEvent.PreferencesChanged(9));
-    assertThat(c.requests(Request.Page.class)).hasSize(1);
+    ann.chatter("ops", 1).connect().enter("/room ops").joined.remove("ops");
+    long join = ann.chatter("ops", 2).rejoin("ops");
+    ann.enter("/star");
+    final int pages = c.requests(Request.Page.class).size();
+    // A resumed stream has only the last change of preferences.
+    c.stream(new StreamEvent.PreferencesChanged(join + 1));
+    ann.settle();
+    assertThat(c.requests(Request.Page.class)).hasSize(pages + 1);
   }
 
   @Test
   void a_page_that_was_requested_before_a_gap_is_requested_again() {
-    ann.joinIndexes.put("ops", 9L);
-    ann.chatter("ops", 3).connect().c.commands.clear();
-    c.enter("/room ops");
-    Request.Page atFirstUnread = c.requests(Request.Page.class).getFirst();
-    c.stream(new StreamEvent.PreferencesChanged(9));
-    assertThat(c.requests(Request.Page.class)).containsExactly(atFirstUnread, atFirstUnread);
+    ann.chatter("ops", 3).connect().c.pass(Duration.ofSeconds(1));
+    c.stream(new StreamEvent.PreferencesChanged(ann.rejoin("ops"))).enter("/room ops");
+    Request.Page atFirstUnread = c.requests(Request.Page.class).getLast();
+    ann.settle();
+    assertThat(c.requests(Request.Page.class)).endsWith(atFirstUnread, atFirstUnread);
   }
 
   @Test

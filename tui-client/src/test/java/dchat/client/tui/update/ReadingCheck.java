@@ -150,12 +150,7 @@ final class ReadingCheck {
 
   /** Notes that the user is about to mark a conversation as read. */
   void markedAsRead() {
-    Chat chat = c.model.chat();
-    note(givenUp, chat);
-    // That includes the unread messages that only a page or a report has delivered.
-    for (long index : chat.shown().reading().unread().messages()) {
-      givenUp.merge(key(chat.place(), chat.currentRoom().permanentId()), index, Math::max);
-    }
+    note(givenUp, c.model.chat());
   }
 
   private static void note(Map<String, Long> limits, Chat chat) {

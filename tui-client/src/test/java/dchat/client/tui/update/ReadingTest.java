@@ -186,9 +186,7 @@ class ReadingTest {
     ann.chatter("ops", 3).connect().enter("/room ops");
     ann.joined.remove("ops");
     long missed = ann.post("ops", "never streamed", Optional.empty());
-    ann.joined.add("ops");
-    ann.joinIndexes.put("ops", missed + 1);
-    c.stream(new StreamEvent.PreferencesChanged(0));
+    c.stream(new StreamEvent.PreferencesChanged(ann.rejoin("ops")));
     ann.settle();
     c.press(Key.control('x')).type("u");
     assertThat(ann.settle().marker(OPS)).isEqualTo(missed - 1);
