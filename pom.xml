@@ -53,6 +53,7 @@
     <picocli.version>4.7.7</picocli.version>
     <lanterna.version>3.1.5</lanterna.version>
     <mcp.version>2.2.0</mcp.version>
+    <reactor.version>3.9.1</reactor.version>
     <junit.version>5.14.4</junit.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -283,6 +284,12 @@
         <groupId>com.googlecode.lanterna</groupId>
         <artifactId>lanterna</artifactId>
         <version>${lanterna.version}</version>
+      </dependency>
+      <!-- The MCP SDK asks for a release candidate. -->
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>${reactor.version}</version>
       </dependency>
       <!-- Reads manifests as strictly as Kubernetes does. Without what it needs to talk to one. -->
       <dependency>
