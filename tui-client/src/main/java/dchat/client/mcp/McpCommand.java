@@ -15,7 +15,8 @@ import picocli.CommandLine.Option;
 /** Serves the Model Context Protocol until standard input ends. */
 @Command(
     name = "mcp",
-    description = "Let an AI assistant read the chat: an MCP server on standard input and output.")
+    description = "Let an AI assistant read the chat: an MCP server on standard input and output.",
+    footer = "%nTo set it up, see 'dchat manual mcp'.")
 public final class McpCommand implements Callable<Integer> {
   @Mixin private NodesOption nodes;
   @Mixin private NameOption name;
