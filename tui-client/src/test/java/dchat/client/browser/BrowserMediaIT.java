@@ -178,7 +178,8 @@ class BrowserMediaIT {
 
     assertThat(eve.getByLabel("Play video.mp4")).hasText("0:02");
 
-    eve.evaluate("void (Audio = class extends Audio { constructor() { super(); this.loop = true; } })");
+    eve.evaluate(
+        "void (Audio = class extends Audio { constructor() { super(); this.loop = true; } })");
     press(eve, "Play");
     assertThat(eve.locator(".line .audio input")).isEnabled();
     eve.locator("nav li").getByText("general").click();
