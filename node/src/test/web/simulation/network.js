@@ -136,8 +136,8 @@ export class Network {
       names.includes(where.name) ||
       data.cause ||
       /^(room_|read|message_delete)/.test(type);
-    const waiting = after ? node.missed(after).filter(carries) : [node.snapshot(also)];
-    const stream = { node, waiting, carries, position: Math.max(after, node.index), isOpen: true };
+    const waiting = after && after >= node.limitedAt ? node.missed(after).filter(carries) : [node.snapshot(also)];
+    const stream = { node, waiting, carries, also, position: Math.max(after, node.index), isOpen: true };
     stream.close = () => {
       stream.isOpen = false;
       stream.reader?.({ done: true });
@@ -153,7 +153,8 @@ export class Network {
     for (const stream of this.streams.filter(({ isOpen, reader }) => isOpen && reader)) {
       const { events } = stream.node;
       const fresh = events.slice(events.findLastIndex(({ id }) => id <= stream.position) + 1);
-      stream.waiting.push(...fresh.filter(stream.carries));
+      if (stream.position >= stream.node.limitedAt) stream.waiting.push(...fresh.filter(stream.carries));
+      else stream.waiting.push({ id: stream.position, type: 'people', data: {} }, stream.node.snapshot(stream.also));
       stream.position = Math.max(stream.position, stream.node.index);
       const frame = ({ id, type, data }) => `id: ${id}\nevent: ${type}\ndata: ${JSON.stringify(data)}\n\n`;
       stream.reader({ value: stream.waiting.splice(0, most).map(frame).join('') + SIGN_OF_LIFE });

@@ -71,6 +71,9 @@ export class SimulatedNode {
   reminders = new Map();
   byIndex = new Map();
   pausedUntil = '';
+  isLimited = false;
+  /** The index at which the reader's limit last changed. A stream that passes it gets a snapshot. */
+  limitedAt = 0;
 
   /** @param {number} pageSize small pages make short conversations need several */
   constructor(pageSize, hasQuietHours = false, listsIndexes = true) {
@@ -102,6 +105,8 @@ export class SimulatedNode {
     if (resource === 'messages') return this.find(Number(name));
     if (resource === 'read-markers') return this.readAll(body.index);
     if (rest[0] === 'pause') return this.prefer(this, { pausedUntil: body.until });
+    if (rest[0] === 'limited') return this.limit(body.rooms);
+    if (resource === 'people') return ok({ people: this.isLimited ? [{ name: READER, limited: true }] : [] });
     if (resource === 'unread') return ok(this.unread());
     if (resource === 'activity') return name ? this.readItem(Number(name), query) : ok(this.activity(query));
     if (resource === 'dms') return this.inConversation(user, method, this.direct, rest, body, query);
@@ -162,6 +167,15 @@ export class SimulatedNode {
     return this.prefer(room, { joined });
   }
 
+  /** Limits the reader to some public rooms. Without a list, it lifts the limit. */
+  limit(names) {
+    this.isLimited = Boolean(names);
+    this.limitedAt = this.index;
+    for (const room of this.rooms().filter((one) => !one.private))
+      Object.assign(room, { joined: true, readable: names?.includes(room.name) ?? true });
+    return this.emit('people');
+  }
+
   pin(message, user, pinned) {
     message.pinned = pinned;
     return this.change('message_change', message, user, { changes: { pinned } });
@@ -196,7 +210,7 @@ export class SimulatedNode {
   create(user, name, { private: closed }) {
     if (this.rooms().some((room) => room.name === name)) return refused(409, 'exists');
     this.release(name);
-    const room = this.add({ id: this.index, name, private: closed, readable: !closed });
+    const room = this.add({ id: this.index, name, private: closed, readable: !closed && !this.isLimited });
     return this.emit('room_add', room, { ...this.place(room, user), id: `c${room.id}`, conversationId: room.id });
   }
 

@@ -59,7 +59,9 @@ export function randomChange(node, dice) {
     [1, () => isManaged && by('bob', 'DELETE', ''), 'deleted rooms'],
     [
       where.readable ? 3 * dice.uses('removals') : 30,
-      () => where.private && by('bob', where.readable ? 'DELETE' : 'PUT', '/members/ann'),
+      () =>
+        (where.private || (node.isLimited && !where.direct)) &&
+        by('bob', where.readable ? 'DELETE' : 'PUT', '/members/ann'),
     ],
   ])();
 }
@@ -73,8 +75,16 @@ export const shortPause = () => ({
 
 /** Returns the request by which the reader joins or leaves a public room on another device, or nothing. */
 export function randomJoin(node, dice) {
-  const room = dice.pick(node.rooms().filter((one) => one.id > 0 && !one.private));
+  const room = dice.pick(node.rooms().filter((one) => one.id > 0 && !one.private && !node.isLimited));
   return room && { user: READER, method: room.joined ? 'DELETE' : 'PUT', path: `${pathOf(room)}/members/me` };
+}
+
+/** Returns the request by which an owner changes the reader's limit, or nothing. */
+export function randomLimit(node, dice) {
+  const rooms = node.rooms().flatMap((one) => (!one.private && dice.chance(0.5) ? one.name : []));
+  const change = node.isLimited && dice.chance(0.4) ? { method: 'DELETE' } : { method: 'PUT', body: { rooms } };
+  // Without any conversation, the page would open the reader's notes, which this node doesn't have.
+  return node.direct.messages.length > 0 && { user: 'bob', path: `/v1/accounts/${READER}/limited`, ...change };
 }
 
 /** Returns the request by which the time of a saved message comes, or nothing. */

@@ -74,6 +74,7 @@ export class Page {
     this.requests = requests(world);
     this.connection = new Connection(world, () => {
       this.run({ do: 'deliver' });
+      this.run({ do: 'people' });
       if (this.model.started) this.run({ do: 'open', chat: this.model.panes[MAIN].chat });
     });
     setInterval(() => this.run({ do: 'deliver' }), 1000);

@@ -1,6 +1,7 @@
 /** Checks the invariants of a run against the leader's state. Each message begins with the invariant's name. */
 
 import assert from 'node:assert/strict';
+import { isLimited } from '../accounts/limited.js';
 import { MAX_LINES } from '../offline/copy.js';
 import { calls, conversations, isBold, levelOf, mentionsInAll, numberOf } from '../state/model.js';
 import { MAIN, openThread } from '../state/panes.js';
@@ -190,6 +191,11 @@ export class Referee {
     } catch (error) {
       this.problems.push(error);
     }
+  }
+
+  checkLimit(model) {
+    assert.equal(isLimited(model), this.node.isLimited, 'wrong settings: the limit');
+    this.count('limited', this.node.isLimited);
   }
 
   /** Every word is in its own conversation, or still with its writer. */

@@ -11,7 +11,7 @@ import { MAIN, openThread } from '../state/panes.js';
 import { Dice, seedsIn } from './dice.js';
 import { runErrand } from './errands.js';
 import { Network, URLS, settle } from './network.js';
-import { randomChange, randomJoin, randomReminder, shortPause } from './others.js';
+import { randomChange, randomJoin, randomLimit, randomReminder, shortPause } from './others.js';
 import { Page, Profile } from './page.js';
 import { act } from './reader.js';
 import { Referee } from './referee.js';
@@ -25,7 +25,7 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   silent by pause, silent by quiet hours, post with replyTo, post with files, post with alsoInRoom, edit, delete, react,
   unreact, forwarded message, repeated request, rejection, retry, drop, rewrite, draft reloaded, outbox reloaded,
   opened at unread, thread opened at unread, link followed, marked unread, older page, flood,
-  arrival while idle, arrival while covered, sleep, upload passed`.split(/,\s+/);
+  arrival while idle, arrival while covered, limited, sleep, upload passed`.split(/,\s+/);
 const reached = {};
 
 /** Returns the violated invariants. */
@@ -132,6 +132,7 @@ async function simulate(seed, trace) {
   }
 
   function compare() {
+    referee.check(() => referee.checkLimit(page.model));
     referee.check(() => referee.checkWords(page.model));
     referee.check(() => referee.deliveries.checkAtRest(page.model));
     referee.check(() => referee.checkMessages(page.model));
@@ -159,6 +160,7 @@ async function simulate(seed, trace) {
     [0.5, () => change(randomReminder), 'reminders'],
     [0.4, () => change(shortPause), 'pauses'],
     [2, () => change(randomJoin), 'joins'],
+    [seed % 4 ? 0 : 1.5, () => change(randomLimit)],
     [0.3, idle, 'idleness'],
     [0.3, sleep, 'sleep'],
   ];

@@ -44,6 +44,7 @@ import { indicators } from './notifications/indicators.js';
 import { closeNotifications } from './notifications/shown.js';
 import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
+import { isLimited } from './accounts/limited.js';
 /** @import { Key } from './state/conversation.js' */
 
 // This restores the address from before the visit to the provider, so it comes first.
@@ -144,7 +145,7 @@ function actionsIn(pane, handlers) {
     draft: (chat) => draftOf(model, chat, pane).text,
     attached: (chat) => attachedTo(model, chat, pane),
     /** Whether the reader may delete what others wrote here. */
-    rules: () => isModerator(model) || model.chats[here()]?.owner === model.me?.name,
+    rules: () => isModerator(model) || (model.chats[here()]?.owner === model.me?.name && !isLimited(model)),
     archived: () => Boolean(model.chats[here()]?.archived),
     about: (what, line) => tell({ type: 'about', about: { act: what, line } }),
     toQuoted(line) {

@@ -17,14 +17,14 @@ const WHOLE_NAME = new RegExp(`^${NAME}$`);
 export const isName = (text) => WHOLE_NAME.test(text);
 
 /** @typedef {{text: string, until?: string}} Status */
-/** @typedef {{name: string, displayName?: string, mistakable?: boolean, picture?: string, status?: Status, deactivated?: boolean}} Person */
+/** @typedef {{name: string, displayName?: string, mistakable?: boolean, picture?: string, status?: Status, deactivated?: boolean, limited?: boolean, conversationIds?: number[]}} Person */
 /** @typedef {import('../state/model.js').Model} Model */
 
 /** By the names of the accounts, for each answer of a node. @type {WeakMap<Person[], Map<string, Person>>} */
 const indexes = new WeakMap();
 
 /** @param {Model} model @returns {Person[]} */
-const everybody = (model) => model.data[PEOPLE]?.people ?? [];
+export const everybody = (model) => model.data[PEOPLE]?.people ?? [];
 
 /** @param {Model} model @param {string} name of an account @returns {Person | undefined} */
 export function personOf(model, name) {

@@ -4,6 +4,7 @@
 import { guestsWrite, personOf, pictureOf, shownName, statusOf } from './directory.js';
 import { Component, h } from '../preact.js';
 import { clean, dayOf, dayIn, hueOf, initialsOf, timeOf } from '../messages/text.js';
+import { isLimited } from './limited.js';
 
 /** @typedef {import('../state/model.js').Model} Model */
 
@@ -11,10 +12,13 @@ import { clean, dayOf, dayIn, hueOf, initialsOf, timeOf } from '../messages/text
 export const faceOf = (model, name, member, actions, large) =>
   h(Face, { name, initials: initialsOf((member && personOf(model, name)?.displayName) || name), file: member ? pictureOf(model, name) : undefined, actions, large });
 
+/** @param {Model} model @param {string} name */
+const externalTag = (model, name) => isLimited(model, name) && [' ', h('small', { class: 'external' }, 'external')];
+
 /** The name of a person as others see it. The account is in the tooltip. @param {Model} model @param {string} name @param {boolean} [member] */
 export const nameTag = (model, name, member = true) =>
   member || guestsWrite(model)
-    ? h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest or a webhook` }, h('bdi', null, shownName(model, name, member)))
+    ? h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest or a webhook` }, h('bdi', null, shownName(model, name, member)), member && externalTag(model, name))
     : h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: `${name}, a webhook` }, name, ' ', h('small', { class: 'bot' }, 'bot'));
 
 /** "On holiday (expires tomorrow, 09:00)". Midnight is the end of the day before. @param {import('./directory.js').Status} status @param {number} now */
@@ -34,7 +38,7 @@ export function statusTag(model, name) {
 export function nameWithAccount(model, name, member = true) {
   const displayName = member && personOf(model, name)?.displayName;
   return displayName
-    ? h('span', { class: 'names-of' }, h('b', { class: 'name', style: { '--hue': hueOf(name) } }, h('bdi', null, displayName)), ' ', h('small', null, name))
+    ? h('span', { class: 'names-of' }, h('b', { class: 'name', style: { '--hue': hueOf(name) } }, h('bdi', null, displayName), externalTag(model, name)), ' ', h('small', null, name))
     : nameTag(model, name, member);
 }
 

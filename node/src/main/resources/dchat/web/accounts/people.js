@@ -104,7 +104,7 @@ export const PERSON_DIALOG = {
   /** @param {any} props */
   'add-people': ({ actions, model, room, problem, busy }) =>
     h(PeoplePicker, { model, actions, problem, busy, title: `Add people to #${room}`, done: 'Add',
-      hint: model.chats[roomKey(room)]?.private ? 'They can read all earlier messages.' : 'The room appears in their list, and they see who added them.',
+      hint: model.chats[roomKey(room)]?.private ? 'They can read all earlier messages.' : 'The room appears in their list, and they see who added them. External people can then read its earlier messages, too.',
       submit: (names) => actions.addPeople(room, names) }),
 
   /** Shows how a typed command was read. @param {any} props */

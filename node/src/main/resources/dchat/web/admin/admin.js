@@ -20,7 +20,8 @@ import { BAN_DIALOGS, Bans } from './bans.js';
 import { BOT_DIALOGS, Bots } from './bots.js';
 import { Files } from './files.js';
 import { Health } from './health.js';
-import { Invitations } from './invitations.js';
+import { INVITATION_DIALOGS, Invitations } from './invitations.js';
+import { LIMIT_DIALOGS } from './limits.js';
 import { Overview } from './overview.js';
 import { isOwner, link, note } from './parts.js';
 import { People } from './people.js';
@@ -61,7 +62,15 @@ const PLACES = {
 };
 
 /** @type {Record<string, (props: any) => any>} */
-const DIALOGS = { ...PERSON_DIALOGS, ...POSTER_DIALOGS, ...WEBHOOK_DIALOGS, ...BOT_DIALOGS, ...BAN_DIALOGS };
+const DIALOGS = {
+  ...PERSON_DIALOGS,
+  ...POSTER_DIALOGS,
+  ...WEBHOOK_DIALOGS,
+  ...BOT_DIALOGS,
+  ...BAN_DIALOGS,
+  ...LIMIT_DIALOGS,
+  ...INVITATION_DIALOGS,
+};
 
 /** @extends {Component<Outer, {revision: number, secret: Secret | null}>} */
 export class Admin extends Component {

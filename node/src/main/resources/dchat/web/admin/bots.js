@@ -37,7 +37,13 @@ export function Bots(props) {
     row(
       bot.name,
       [link(`people/${bot.name}`, h('b', null, bot.name)), accountTags({ ...bot, role: 'member' })],
-      lastUse(bot, model.now),
+      (bot.limited ? 'limited, ' : '') + lastUse(bot, model.now),
+      opener(
+        props,
+        bot.limited ? 'Rooms …' : 'Limit …',
+        { kind: 'limit', name: bot.name },
+        { 'aria-description': bot.name },
+      ),
       h(
         'button',
         { 'aria-label': `Renew ${bot.name}`, onClick: open({ kind: 'renew-bot', name: bot.name }) },
@@ -77,7 +83,11 @@ export const BOT_DIALOGS = {
         },
       },
       field('Name', { ...NAME_FIELD, placeholder: 'deploy-bot', autofocus: true }),
-      h('p', { class: 'faint' }, 'It can read all public rooms, and the private ones to which people add it.'),
+      h(
+        'p',
+        { class: 'faint' },
+        'Until you limit it, it can read all public rooms, and the private ones to which people add it.',
+      ),
     ),
 
   'renew-bot': (/** @type {Props & {name: string, token: string}} */ { name, token, ...props }) =>

@@ -3,7 +3,7 @@
  * Creating, listing and revoking invitations.
  *
  * @import { Props, Secret } from './parts.js'
- * @typedef {{code: string, link?: string, by: string, uses: number, expiresAt: string}} Invitation
+ * @typedef {{code: string, link?: string, by: string, uses: number, expiresAt: string, limited?: boolean, rooms?: string[]}} Invitation
  */
 
 import { h } from '../preact.js';
@@ -13,7 +13,10 @@ import { api } from '../api/calls.js';
 import { choice, field } from '../page/forms.js';
 import { submitTo } from '../page/input.js';
 import { count } from '../rooms/questions.js';
-import { changeButton, changing, problemOf } from './changes.js';
+import { roomsLike } from '../rooms/directory-dialog.js';
+import { roomKey } from '../state/conversation.js';
+import { changeButton, changeForm, changing, problemOf } from './changes.js';
+import { chosenRooms, openPolicyWarning, roomChoice } from './limits.js';
 import { dayAndTime, list, loaded, note, opener, paged, row, section } from './parts.js';
 
 const PERIODS = [
@@ -34,8 +37,9 @@ const REVOKE_ALL = {
 };
 
 /** @param {Invitation} invitation @param {number} now */
-const validity = ({ uses, expiresAt }, now) =>
-  `${count(uses, 'person', 'people')}, until ${dayAndTime(expiresAt, now)}`;
+const validity = ({ uses, expiresAt, limited, rooms = [] }, now) =>
+  `${count(uses, 'person', 'people')}, until ${dayAndTime(expiresAt, now)}` +
+  (limited ? `, limited to ${rooms.map(roomKey).join(', ') || 'no rooms'}` : '');
 
 /** @param {Invitation} invitation @param {number} now @returns {Secret} */
 const secretOf = (invitation, now) => ({
@@ -44,21 +48,46 @@ const secretOf = (invitation, now) => ({
   values: [{ label: 'Link', value: invitation.link ?? `${location.origin}/#invite=${invitation.code}` }],
 });
 
+const termFields = () => [
+  field('Number of people', { name: 'uses', type: 'number', min: 1, max: 10_000, value: 1 }),
+  choice('Valid for', 'expires', PERIODS, '7d'),
+];
+
+/** @param {Props} props @param {import('./changes.js').Send} send @param {{uses: string, expires: string}} terms */
+async function invite({ model, actions }, send, { uses, expires }, limit = {}) {
+  const outcome = await send(adminApi.invite(Number(uses), expires, limit));
+  if (outcome.ok) actions.reveal(secretOf(outcome.data, model.now));
+  return outcome;
+}
+
+export const INVITATION_DIALOGS = {
+  'invite-limited': (/** @type {Props} */ props) =>
+    changeForm(
+      props,
+      {
+        title: 'Invite external people',
+        done: 'Create a link',
+        work: (send, given) => invite(props, send, given, { limited: true, rooms: chosenRooms(given) }),
+      },
+      note('They get limited accounts, and see only these rooms, with their members and earlier messages.'),
+      openPolicyWarning(props),
+      roomChoice(
+        'Rooms (at least one)',
+        roomsLike(props.model, '').map(({ name }) => name),
+      ),
+      termFields(),
+    ),
+};
+
 /** @param {Props} props */
 const inviteForm = (props) =>
   changing(props, ({ run, busy, problem }) => {
-    const invite = (/** @type {{uses: string, expires: string}} */ { uses, expires }) =>
-      run(async (send) => {
-        const outcome = await send(adminApi.invite(Number(uses), expires));
-        if (outcome.ok) props.actions.reveal(secretOf(outcome.data, props.model.now));
-        return outcome;
-      });
     return h(
       'form',
-      { class: 'add', onSubmit: submitTo(invite) },
-      field('Number of people', { name: 'uses', type: 'number', min: 1, max: 10_000, value: 1 }),
-      choice('Valid for', 'expires', PERIODS, '7d'),
+      { class: 'add', onSubmit: submitTo((given) => run((send) => invite(props, send, given))) },
+      termFields(),
       h('button', { class: 'main', 'aria-disabled': busy }, 'Create a link'),
+      opener(props, 'Invite external people …', { kind: 'invite-limited' }),
       problemOf(problem),
     );
   });

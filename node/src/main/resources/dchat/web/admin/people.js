@@ -3,7 +3,7 @@
  * The list of all accounts.
  *
  * @import { Model, Props } from './parts.js'
- * @typedef {import('../accounts/people.js').Account & {deactivated?: boolean, twoFactor?: boolean}} Account
+ * @typedef {import('../accounts/people.js').Account & {deactivated?: boolean, twoFactor?: boolean, limited?: boolean}} Account
  * @typedef {{name: string, identity: string, status: string, reason?: string, confirmedAt?: string}} SsoLink
  */
 

@@ -20,6 +20,7 @@ import { count, ownerQuestion } from '../rooms/questions.js';
 import { restrictionRows } from './bans.js';
 import { changeButton, changeForm } from './changes.js';
 import { holdingsSection } from './holdings.js';
+import { limitRow } from './limits.js';
 import { dayAndTime, folded, isOwner, list, loaded, note, opener, row, section } from './parts.js';
 import { SsoLinks, accountTags, deletion, ssoLinkOf } from './people.js';
 import { setting } from './setting.js';
@@ -54,6 +55,7 @@ function accountPage(props, account) {
     governs && !account.deactivated && resetRow(props, 'Lost password', lost),
     governs && owner && account.twoFactor && twoFactorRow(props),
     owner && ssoRow(props),
+    owner && /member|bot/.test(account.role) && limitRow(props, account),
     governs && owner && deactivationRow(props, account),
   ].filter(Boolean);
   const keep = 'Its messages stay. For somebody who has left, deactivating is usually better.';
@@ -113,7 +115,7 @@ const roleSetting = (props, account) =>
   setting(props, {
     label: 'Role',
     hint: 'Moderators invite people, reset passwords and look after rooms. Owners can change everything.',
-    choices: { member: 'member', moderator: 'moderator', owner: 'owner', bot: 'bot' },
+    choices: { member: 'member', ...(!account.limited && { moderator: 'moderator', owner: 'owner' }), bot: 'bot' },
     value: account.role,
     call: (role) => adminApi.setRole(props.name, role),
     check: async (_, role) => ({ question: roleQuestion(props, account, role) }),

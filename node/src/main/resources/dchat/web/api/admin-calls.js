@@ -13,6 +13,9 @@ export const adminApi = {
   setRole: (name, role) => put(path`/v1/accounts/${name}/role`, { role }),
   setDisplayName: (name, displayName) => put(path`/v1/accounts/${name}/display-name`, { displayName }),
   setDeactivated: (name, on) => (on ? put : remove)(path`/v1/accounts/${name}/deactivation`),
+  limitOf: (name) => get(path`/v1/accounts/${name}/limited`),
+  limit: (name, rooms) => put(path`/v1/accounts/${name}/limited`, { rooms }),
+  liftLimit: (name) => remove(path`/v1/accounts/${name}/limited`),
   removeTwoFactor: (name) => remove(path`/v1/accounts/${name}/totp`),
   holdings: (name) => get(path`/v1/accounts/${name}/holdings`),
   endSession: (name, id) => remove(path`/v1/accounts/${name}/sessions/${id}`),
@@ -25,7 +28,7 @@ export const adminApi = {
   unlink: (name) => remove(path`/v1/sso/links/${name}`),
 
   invitations: (before = undefined) => get(`/v1/invitations${query({ limit: 20, before })}`),
-  invite: (uses, expires) => post('/v1/invitations', { uses, expires }),
+  invite: (uses, expires, limit = {}) => post('/v1/invitations', { uses, expires, ...limit }),
   revokeInvitation: (code) => remove(path`/v1/invitations/${code}`),
   revokeInvitations: () => remove('/v1/invitations'),
 

@@ -8,16 +8,17 @@ import { returnFocus } from '../page/focus.js';
 import { copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.js';
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
-import { Question, Statuses, askingIn } from './notes.js';
+import { Externals, Question, Statuses, askingIn } from './notes.js';
 import { Completion } from './completion.js';
 import { pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
 import { attachedTo, draftOf, obstacle, parse, readOnly } from './writing.js';
-import { isGroup, GENERAL } from '../state/conversation.js';
+import { isGroup } from '../state/conversation.js';
 import { MAIN, inputId } from '../state/panes.js';
 import { ThreadDrafts } from '../threads/summary.js';
+import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** How long a typing notice stays visible. */
@@ -58,6 +59,7 @@ export class Composer extends Component {
     return h('footer', { class: closed ? 'composer closed' : 'composer' },
       h('p', { class: 'typing' }, typing.length > 3 ? 'Several people are typing …' : typing.length > 0 &&
         `${typing.join(' and ')} ${typing.length === 1 ? 'is' : 'are'} typing …`),
+      h(Externals, this.props),
       !actions.thread && [h(Statuses, this.props), h(ThreadDrafts, this.props)],
       h(Obstacle, { ...this.props, text }),
       h(Question, this.props),
@@ -322,6 +324,6 @@ function Obstacle({ model, actions, chat, text }) {
           chat.archived && !chat.gone && me?.token && actions.rules() && button('Unarchive', () => actions.unarchiveRoom(chat.name)),
           kept && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy it'),
           kept && button('Discard it', () => actions.dispatch({ type: 'leave', chat: chat.key })),
-          button('Go to #general', () => actions.open(GENERAL)),
+          button(`Go to ${homeOf(model)}`, () => actions.open(homeOf(model))),
         ]);
 }

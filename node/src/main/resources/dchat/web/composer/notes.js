@@ -12,6 +12,7 @@ import { statusWords } from '../accounts/faces.js';
 import { whoOf } from '../state/model.js';
 import { oneLine } from '../messages/text.js';
 import { isShownIn } from './writing.js';
+import { externalWords } from '../accounts/limited.js';
 
 /** Returns the message that waits for its sender's confirmation. @param {Model} model @param {Pane} pane */
 export const askingIn = (model, pane) =>
@@ -33,6 +34,12 @@ export function Question({ model, pane, actions }) {
     ),
     h('button', { title: 'Esc', onClick: answer('rewrite') }, 'Keep editing'),
   );
+}
+
+/** @param {{model: Model, chat: Chat}} props */
+export function Externals({ model, chat }) {
+  const words = externalWords(model, chat);
+  return words && h('p', { class: 'externals', role: 'status' }, words);
 }
 
 /** The statuses of the people in a direct conversation. @param {{model: Model, chat: Chat}} props */

@@ -9,7 +9,7 @@
 import { isJoined } from '../state/model.js';
 import { endsInCode } from './markup.js';
 import { isMentionable, namesFor } from './names.js';
-import { COMMANDS } from './slash.js';
+import { commandsFor } from './slash.js';
 
 const MAX_CHOICES = 8;
 
@@ -47,7 +47,7 @@ export function offerFor(model, text, chat, registered = []) {
     case '#':
       return rooms(model, word.toLowerCase(), text.startsWith('/'));
     case '/':
-      return commands(word.toLowerCase());
+      return commands(model, word.toLowerCase());
     default:
       return { values: [] };
   }
@@ -80,10 +80,10 @@ function rooms(model, begun, inCommand) {
   return { values, sure: !inCommand && /^[a-z]/.test(begun) && values[0]?.toLowerCase() !== begun };
 }
 
-/** @param {string} begun @returns {Offer} */
-function commands(begun) {
-  const all = COMMANDS.flatMap(
-    ({ names }) => names.find((name) => name === begun) ?? names.find((name) => name.startsWith(begun)) ?? [],
-  ).sort();
+/** @param {Model} model @param {string} begun @returns {Offer} */
+function commands(model, begun) {
+  const all = commandsFor(model)
+    .flatMap(({ names }) => names.find((name) => name === begun) ?? names.find((name) => name.startsWith(begun)) ?? [])
+    .sort();
   return { values: all, sure: !all.includes(begun) };
 }

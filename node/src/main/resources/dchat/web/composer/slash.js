@@ -14,6 +14,7 @@ import { ROOM_COMMANDS, showing } from '../rooms/room-commands.js';
 import { remind } from '../reminders/remind.js';
 import { LEADING_TIME, endFrom, questionAbout } from '../reminders/times.js';
 import { presentKey } from '../rooms/renaming.js';
+import { isLimited } from '../accounts/limited.js';
 
 /**
  * @typedef {import('../state/model.js').Model} Model
@@ -157,6 +158,11 @@ export const COMMANDS = [
   { names: ['help', '?'], does: 'show keys and commands', run: (_, model, actions) => actions.dialog({ kind: 'help' }) },
 ];
 
+const NOT_FOR_LIMITED = ['rooms', 'create', 'rename', 'archive', 'unarchive', 'invite', 'ban', 'unban', 'kick'];
+
+/** @param {Model} model */
+export const commandsFor = (model) => COMMANDS.filter(({ names }) => !(NOT_FOR_LIMITED.includes(names[0]) && isLimited(model)));
+
 /** @param {Command} command */
 export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
 
@@ -164,6 +170,7 @@ export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
 export function run({ name, what }, model, actions, pane = model.panes[MAIN]) {
   const command = COMMANDS.find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as text, begin with two slashes.`;
+  if (!commandsFor(model).includes(command)) return `External accounts can’t use /${name}.`;
   if (actions.thread && command.names[0] === 'leave' && !what) return 'Write /unfollow to leave this thread, or press Esc to close it.';
   if (what && !command.what) return `Write /${name} without “${what}”.`;
   if (command.what && !command.what.startsWith('[') && !what) return `Something is missing: ${usageOf(command)}`;

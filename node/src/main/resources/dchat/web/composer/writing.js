@@ -15,6 +15,7 @@ import { joined } from '../rooms/preferences.js';
 import { findMissing } from '../rooms/archiving.js';
 import { withOpened } from '../threads/threads.js';
 import { aheadOf } from './outbox.js';
+import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /**
@@ -353,13 +354,14 @@ export const WRITING = {
     return [shown, [...commands, { do: 'focus', pane }, { do: 'deliver' }]];
   },
 
-  /** Gives up what was written in a conversation that is gone, and goes to #general. */
+  /** Gives up what was written in a conversation that is gone, and leaves it. */
   leave(model, { chat }) {
     const { [chat]: removed, ...chats } = model.chats;
     const outbox = model.outbox.filter((line) => line.chat !== chat);
     const drafts = Object.fromEntries(Object.entries(model.drafts).filter(([key]) => chatOfDraft(key) !== chat));
-    const next = withoutPast({ ...model, drafts, outbox, chats }, GENERAL);
-    return [panesOn(model, chat).reduce((rest, { id }) => turned(rest, id, GENERAL), next), [{ do: 'open', chat: GENERAL }]];
+    const home = homeOf(model, chat);
+    const next = withoutPast({ ...model, drafts, outbox, chats }, home);
+    return [panesOn(model, chat).reduce((rest, { id }) => turned(rest, id, home), next), [{ do: 'open', chat: home }]];
   },
 
   /** Read positions go too, because they name conversations. */

@@ -137,7 +137,9 @@ export function copyOf(model, parts, at) {
     model.me?.name,
     ...chats.flatMap((chat) => [...(chat.kind === 'direct' ? chat.people : []), ...chat.lines.map(({ user }) => user)]),
   ]);
-  const people = model.data[PEOPLE]?.people?.filter((/** @type {{name: string}} */ { name }) => names.has(name));
+  const people = model.data[PEOPLE]?.people?.filter(
+    (/** @type {{name: string, limited?: boolean}} */ { name, limited }) => limited || names.has(name),
+  );
   const data = people ? { [PEOPLE]: { people } } : {};
   // This tells webhooks from guests.
   const membersOnly = !guestsWrite(model);

@@ -2,7 +2,7 @@
 /** The list of keys and commands. */
 
 import { h } from '../preact.js';
-import { COMMANDS, usageOf } from '../composer/slash.js';
+import { commandsFor, usageOf } from '../composer/slash.js';
 
 const KEYS = [
   ['Enter, Shift Enter', 'send; start a new line. On a touch screen and after ```, Enter starts a new line and Ctrl Enter sends'],
@@ -25,8 +25,8 @@ const KEYS = [
 /** @param {string} title @param {string[][]} rows */
 const list = (title, rows) => [h('h3', null, title), h('dl', { class: 'keys', tabIndex: 0 }, rows.flatMap(([what, does]) => [h('dt', null, what), h('dd', null, does)]))];
 
-export const Help = () => [
+export const Help = ({ model }) => [
   h('h2', null, 'Keys and commands'),
   list('Keys', KEYS),
-  list('Commands', [...COMMANDS.map((command) => [usageOf(command), command.does]), ['//text', 'send a text that begins with a slash']]),
+  list('Commands', [...commandsFor(model).map((command) => [usageOf(command), command.does]), ['//text', 'send a text that begins with a slash']]),
 ];

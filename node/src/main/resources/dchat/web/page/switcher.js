@@ -10,6 +10,7 @@ import { likeliest } from '../rooms/sections.js';
 import { conversationOf, directKey, roomKey } from '../state/conversation.js';
 import { ARCHIVED, archivedRooms } from '../rooms/archiving.js';
 import { obstacle } from '../composer/writing.js';
+import { isLimited } from '../accounts/limited.js';
 
 export class Switcher extends Component {
   state = { text: '', at: 0, names: [] };
@@ -42,7 +43,7 @@ export class Switcher extends Component {
     const partners = text ? Object.values(model.chats).flatMap((chat) => chat.people ?? []) : [];
     const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...partners, ...this.state.names, model.me.name].filter((name) => !isDeactivated(model, name)).map((name) => directKey(name)) : [];
     const places = [...new Set([...known, ...people, ...archived])].map(conversationOf).filter(matches);
-    const isNew = isName(text) && !model.chats[roomKey(text)] && !archived.includes(roomKey(text));
+    const isNew = !isLimited(model) && isName(text) && !model.chats[roomKey(text)] && !archived.includes(roomKey(text));
     return [
       ...(text ? places.sort((a, b) => rank(b) - rank(a)) : places).slice(0, 9).map(go),
       ...(text && !pick ? [{ label: `Search for “${text}”`, act: () => { actions.set({ panel: 'search', drawer: false }); actions.dispatch({ type: 'search', text }); } }] : []),

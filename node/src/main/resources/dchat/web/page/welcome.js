@@ -6,6 +6,7 @@ import { NAME, accountFor, titleOf } from '../accounts/directory.js';
 import { NAME_HINT, submitTo } from './input.js';
 import { conversations, roleOf } from '../state/model.js';
 import { isGroup, isNotes } from '../state/conversation.js';
+import { isLimited } from '../accounts/limited.js';
 
 /** @param {{actions: any}} props */
 export const MembersOnly = ({ actions }) =>
@@ -34,7 +35,7 @@ export function Newcomer({ model, actions }) {
   return h('section', { class: 'newcomer', 'aria-label': 'First steps' },
     h('p', null, h('b', null, 'Your account is ready. '),
       `You are in ${length} ${length === 1 ? 'room' : 'rooms'}. Mentions of you and replies to you are listed under Activity.`),
-    h('p', null, step('Choose your rooms', 'directory'), step('Write to someone', 'new-direct'), step('Add your photo', 'account'),
+    h('p', null, !isLimited(model) && step('Choose your rooms', 'directory'), step('Write to someone', 'new-direct'), step('Add your photo', 'account'),
       h('button', { class: 'quiet', onClick: () => actions.set({ newcomer: false }) }, 'Got it')));
 }
 
@@ -60,7 +61,7 @@ export function FirstSteps({ model, actions, chat }) {
   const step = (label, act) => h('li', null, h('button', { onClick: act }, label));
   return h('div', { class: 'empty' },
     h('p', null, emptyWords(model, chat)),
-    chat.kind === 'room' && !chat.archived && model.me?.token && h('ul', null,
+    chat.kind === 'room' && !chat.archived && model.me?.token && !isLimited(model) && h('ul', null,
       chat.private
         ? step('Add people', () => actions.dialog({ kind: 'add-people', room: chat.name }))
         : [owner && step('Invite people', () => actions.set({ admin: 'admin/invitations' })), step('Create a room', () => actions.dialog({ kind: 'new-room' }))],

@@ -101,7 +101,8 @@ export function withCounts(model, answer) {
     const key = presentKey(model, directKey(one.user));
     if (!one.gone || !entries.has(key)) entries.set(key, one);
   }
-  const personal = rooms.some((/** @type {any} */ one) => 'joined' in one);
+  // Only a limited account can have no room.
+  const personal = rooms.length ? rooms.some((/** @type {any} */ one) => 'joined' in one) : 'activity' in answer;
   /** @type {Model} */
   let next = {
     ...withThreadCounts(model, answer),

@@ -9,11 +9,12 @@
  */
 
 import { api } from '../api/calls.js';
-import { GENERAL, roomKey } from '../state/conversation.js';
+import { roomKey } from '../state/conversation.js';
 import { isOpen, panesOn, turned } from '../state/panes.js';
 import { NOTHING_UNREAD, aboutRoom, chatOf, isOther, withChat } from '../state/model.js';
 import { goneWords, hasText, lost } from '../composer/writing.js';
 import { followRenames } from './renaming.js';
+import { homeOf } from '../accounts/limited.js';
 
 export const ARCHIVED = api.rooms({ archived: true });
 
@@ -55,7 +56,7 @@ export function roomMissing(model, asked) {
   if (model.chats[asked] || !isOpen(model, asked)) return [model, []];
   if (hasText(model, asked)) return [lost(model, asked, goneWords(asked)), []];
   return [
-    panesOn(model, asked).reduce((next, { id }) => turned(next, id, GENERAL), model),
-    [{ do: 'open', chat: GENERAL }],
+    panesOn(model, asked).reduce((next, { id }) => turned(next, id, homeOf(model)), model),
+    [{ do: 'open', chat: homeOf(model) }],
   ];
 }

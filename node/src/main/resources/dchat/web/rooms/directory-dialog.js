@@ -39,7 +39,7 @@ class Directory extends Component {
     const { key, name } = room;
     const joined = isJoined(model, room);
     const verb = joined ? 'Leave' : 'Join';
-    const toggle = () => (joined ? leave(room, actions) : actions.dispatch({ type: 'join', chat: key }));
+    const toggle = () => (joined ? leave(room, actions, model) : actions.dispatch({ type: 'join', chat: key }));
     const mark = () => actions.change(api.changeRoom(name, { default: !room.default }));
     return h(
       'li',

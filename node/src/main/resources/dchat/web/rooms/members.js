@@ -13,6 +13,7 @@ import { Remote } from '../page/forms.js';
 import { GENERAL, roomKey } from '../state/conversation.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { count, roomOwnerQuestion } from './questions.js';
+import { isLimited, needsAdding } from '../accounts/limited.js';
 
 /** Keeps the room's dialog short. */
 const IN_SUMMARY = 6;
@@ -30,7 +31,7 @@ export function Members(props) {
 /** @param {string[]} names @param {Props} props */
 function list(names, { room, model, actions, all }) {
   const chat = chatOf(model, roomKey(room));
-  const governs = chat.private && (chat.owner === model.me?.name || isModerator(model));
+  const governs = !isLimited(model) && (chat.owner === model.me?.name || isModerator(model));
   const sorted = names.toSorted((a, b) => shownName(model, a).localeCompare(shownName(model, b)));
   const shown = all ? sorted : sorted.slice(0, IN_SUMMARY);
   /** @param {string} label @param {object} dialog */
@@ -38,14 +39,17 @@ function list(names, { room, model, actions, all }) {
   /** @param {string} name */
   const buttons = (name) =>
     name === model.me?.name
-      ? chat.private && opens('Leave …', { kind: 'leave-room', room })
+      ? needsAdding(model, chat) && opens('Leave …', { kind: 'leave-room', room })
       : governs && [
-          h('button', { onClick: () => actions.change(api.removeMember(room, name), api.members(room)) }, 'Remove'),
-          opens('Make owner …', {
-            kind: 'confirm',
-            question: roomOwnerQuestion(name, room),
-            call: api.changeRoom(room, { owner: name }),
-          }),
+          (chat.private || isLimited(model, name)) &&
+            h('button', { onClick: () => actions.change(api.removeMember(room, name), api.members(room)) }, 'Remove'),
+          chat.private &&
+            !isLimited(model, name) &&
+            opens('Make owner …', {
+              kind: 'confirm',
+              question: roomOwnerQuestion(name, room),
+              call: api.changeRoom(room, { owner: name }),
+            }),
         ];
   return h(
     'div',
@@ -59,7 +63,7 @@ function list(names, { room, model, actions, all }) {
     h(
       'p',
       { class: 'buttons' },
-      chat.key !== GENERAL && !chat.archived && opens('Add people', { kind: 'add-people', room }),
+      chat.key !== GENERAL && !chat.archived && !isLimited(model) && opens('Add people', { kind: 'add-people', room }),
       shown.length < names.length && opens('Show all', { kind: 'members', room }),
     ),
   );

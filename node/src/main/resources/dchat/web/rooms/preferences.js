@@ -14,6 +14,7 @@ import { api } from '../api/calls.js';
 import { unreadSets } from '../reading/unread.js';
 import { GENERAL } from '../state/conversation.js';
 import { chatOf, defaultLevel, isFollowed, isMuted, withChat, withoutLines } from '../state/model.js';
+import { needsAdding } from '../accounts/limited.js';
 
 /** @param {Result} result @param {Key} key @param {Partial<ChatState>} change @param {Call} call @param {string} [local] @returns {Result} */
 function saved([model, commands], key, change, call, local) {
@@ -40,7 +41,7 @@ export function withLocalSaved(result) {
     if (!model.closed[key] || chat.kind !== 'room' || key === GENERAL) continue;
     const left = { joined: false, starred: false, ...unreadSets([], chat.mentionItems) };
     // Leaving a private room would end the access to it, which hiding it never did.
-    next = chat.private
+    next = needsAdding(model, chat)
       ? saved(next, key, { level }, api.setLevel(key, level), 'closed')
       : saved(next, key, left, api.setJoined(chat.name, false), 'closed');
   }

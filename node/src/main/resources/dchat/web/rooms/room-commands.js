@@ -11,10 +11,11 @@ import { questionAbout } from '../reminders/times.js';
 import { GENERAL, conversationOf, roomKey } from '../state/conversation.js';
 import { isJoined } from '../state/model.js';
 import { presentKey } from './renaming.js';
+import { isLimited, needsAdding } from '../accounts/limited.js';
 
-/** Takes a conversation off the reader's list. Asks first if that ends the access. @param {Chat} chat @param {any} actions */
-export function leave(chat, actions) {
-  if (chat.private) actions.dialog({ kind: 'leave-room', room: chat.name });
+/** Takes a conversation off the reader's list. Asks first if that ends the access. @param {Chat} chat @param {any} actions @param {Model} model */
+export function leave(chat, actions, model) {
+  if (needsAdding(model, chat)) actions.dialog({ kind: 'leave-room', room: chat.name });
   else actions.dispatch({ type: 'close', chat: chat.key });
 }
 
@@ -28,6 +29,7 @@ export const showing = (panel) => (_, model, actions) => {
 const onRoom = (act) => (typed, model, actions, chat) => {
   const key = typed ? presentKey(model, roomKey(typed.replace(/^#/, ''))) : chat.key;
   if (model.chats[key]) return act(model.chats[key], actions, model);
+  if (isLimited(model)) return `You aren’t in a room ${key}.`;
   return `There is no room ${key}; /rooms lists all rooms. To create it, write /create ${conversationOf(key).name}`;
 };
 
@@ -57,8 +59,10 @@ export const ROOM_COMMANDS = [
     names: ['leave', 'close', 'part'],
     what: '[ROOM]',
     does: 'take this conversation off your list',
-    run: onRoom((chat, actions) =>
-      chat.key === GENERAL ? `Nobody can leave ${GENERAL}. You can /mute it.` : leave(chat, actions),
+    run: onRoom((chat, actions, model) =>
+      chat.key === GENERAL && !isLimited(model)
+        ? `Nobody can leave ${GENERAL}. You can /mute it.`
+        : leave(chat, actions, model),
     ),
   },
   {

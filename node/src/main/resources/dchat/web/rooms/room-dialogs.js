@@ -13,6 +13,7 @@ import { roomKey } from '../state/conversation.js';
 import { ARCHIVED, archivedRooms } from './archiving.js';
 import { Members } from './members.js';
 import { api } from '../api/calls.js';
+import { isLimited } from '../accounts/limited.js';
 
 const SLOW = [['0', 'no limit'], ['10', 'one in 10 seconds'], ['60', 'one a minute'], ['600', 'one in 10 minutes']];
 
@@ -28,7 +29,7 @@ export const ROOM_DIALOGS = {
 
   room: ({ actions, model, room, wanted, ...state }) => {
     const { topic, owner, private: closed, slowMode = 0, retention, archived } = model.chats[roomKey(room)] ?? {};
-    const owns = model.me?.token && owner === model.me.name;
+    const owns = model.me?.token && owner === model.me.name && !isLimited(model);
     const mine = owns || isModerator(model);
     const governs = room !== 'general' && (owns || roleOf(model) === 'owner');
     const deletes = room !== 'general' && (mine || (!model.me?.token && owner === `~${model.me?.name}`));
@@ -87,7 +88,7 @@ export const ROOM_DIALOGS = {
 
   'leave-room': ({ actions, room, ...state }) =>
     form({ title: `Leave #${room}?`, done: 'Leave', submit: () => actions.submit(api.removeMember(room, state.model.me?.name)), ...state },
-      h(About, { room, actions, ...state, words: leavingWords })),
+      isLimited(state.model) ? h('p', null, 'You can only come back if a member adds you.') : h(About, { room, actions, ...state, words: leavingWords })),
 
   'restore-room': ({ actions, id, name, wanted, ...state }) =>
     form({ title: `Restore #${name}`, done: 'Restore', submit: ({ as }) => actions.restoreRoom({ id, name, as }), ...state },

@@ -20,6 +20,7 @@ import { chatOfDraft } from '../state/panes.js';
 import { keep } from '../storage/storage.js';
 import { Scroller } from './scroller.js';
 import { FOLDABLE, nextUnread, sections } from './sections.js';
+import { isLimited } from '../accounts/limited.js';
 
 /** @param {Props} props */
 export function Sidebar({ model, actions }) {
@@ -67,8 +68,8 @@ export function Sidebar({ model, actions }) {
       heading(
         'rooms',
         'Rooms',
-        opener('Browse rooms', 'directory', h('small', null, 'Browse')),
-        opener('New room', 'new-room', '+'),
+        !isLimited(model) && opener('Browse rooms', 'directory', h('small', null, 'Browse')),
+        !isLimited(model) && opener('New room', 'new-room', '+'),
       ),
       list(rooms),
     ),

@@ -145,10 +145,13 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       const pause = known ? Math.max(spread(), namesAt + NAMES_PAUSE - Date.now()) : 0;
       readingNames = setTimeout(async () => {
         readingNames = 0;
-        namesAt = Date.now();
-        const answer = await get(api.people());
+        const askedAt = (namesAt = Date.now());
+        // An outdated list would hide that somebody external is in a room.
+        const answer = await readPage(api.people());
+        if (!answer || askedAt !== namesAt) return;
+        if (answer.passing && model().link.phase !== 'offline') setTimeout(commands.people, NAMES_PAUSE);
         const latest = answer.ok ? answer.data : model().data[PEOPLE] && { ...model().data[PEOPLE], outdated: answer.reason };
-        if (latest && answer !== OBSOLETE) set({ data: { ...model().data, [PEOPLE]: latest } });
+        if (latest) set({ data: { ...model().data, [PEOPLE]: latest } });
       }, pause);
     },
 

@@ -1,7 +1,7 @@
 // @ts-check
 /** What an event from a node changes. Pure: returns the next model and the commands to run. */
 
-import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isFollowed, newChat, numberOf, reloaded, withChat, withoutThreads } from './model.js';
+import { MOST_LINES, MOST_LINES_IN_BACKGROUND, NO_SEARCH, aboutRoom, chatOf, isFollowed, newChat, numberOf, reloaded, withChat, withoutThreads } from './model.js';
 import { quotesAfter } from '../messages/quotes.js';
 import { roleWords } from '../messages/text.js';
 import { RECOUNT, countedHere, withArrival, withChange, withCounts } from '../reading/counts.js';
@@ -16,6 +16,7 @@ import { api } from '../api/calls.js';
 import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js';
 import { findMissing, withArchived } from '../rooms/archiving.js';
 import { withReply, withSummary } from '../threads/threads.js';
+import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from './conversation.js' */
 /** @import { StreamEvent } from '../api/stream.js' */
 
@@ -148,7 +149,7 @@ function changedRoom(model, key) {
 }
 
 /**
- * Everything from one moment: the beginning of a stream.
+ * Everything from one moment: the beginning of a stream, or a change of the reader's limit.
  *
  * @param {Model} model @param {any} data @returns {Result}
  */
@@ -169,7 +170,10 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   // Only a copy of the chat, such as a restored backup, knows this session. So the texts were meant for it.
   const same = model.me?.token && model.cluster && model.cluster !== clusterId;
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
-  const fresh = { ...withoutThreads(model), chats, marks, cursor, quotes: new Map(), journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
+  // The account may have been limited. Search results are dropped, and saved messages are read again.
+  const hasLostRoom = model.started && Object.values(model.chats).some(({ kind, key, gone, archived }) => kind === 'room' && !gone && !archived && !chats[key]);
+  const lists = hasLostRoom && { search: NO_SEARCH, preferencesAt: cursor };
+  const fresh = { ...withoutThreads(model), ...lists, chats, marks, cursor, quotes: new Map(), journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
   const [counted] = unread ? withCounts(fresh, { cursor, ...unread }) : [fresh];
   const next = followRenames({ ...counted, started: true });
   const listed = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));
@@ -196,7 +200,9 @@ function withUnlisted(next, chat, { chats, me }) {
   const stays = chats[chat] ?? (me?.ended || hasText(next, chat) ? newChat(chat) : null);
   if (stays) return lost({ ...next, chats: { ...next.chats, [chat]: stays } }, chat, goneWords(chat));
   // A room may be archived, which only a node can tell.
-  return direct ? panesOn(next, chat).reduce((rest, { id }) => turned(rest, id, GENERAL), next) : next;
+  if (!direct && chat !== GENERAL) return next;
+  const home = homeOf(next);
+  return panesOn(next, chat).reduce((rest, { id }) => turned(rest, id, home), withChat(next, home, {}));
 }
 
 /** @param {Model} model @param {any} data @returns {Result} */

@@ -126,7 +126,7 @@ import { unreadSets } from '../reading/unread.js';
 export const MOST_LINES = 500;
 export const MOST_LINES_IN_BACKGROUND = 100;
 
-const NO_SEARCH = { text: '', found: null, more: null, busy: false, problem: '' };
+export const NO_SEARCH = { text: '', found: null, more: null, busy: false, problem: '' };
 
 const NO_THREADS = {
   /** By the index of the root. @type {ReadonlyMap<number, import('../threads/threads.js').Known>} */ threads: new Map(),

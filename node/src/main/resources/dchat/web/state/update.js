@@ -6,7 +6,7 @@ import { eventsAfter } from './journal.js';
 import { isInRoom, replayed } from './lines.js';
 import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from './model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
-import { GENERAL, conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
+import { conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
 import { MAIN, isOpen, openThread, panesOn, turned, withPane } from './panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
 import { RECOUNT, counts, withCounts } from '../reading/counts.js';
@@ -15,6 +15,7 @@ import { PREFERENCES, withLocalSaved, withoutLocal } from '../rooms/preferences.
 import { roomFound, roomMissing } from '../rooms/archiving.js';
 import { QUOTES } from '../messages/quotes.js';
 import { withOpened } from '../threads/threads.js';
+import { homeOf } from '../accounts/limited.js';
 
 /**
  * @typedef {import('./model.js').Model} Model
@@ -119,7 +120,7 @@ const HANDLERS = {
 
   /** Takes a conversation off the list. */
   close(model, { chat }) {
-    const [next, commands] = chat === model.panes[MAIN].chat ? update(model, { type: 'open', chat: GENERAL }) : [model, []];
+    const [next, commands] = chat === model.panes[MAIN].chat ? update(model, { type: 'open', chat: homeOf(model, chat) }) : [model, []];
     return withLocalSaved([{ ...next, closed: { ...next.closed, [chat]: true } }, commands]);
   },
 
@@ -158,7 +159,7 @@ const HANDLERS = {
   'page-failed'(model, { chat, gone, reason, since }) {
     const wanted = conversationOf(chat);
     if (gone && !eventsAfter(model, since, wanted.name)) return reloaded(model, chat);
-    if (gone && chat !== GENERAL) return lost(model, chat, isGroup(wanted) ? reason : missingWords(wanted));
+    if (gone) return lost(model, chat, isGroup(wanted) ? reason : missingWords(wanted));
     return model.chats[chat] ? withChat(model, chat, { loading: false }) : model;
   },
 

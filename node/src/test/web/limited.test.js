@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PEOPLE, POLICY } from './accounts/directory.js';
+import { nameTag, nameWithAccount } from './accounts/faces.js';
+import { externalWords } from './accounts/limited.js';
+import { openPolicyWarning } from './admin/limits.js';
+import { offerFor } from './composer/offers.js';
+import { run } from './composer/slash.js';
+import { copyOf } from './offline/copy.js';
+import { MEMBER, after, kept, line, opened, receive, snapshot, typed, wordsIn } from './sample.js';
+import { chatOf, firstModel } from './state/model.js';
+import { MAIN } from './state/panes.js';
+import { update } from './state/update.js';
+
+const OPS = { name: 'ops', topic: '', conversationId: 7 };
+const GUS = { name: 'gus', displayName: 'Gus', limited: true, conversationIds: [7] };
+const only = (...rooms) => snapshot({ cursor: 9, rooms, lines: [] });
+const withPeople = (model, ...people) => ({ ...model, data: { [PEOPLE]: { people } } });
+const limitedTo = (...rooms) =>
+  withPeople(receive(firstModel({ ...kept, me: MEMBER }), only(...rooms))[0], { name: 'ann', limited: true });
+
+test('without #general, the page opens another room, or else the notes', () => {
+  assert.equal(limitedTo(OPS).panes[MAIN].chat, '#ops');
+  const model = limitedTo();
+  assert.deepEqual([model.panes[MAIN].chat, Object.keys(model.chats)], ['@ann', ['@ann']]);
+  assert.match(externalWords(model, model.chats['@ann']), /aren’t in any room/);
+});
+
+test('closing a conversation never leads to a missing #general', () => {
+  const direct = after(limitedTo(OPS), { type: 'open', chat: '@bob' });
+  for (const type of ['close', 'leave']) assert.equal(after(direct, { type, chat: '@bob' }).panes[MAIN].chat, '#ops');
+});
+
+test('a new limit keeps the draft, and empties the search and the offline copy', () => {
+  const before = after(opened({ me: MEMBER }), typed('half'));
+  const [model] = receive({ ...before, search: { ...before.search, found: [line(1)] } }, only(OPS));
+  assert.equal(model.drafts['#general'].text, 'half');
+  assert.equal(model.search.found, null);
+  assert.deepEqual(
+    copyOf(model, new Map(), 0).chats.map(({ key }) => key),
+    ['#ops'],
+  );
+});
+
+test('colleagues see who is external and where, offline too', () => {
+  const model = withPeople(limitedTo(OPS), GUS, { ...GUS, name: 'old', deactivated: true });
+  for (const tag of [nameTag, nameWithAccount]) assert.match(wordsIn(tag(model, 'gus')), /external/);
+  assert.doesNotMatch(wordsIn(nameTag(model, 'gus', false)), /external/);
+  const offline = { ...model, ...copyOf(model, new Map(), 0).rest };
+  assert.deepEqual(
+    ['#ops', '@bob,gus', '#other', '@bob'].map((key) => externalWords(offline, chatOf(model, key))),
+    ['External member here: Gus', 'External member here: Gus', '', ''],
+  );
+});
+
+test('a limited account is offered no command that it can’t use', () => {
+  assert.deepEqual(offerFor(limitedTo(OPS), '/cre', '#ops').values, []);
+  assert.match(run({ name: 'invite', what: 'bob' }, limitedTo(OPS), {}), /can’t use/);
+});
+
+test('a limited account leaves a public room only after a question', () => {
+  const model = { ...limitedTo(OPS), personal: true };
+  const dialogs = [];
+  run({ name: 'leave', what: '' }, model, { dialog: (one) => void dialogs.push(one.kind) });
+  assert.deepEqual(dialogs, ['leave-room']);
+  assert.doesNotMatch(JSON.stringify(update(model, { type: 'close', chat: '#ops' })[1]), /members/);
+});
+
+test('the administration warns unless both ways in are closed', () => {
+  const warning = (guests, registration) =>
+    wordsIn(openPolicyWarning({ model: { data: { [POLICY]: { guests, registration } } } }));
+  assert.match(warning('read-only', 'invite'), /without signing in/);
+  assert.match(warning('deny', 'open'), /by registering/);
+  assert.equal(warning('deny', 'invite'), '');
+});
