@@ -8,6 +8,7 @@ import dchat.client.api.accounts.AccountCalls.Devices;
 import dchat.client.api.accounts.AccountCalls.Invitation;
 import dchat.client.api.accounts.AccountCalls.Invitations;
 import dchat.client.api.accounts.AccountCalls.ResetCode;
+import dchat.client.api.accounts.LimitCalls;
 import dchat.client.unicode.Grapheme;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,7 @@ public final class AccountText {
   private static String row(Account account, int nameColumn) {
     StringBuilder row = new StringBuilder(padded(names(account), nameColumn));
     row.append(padded(account.role(), ROLE_COLUMN)).append(lastUse(account));
+    row.append(account.limited() ? "; limited" : "");
     row.append(account.twoFactor() ? "; two-factor" : "");
     account
         .restrictions()
@@ -74,7 +76,10 @@ public final class AccountText {
               "you own this chat: you choose its rules with /policy and its moderators with /mod"
                   + " NAME";
           case "moderator" -> "you are a moderator: use /reports, /mute, /kick and /ban";
-          default -> "you can send direct messages now, and create your own rooms";
+          default ->
+              me.limited()
+                  ? "your account is external: you see the rooms that you were added to"
+                  : "you can send direct messages now, and create your own rooms";
         });
   }
 
@@ -93,6 +98,12 @@ public final class AccountText {
     return "this signs "
         + name
         + " out everywhere, revokes their invitations and stops their bots and webhooks";
+  }
+
+  public static List<String> limited(String name, LimitCalls.Limited done) {
+    return Formats.join(
+        List.of(name + " is limited now"),
+        done.warning().map("warning: "::concat).stream().toList());
   }
 
   public static String reactivated(String name) {
@@ -133,6 +144,12 @@ public final class AccountText {
 
   private static String terms(Invitation invitation) {
     String people = invitation.uses() == 1 ? "one person" : invitation.uses() + " people";
-    return "for " + people + " until " + Formats.time(invitation.expiresAt());
+    String rooms =
+        invitation.rooms().isEmpty() ? "no rooms" : "#" + String.join(", #", invitation.rooms());
+    return "for "
+        + people
+        + " until "
+        + Formats.time(invitation.expiresAt())
+        + (invitation.limited() ? ", limited to " + rooms : "");
   }
 }

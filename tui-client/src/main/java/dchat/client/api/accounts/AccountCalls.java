@@ -28,7 +28,8 @@ public final class AccountCalls {
       boolean deactivated,
       Optional<Instant> lastUsed,
       List<ModerationCalls.Active> restrictions,
-      boolean twoFactor) {}
+      boolean twoFactor,
+      boolean limited) {}
 
   /**
    * @param accounts empty if the sender may only see names
@@ -49,7 +50,15 @@ public final class AccountCalls {
 
   public record Devices(List<Device> sessions) {}
 
-  public record Invitation(String code, String link, String by, int uses, Instant expiresAt) {}
+  public record Invitation(
+      String code,
+      String link,
+      String by,
+      int uses,
+      Instant expiresAt,
+      boolean limited,
+      List<String> rooms,
+      Optional<String> warning) {}
 
   public record Invitations(List<Invitation> invitations) {}
 
@@ -131,7 +140,13 @@ public final class AccountCalls {
   }
 
   public static Call<Invitation> invite(int uses, String expires) {
+    return invite(uses, expires, Optional.empty());
+  }
+
+  /** Creates an invitation. With rooms, its accounts are limited to them. */
+  public static Call<Invitation> invite(int uses, String expires, Optional<List<String>> rooms) {
     ObjectNode body = object().put("uses", uses).put("expires", expires);
+    rooms.ifPresent(names -> LimitCalls.putRooms(body.put("limited", true), names));
     return Call.of("POST", "/v1/invitations", body).returning(Invitation.class);
   }
 

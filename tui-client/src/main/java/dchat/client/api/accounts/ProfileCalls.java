@@ -27,8 +27,17 @@ public final class ProfileCalls {
     }
   }
 
-  /** An account that has a display name, an avatar or a status, or is deactivated. */
-  public record Person(String name, Optional<Status> status, boolean deactivated) {}
+  /**
+   * An account that has a display name, an avatar or a status, or is deactivated or limited.
+   *
+   * @param conversationIds the rooms of a limited account
+   */
+  public record Person(
+      String name,
+      Optional<Status> status,
+      boolean deactivated,
+      boolean limited,
+      List<Long> conversationIds) {}
 
   /** The answer of {@link #people}. */
   public record People(List<Person> people) {}

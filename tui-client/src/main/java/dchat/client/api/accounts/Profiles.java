@@ -1,5 +1,6 @@
 package dchat.client.api.accounts;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -7,4 +8,5 @@ import java.util.Set;
 public record Profiles(
     Map<String, DisplayName> displayNames,
     Map<String, ProfileCalls.Status> statuses,
-    Set<String> deactivated) {}
+    Set<String> deactivated,
+    Map<String, List<Long>> limited) {}

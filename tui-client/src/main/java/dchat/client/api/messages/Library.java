@@ -154,7 +154,16 @@ public final class Library {
                     .map(
                         all ->
                             new Profiles(
-                                Json.displayNames(reply.body()), statuses(all), deactivated(all))));
+                                Json.displayNames(reply.body()),
+                                statuses(all),
+                                deactivated(all),
+                                limited(all))));
+  }
+
+  private static Map<String, List<Long>> limited(ProfileCalls.People all) {
+    return all.people().stream()
+        .filter(ProfileCalls.Person::limited)
+        .collect(Collectors.toMap(ProfileCalls.Person::name, ProfileCalls.Person::conversationIds));
   }
 
   private static Set<String> deactivated(ProfileCalls.People all) {

@@ -83,6 +83,8 @@ public record Unread(
 
   /** Returns whether the node keeps mentions, joined rooms and levels. Version 0.3.0 doesn't. */
   public boolean hasLevels() {
-    return entries.values().stream().anyMatch(entry -> entry.level().isPresent());
+    // A limited account may have no conversation at all.
+    return entries.isEmpty() && activity.isPresent()
+        || entries.values().stream().anyMatch(entry -> entry.level().isPresent());
   }
 }

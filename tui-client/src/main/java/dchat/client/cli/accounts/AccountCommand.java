@@ -51,6 +51,8 @@ import picocli.CommandLine.Spec;
       AccountCommand.Create.class,
       AccountCommand.Name.class,
       AccountCommand.Role.class,
+      Limits.Limit.class,
+      Limits.Unlimit.class,
       AccountCommand.Reset.class,
       AccountCommand.RemoveTwoFactor.class,
       Deactivation.Deactivate.class,
@@ -72,8 +74,8 @@ public final class AccountCommand implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "add a command: list, create, name, role, reset, remove-two-factor, deactivate,"
-            + " reactivate, holdings,"
+        "add a command: list, create, name, role, limit, unlimit, reset, remove-two-factor,"
+            + " deactivate, reactivate, holdings,"
             + " sign-out, renew, recover, bans, unban, export, delete or erase");
   }
 

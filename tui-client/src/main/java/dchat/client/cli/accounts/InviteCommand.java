@@ -52,6 +52,13 @@ public final class InviteCommand implements Callable<Integer> {
       description = "How long the invitation is valid: 12h, 7d. Default: ${DEFAULT-VALUE}.")
   private String expires;
 
+  @Option(
+      names = "--limited-to",
+      split = ",",
+      paramLabel = "ROOM",
+      description = "Create limited accounts, which see only these rooms.")
+  private List<String> rooms;
+
   @ArgGroup private Instead instead = new Instead();
 
   /** What to do instead of creating an invitation. */
@@ -78,7 +85,7 @@ public final class InviteCommand implements Callable<Integer> {
       String code = Codes.clean(instead.revoked.get());
       return api.run(AccountCalls.revokeInvitation(code), "the invitation is no longer valid");
     }
-    Call<Invitation> invite = AccountCalls.invite(uses, expires);
+    Call<Invitation> invite = AccountCalls.invite(uses, expires, Optional.ofNullable(rooms));
     return api.with(
         invite.returning(Reply.class),
         reply -> Answers.print(spec, invite.read(reply), made -> print(reply, made)));
@@ -86,6 +93,7 @@ public final class InviteCommand implements Callable<Integer> {
 
   private int print(Reply reply, Invitation invitation) {
     List<String> lines = new ArrayList<>(AccountText.invitation(invitation));
+    invitation.warning().ifPresent(warning -> lines.add("warning: " + warning));
     if (isRefused(invitation.link()) && reply.body() instanceof ObjectNode json) {
       json.put("trusted", false);
       lines.add(WARNING);

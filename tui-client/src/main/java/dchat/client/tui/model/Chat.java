@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 /**
  * The conversations and people, up to the last event that this client has received.
  *
- * @param conversations rooms and direct conversations by name; always contains {@code general} and
- *     those of the panes
+ * @param conversations rooms and direct conversations by name; always contains those of the panes
  */
 public record Chat(
     Conversations conversations,

@@ -7,24 +7,42 @@ import dchat.client.unicode.Grapheme;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * What people are called, by the names of their accounts. Everything else in the model contains
  * only the names of accounts, so an old message shows the present name.
+ *
+ * @param limited the limited accounts, with the permanent ids of their rooms
  */
-public record DisplayNames(Map<String, DisplayName> byAccount, Set<String> deactivated) {
+public record DisplayNames(
+    Map<String, DisplayName> byAccount, Set<String> deactivated, Map<String, List<Long>> limited) {
   public static final DisplayNames NONE = new DisplayNames(Map.of());
 
   public DisplayNames {
     byAccount = Map.copyOf(byAccount);
     deactivated = Set.copyOf(deactivated);
+    limited = Map.copyOf(limited);
   }
 
   /** Creates the names of a chat whose accounts are all active. */
   public DisplayNames(Map<String, DisplayName> byAccount) {
-    this(byAccount, Set.of());
+    this(byAccount, Set.of(), Map.of());
+  }
+
+  /** Returns the active limited accounts in a conversation, apart from the reader's. */
+  public List<String> externals(Conversation where, Optional<String> me) {
+    return limited.keySet().stream()
+        .filter(name -> !deactivated.contains(name) && !me.equals(Optional.of(name)))
+        .filter(
+            name ->
+                where.id() instanceof ConversationId.Direct(List<String> others)
+                    ? others.contains(name)
+                    : limited.get(name).contains(where.permanentId().orElse(-1)))
+        .sorted()
+        .toList();
   }
 
   /** Returns whether this is a direct conversation whose other people are all deactivated. */
@@ -38,7 +56,9 @@ public record DisplayNames(Map<String, DisplayName> byAccount, Set<String> deact
     DisplayName shown = byAccount.get(account);
     String name =
         shown == null ? account : shown.name() + (shown.mistakable() ? " @" + account : "");
-    return deactivated.contains(account) ? name + " (deactivated)" : name;
+    return deactivated.contains(account)
+        ? name + " (deactivated)"
+        : name + (limited.containsKey(account) ? " (external)" : "");
   }
 
   /** Returns the name for a narrow column, where the end of a name may be missing. */

@@ -154,8 +154,6 @@ public final class EventChanges {
             : reader.is(deletion.user())
                 ? "is closed, because you left"
                 : "is closed: " + deletion.user() + " removed you";
-    return chat.has(id) && !id.equals(ConversationId.GENERAL)
-        ? RoomChanges.closed(chat, id, why)
-        : chat;
+    return chat.has(id) ? RoomChanges.closed(chat, id, why) : chat;
   }
 }

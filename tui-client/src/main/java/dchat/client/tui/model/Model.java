@@ -310,4 +310,15 @@ public record Model(
   public Model note(Line.Kind kind, String text) {
     return changeShown(there -> there.with(Line.note(kind, now, text), true));
   }
+
+  /** Returns whether the reader sees only the rooms that they were added to. */
+  public boolean isLimited() {
+    return identity() instanceof Identity.Member
+        && me().filter(chat().displayNames().limited()::containsKey).isPresent();
+  }
+
+  /** Returns the other limited accounts in the open conversation. */
+  public List<String> externals() {
+    return chat().displayNames().externals(chat().currentRoom(), me());
+  }
 }

@@ -88,7 +88,7 @@ public final class Reports {
     }
     for (Conversation conversation : chat.conversations().all()) {
       ConversationId name = conversation.id();
-      boolean stays = !seesAll || name.isDirect() || name.equals(ConversationId.GENERAL);
+      boolean stays = !seesAll || name.isDirect();
       if (stays || conversation.gone().isPresent()) {
         boolean reads =
             name.isDirect() && snapshot.unread().isPresent() && conversation.gone().isEmpty();

@@ -80,7 +80,7 @@ public sealed interface Request<T> {
           .map(
               all ->
                   new Answer(
-                      new DisplayNames(all.displayNames(), all.deactivated()),
+                      new DisplayNames(all.displayNames(), all.deactivated(), all.limited()),
                       new Mentionable(all.statuses(), groups(client))));
     }
 

@@ -70,8 +70,14 @@ final class Forwarding {
     String me = model.me().orElse("");
     var comment = new Command.Say(id, me, to, what.comment()).to(to, model.chat().permanentId(to));
     Line line = what.line();
+    boolean hasExternals =
+        !model
+            .chat()
+            .displayNames()
+            .externals(model.chat().withRoom(to).room(to), model.me())
+            .isEmpty();
     boolean offersCopy =
-        what.privateSource().filter(from -> !from.equals(to)).isPresent()
+        what.privateSource().map(from -> !from.equals(to)).orElse(hasExternals)
             && !to.equals(ConversationId.direct(me))
             && !SharedFile.isOnlyNames(line.text(), line.details().files());
     String warning =

@@ -122,7 +122,9 @@ record ListKeys(Timeline timeline, Picker picker, Supplier<String> newId) {
 
   private static Step joinOrLeave(Model model, Entry.Listed listed) {
     // Leaving a private room can't be undone, so that needs /leave.
-    if (listed.room().isPrivate() || listed.id().equals(ConversationId.GENERAL)) {
+    if (model.isLimited()
+        || listed.room().isPrivate()
+        || listed.id().equals(ConversationId.GENERAL)) {
       return Step.of(model);
     }
     return Step.of(

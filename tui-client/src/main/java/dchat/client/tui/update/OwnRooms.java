@@ -4,6 +4,7 @@ import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
+import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.RoomCalls;
@@ -65,6 +66,12 @@ final class OwnRooms {
     }
     if (!model.hasOwnRooms()) {
       return Moderation.leave(model, id);
+    }
+    if (model.isLimited() && !id.isDirect()) {
+      return Actions.confirm(
+          model,
+          List.of("you lose access to " + id.label() + " until you are added again"),
+          ApiAction.of(AttentionCalls.setJoined(id, false), "you have left " + id.label()));
     }
     if (id.isDirect() || id.equals(ConversationId.GENERAL) || model.chat().room(id).isArchived()) {
       return Step.of(Rooms.close(model, id));
@@ -176,6 +183,17 @@ final class OwnRooms {
         RoomCalls.get(id.name()),
         (m, outcome) ->
             outcome.answer().filter(room -> !room.isPrivate()).isPresent()
+                ? Step.of(m, leaveUnlessLimited(m, id))
+                : Step.of(m));
+  }
+
+  /** A limited account couldn't come back, and the list of people may not have arrived yet. */
+  private static Cmd leaveUnlessLimited(Model model, ConversationId id) {
+    return Cmd.Query.of(
+        model,
+        AccountCalls.me(),
+        (m, outcome) ->
+            outcome.answer().filter(me -> !me.limited()).isPresent()
                     && m.ui().settings().closed().contains(id)
                 ? Step.of(
                     m,

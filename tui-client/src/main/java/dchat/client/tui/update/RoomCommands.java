@@ -58,6 +58,9 @@ final class RoomCommands {
 
   /** Asks whether to delete a room for everybody. */
   static Step askToDelete(Model model, String argument) {
+    if (model.isLimited()) {
+      return Step.of(model.error("external accounts can't delete rooms"));
+    }
     ConversationId room = argument.isEmpty() ? model.chat().current() : meant(model, argument);
     if (room.isDirect()) {
       return Step.of(model.error("only rooms can be deleted"));
@@ -126,7 +129,10 @@ final class RoomCommands {
     Mode.Choosing similar =
         Mode.Choosing.of(new Source.Switcher(joins), Loaded.NONE).filter("#" + name);
     String missing = "there is no room #" + name + "; ";
-    String create = Names.isValid(name) ? "/create " + name + " makes it" : "/rooms lists them";
+    String create =
+        Names.isValid(name) && !model.isLimited()
+            ? "/create " + name + " makes it"
+            : "/rooms lists them";
     return Choices.of(model, similar)
         .chosen()
         .filter(Entry.Chatting.class::isInstance)

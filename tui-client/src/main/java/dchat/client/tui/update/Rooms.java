@@ -15,6 +15,7 @@ import dchat.client.tui.model.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Switches rooms, on request or because a room was deleted. */
 final class Rooms {
@@ -33,9 +34,24 @@ final class Rooms {
         .ui(model.ui().settings(settings.closed(Settings.with(settings.closed(), room, false))));
   }
 
-  /** Goes to #general if this conversation is the open one. */
+  /** Goes elsewhere if this conversation is the open one. */
   static Model exit(Model model, ConversationId id) {
-    return model.chat().isOpen(id) ? enter(model, ConversationId.GENERAL) : model;
+    return model.chat().isOpen(id) ? goHome(model) : model;
+  }
+
+  /** Goes to #general. A limited account may have only other conversations, or just its notes. */
+  private static Model goHome(Model model) {
+    Chat chat = model.chat();
+    ConversationId home =
+        Stream.concat(Stream.of(ConversationId.GENERAL), chat.ids().stream())
+            .filter(id -> chat.has(id) && !chat.isOpen(id) && chat.room(id).gone().isEmpty())
+            .findFirst()
+            .or(() -> model.me().map(ConversationId::direct))
+            .orElse(chat.current());
+    Model there = enter(model.chat(chat.withRoom(home)), home);
+    return home.isDirect()
+        ? there.note("you have no room to open; ask your contact here to add you")
+        : there;
   }
 
   /** {@code /close}: takes a conversation off the list. */
@@ -85,12 +101,17 @@ final class Rooms {
       return enter(free, meant.get());
     }
     if ((own || starting) && free.pane().draft().isEmpty()) {
-      return enter(free, ConversationId.GENERAL)
-          .note(
+      Model home = goHome(free);
+      // Every client starts in #general, whether or not its user has asked for it.
+      return starting && room.id().equals(ConversationId.GENERAL)
+          ? home
+          : home.note(
               own ? Line.Kind.NOTE : Line.Kind.WARNING,
               what
                   + (own ? room.gone().get() : "doesn't exist or is archived")
-                  + "; you are in #general now");
+                  + "; you are in "
+                  + home.chat().current().label()
+                  + " now");
     }
     return free.warning(
         what

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -31,6 +32,12 @@ import java.util.stream.Stream;
 final class SlashCommands {
   private static final String COMMANDS = "COMMANDS";
   private static final String PEOPLE = "PEOPLE";
+
+  /** Limited accounts lack these, and all of the section PEOPLE except {@link #FOR_LIMITED}. */
+  private static final Set<String> NOT_FOR_LIMITED =
+      Set.of("/create", "/rename", "/archive", "/unarchive", "/delete-room");
+
+  private static final Set<String> FOR_LIMITED = Set.of("/report", "/group", "/policy");
 
   /** Runs a command with the text that follows its name. */
   private interface Handler {
@@ -264,8 +271,21 @@ final class SlashCommands {
 
   private void add(String section, String syntax, String help, Handler handler) {
     String name = syntax.split(" ")[0];
-    usages.add(new Usage(section, name, syntax, help));
-    handlers.put(name, checked(syntax, help, handler));
+    Usage usage = new Usage(section, name, syntax, help);
+    usages.add(usage);
+    handlers.put(
+        name,
+        (m, a) ->
+            isOffered(m, usage)
+                ? checked(syntax, help, handler).run(m, a)
+                : Step.of(m.error("external accounts can't use " + name)));
+  }
+
+  private static boolean isOffered(Model model, Usage usage) {
+    return !model.isLimited()
+        || (PEOPLE.equals(usage.section())
+            ? FOR_LIMITED.contains(usage.name())
+            : !NOT_FOR_LIMITED.contains(usage.name()));
   }
 
   /** Refuses an argument for which the syntax has no place. */
@@ -287,7 +307,7 @@ final class SlashCommands {
     Stream<Usage> extras =
         model.extras().stream()
             .map(e -> new Usage("THIS CLUSTER", "/" + e.name(), e.usage(), e.help()));
-    return Stream.concat(extras, usages.stream()).toList();
+    return Stream.concat(extras, usages.stream().filter(usage -> isOffered(model, usage))).toList();
   }
 
   Model help(Model model) {

@@ -40,8 +40,11 @@ public final class InputHint {
                 answered,
                 partners(model.chat().current()).stream())
             .flatMap(some -> some);
-    return names
-        .flatMap(name -> about(model, name).stream())
+    Stream<String> externals =
+        Stream.of(model.externals())
+            .filter(all -> !all.isEmpty())
+            .map(all -> "external: " + String.join(", ", all));
+    return Stream.concat(externals, names.flatMap(name -> about(model, name).stream()))
         .distinct()
         .collect(Collectors.joining("; "));
   }

@@ -137,6 +137,7 @@ public final class InputLine {
               + recalling.found().map(Sanitizer::line).orElse("");
       case Mode.NewRoom n -> "new room> ";
       case Mode.Picking(long index) -> picking(model, index, layout);
+      case Mode.Browsing b when model.isLimited() -> brief(b.room(), layout) + "? arrows Enter Esc";
       case Mode.Browsing b ->
           layout.isNarrow()
               ? brief(b.room(), layout) + "? arrows Enter + - Esc"
@@ -156,7 +157,7 @@ public final class InputLine {
     boolean isRestricted = !layout.inThread() && !model.chat().currentRoom().mayPost().orElse(true);
     return isRestricted || model.chat().displayNames().isDeactivated(model.chat().current())
         ? " read-only"
-        : "";
+        : model.externals().isEmpty() ? "" : " external";
   }
 
   private static String typing(Model model, Layout layout, String room) {

@@ -46,7 +46,7 @@ public final class RoomsPane {
       }
       entry(canvas, model, row++, end, id, id.equals(marked));
     }
-    canvas.putBefore(layout.top(), end, "[+] [-]", Tone.QUIET);
+    canvas.putBefore(layout.top(), end, model.isLimited() ? "" : "[+] [-]", Tone.QUIET);
     if (shown.size() < all.size()) {
       List<ConversationId> hidden = all.stream().filter(id -> !shown.contains(id)).toList();
       int waiting = hidden.stream().mapToInt(listing::badge).sum();

@@ -55,6 +55,7 @@ final class Account {
   final List<String> changes = new ArrayList<>();
 
   String role = "member";
+  boolean isLimited;
   Optional<JsonNode> quietHours = Optional.empty();
   private final List<String> rooms = new ArrayList<>(List.of("general"));
   private final List<ChatEvent> messages = new ArrayList<>();
@@ -227,7 +228,7 @@ final class Account {
     return switch (parts[2]) {
       case "unread" -> unread();
       case "activity" -> activity(path);
-      case "accounts" -> Json.object().put("role", role);
+      case "accounts" -> Json.object().put("role", role).put("limited", isLimited);
       default -> path.contains("?") ? directory() : room(parts[3]);
     };
   }

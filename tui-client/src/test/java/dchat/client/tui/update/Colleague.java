@@ -4,6 +4,7 @@ import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
+import dchat.client.api.accounts.LimitCalls;
 import dchat.client.api.messages.Command;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.RoomCalls;
@@ -42,6 +43,7 @@ final class Colleague {
   private final List<Where> places = new ArrayList<>();
   private final Set<Ingredient> ingredients;
   private int ids;
+  private boolean isReaderLimited;
 
   /** Where the last message was written. Races need several actions in one place. */
   private int busy;
@@ -118,10 +120,10 @@ final class Colleague {
   void postWhileReaderIsOut(Runnable stream) {
     Where where = places.get(2 + random.nextInt(places.size() - 2));
     if (!where.isPrivate) {
-      cluster.change(reader, AttentionCalls.setJoined(where.id, false));
+      setJoined(where.id, false);
       post(where, Optional.empty(), Optional.empty());
       stream.run();
-      cluster.change(reader, AttentionCalls.setJoined(where.id, true));
+      setJoined(where.id, true);
     }
   }
 
@@ -137,12 +139,41 @@ final class Colleague {
       changeRoom(2 + random.nextInt(places.size() - 2));
     } else if (dice == 2 || dice == 3) {
       burst(where, Optional.empty());
+    } else if (dice == 4 && ingredients.contains(Ingredient.LIMITS)) {
+      changeLimit();
     } else if (dice < 10 || where.messages.isEmpty()) {
       post(where, Optional.empty(), Optional.empty());
     } else {
       int back = random.nextInt(Math.min(where.messages.size(), random.nextBoolean() ? 3 : 30));
       follow(where, where.messages.reversed().get(back));
     }
+  }
+
+  /** A limited reader can't come and go, so the colleague adds and removes them. */
+  private void setJoined(ConversationId room, boolean isIn) {
+    if (isReaderLimited) {
+      cluster.change(
+          name,
+          isIn
+              ? RoomCalls.addMember(room.name(), reader)
+              : RoomCalls.removeMember(room.name(), reader));
+    } else {
+      cluster.change(reader, AttentionCalls.setJoined(room, isIn));
+    }
+  }
+
+  private void changeLimit() {
+    List<String> rooms =
+        places.stream()
+            .filter(where -> !where.id.isDirect() && !where.isPrivate && random.nextBoolean())
+            .map(where -> where.id.name())
+            .toList();
+    isReaderLimited = random.nextInt(3) > 0;
+    cluster.change(
+        name,
+        !isReaderLimited
+            ? LimitCalls.lift(reader)
+            : LimitCalls.limit(reader, Optional.of(rooms)).returning(Reply.class));
   }
 
   private void burst(Where where, Optional<ThreadRef> thread) {

@@ -27,5 +27,6 @@ enum Ingredient {
   FAILURES,
   REJECTIONS,
   RECONNECTS,
-  RESTARTS
+  RESTARTS,
+  LIMITS
 }

@@ -115,7 +115,9 @@ final class RealCluster implements SimulationCluster, AutoCloseable {
   /** Reminders and pauses need the node's clock to agree with the client's. */
   @Override
   public boolean supports(Ingredient ingredient) {
-    return ingredient != Ingredient.REMINDERS && ingredient != Ingredient.SETTINGS;
+    return ingredient != Ingredient.REMINDERS
+        && ingredient != Ingredient.SETTINGS
+        && ingredient != Ingredient.LIMITS;
   }
 
   @Override

@@ -35,6 +35,7 @@ record SimulatedAnswers(SimulatedNode node) {
         switch (parts[2]) {
           case "unread" -> new Outcome.Done<>(unread());
           case "activity" -> new Outcome.Done<>(activity(path));
+          case "accounts" -> new Outcome.Done<>(Json.object().put("limited", node.isLimited));
           case "threads" -> new Outcome.Done<>(threads());
           case "rooms" ->
               path.contains("?")
@@ -363,11 +364,12 @@ record SimulatedAnswers(SimulatedNode node) {
   List<Numbered> events(OptionalLong after, Set<ConversationId> also) {
     List<Numbered> events = new ArrayList<>();
     long index = node.index();
-    if (after.isEmpty()) {
+    boolean startsOver = after.orElse(-1) < node.limitedAt;
+    if (startsOver) {
       events.add(new Numbered(index, snapshot(also)));
     }
     for (Entry entry : node.entries) {
-      if (entry.index() > after.orElse(index)) {
+      if (!startsOver && entry.index() > after.getAsLong()) {
         event(entry, also).ifPresent(event -> events.add(new Numbered(entry.index(), event)));
       }
     }
@@ -406,7 +408,7 @@ record SimulatedAnswers(SimulatedNode node) {
     String type = fields.path("type").asText();
     ConversationId id = ConversationId.parse(fields.path("room").asText());
     if (!entry.conv().isReadable
-        && !Set.of("room_add", "room_delete", "room_change").contains(type)) {
+        && !Set.of("room_add", "room_delete", "room_change", "preferences").contains(type)) {
       return Optional.empty();
     }
     if ("preferences".equals(type)) {
@@ -464,10 +466,11 @@ record SimulatedAnswers(SimulatedNode node) {
   private boolean wasReadable(Entry entry) {
     return node.entries.stream()
         .filter(other -> other.conv() == entry.conv() && other.index() < entry.index())
+        .filter(other -> other.conv().isPrivate || other.index() > node.limitedAt)
         .map(other -> other.fields().path("type").asText())
         .filter(type -> "room_add".equals(type) || "room_delete".equals(type))
         .reduce((first, last) -> last)
-        .filter("room_add"::equals)
-        .isPresent();
+        .map("room_add"::equals)
+        .orElse(entry.conv().wasGranted);
   }
 }

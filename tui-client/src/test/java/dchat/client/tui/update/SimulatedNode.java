@@ -39,6 +39,13 @@ final class SimulatedNode {
   /** Whether it sends only numbers for what is unread, like version 0.6.0. */
   boolean isOld;
 
+  boolean isLimited;
+
+  /**
+   * The index at which the reader's limit last changed. A stream that passes it gets a snapshot.
+   */
+  long limitedAt;
+
   final List<Instant> times = new ArrayList<>(List.of(TestClient.START));
   Optional<String> pausedUntil = Optional.empty();
   final List<Conv> conversations = new ArrayList<>();
@@ -61,6 +68,10 @@ final class SimulatedNode {
     boolean isStarred;
     String level;
     long joinIndex;
+
+    /** Whether the last change of the limit left this public room readable. */
+    boolean wasGranted;
+
     long marker;
 
     /** Joining moves only {@link #marker}, so a lower read marker still reads earlier mentions. */
@@ -197,13 +208,16 @@ final class SimulatedNode {
   }
 
   private Outcome<Reply> create(String user, ConversationId id, String key, boolean isPrivate) {
+    if (isLimited && user.equals(reader)) {
+      return rejected("limited-account");
+    }
     if (isTaken(id)) {
       return rejected("room-exists");
     }
     Conv conv = add(id);
     conv.isPrivate = isPrivate;
-    conv.isReadable = !isPrivate;
-    return isPrivate ? done() : log(conv, event("room_add", user).put("id", key));
+    conv.isReadable = !isPrivate && !isLimited;
+    return !conv.isReadable ? done() : log(conv, event("room_add", user).put("id", key));
   }
 
   private Outcome<Reply> delete(Conv conv, String user, String key) {
@@ -321,10 +335,7 @@ final class SimulatedNode {
               .flatMap(
                   conv -> change(conv, user, call.method(), path.subList(2, path.size()), body));
       case "read-markers" -> markAllRead(body.path("index").asLong());
-      case "accounts" -> {
-        pausedUntil = Json.optional(body, "until");
-        yield preferences();
-      }
+      case "accounts" -> path.contains("limited") ? limit(body.path("rooms")) : pause(body);
       case "activity" ->
           markItem(Long.parseLong(path.get(1)), call.path().endsWith("?threads=false"));
       default -> rejected("not-simulated");
@@ -419,6 +430,26 @@ final class SimulatedNode {
     return log(post, event("message_delete", user));
   }
 
+  private Outcome<Reply> pause(JsonNode body) {
+    pausedUntil = Json.optional(body, "until");
+    return preferences();
+  }
+
+  /** Limits the reader to some public rooms. Without a list, it lifts the limit. */
+  private Outcome<Reply> limit(JsonNode rooms) {
+    isLimited = rooms.isArray();
+    limitedAt = index;
+    List<String> names = rooms.valueStream().map(JsonNode::asText).toList();
+    for (Conv conv : conversations) {
+      if (!conv.id.isDirect() && !conv.isPrivate && !conv.isDeleted) {
+        conv.isReadable = !isLimited || names.contains(conv.id.name());
+        conv.wasGranted = conv.isReadable;
+        conv.isJoined = true;
+      }
+    }
+    return done();
+  }
+
   private Outcome<Reply> rename(Conv conv, String user, ConversationId next) {
     if (isTaken(next)) {
       return rejected("room-exists");
@@ -435,7 +466,7 @@ final class SimulatedNode {
       return done();
     }
     conv.marker = isIn ? index : conv.marker;
-    if (!conv.isPrivate) {
+    if (!conv.isPrivate && !isLimited) {
       conv.isJoined = isIn;
       conv.joinIndex = isIn ? index : conv.joinIndex;
       return preferences();

@@ -103,7 +103,7 @@ final class Simulation {
     // Consecutive seeds give Random nearly the same first numbers.
     random = new Random(new Random(seed).nextLong());
     Stream.of(Ingredient.values())
-        .filter(any -> random.nextInt(5) < 3)
+        .filter(one -> one == Ingredient.LIMITS ? seed % 4 == 0 && !isWild : random.nextInt(5) < 3)
         .filter(cluster::supports)
         .forEach(ingredients::add);
     colleague = new Colleague(cluster, random, suffix, ingredients);

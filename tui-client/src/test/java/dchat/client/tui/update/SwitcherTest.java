@@ -105,7 +105,8 @@ class SwitcherTest {
   void people_are_found_by_either_name_unless_they_cannot_be_written_to() {
     assertThat(switchTo("muller")).isEqualTo("@jonas.mueller");
     assertThat(switchTo("kenji.t")).isEqualTo("@kenji.tanaka");
-    c.people(new DisplayNames(Map.of("zoe", new DisplayName("Zoe", false)), Set.of("zoe")));
+    c.people(
+        new DisplayNames(Map.of("zoe", new DisplayName("Zoe", false)), Set.of("zoe"), Map.of()));
     assertThat(c.guestSaid("zorro", "ops", "hi").press(SWITCH).type("@zo").screen())
         .contains("nothing matches");
   }

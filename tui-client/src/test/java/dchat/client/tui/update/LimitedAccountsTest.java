@@ -1,0 +1,77 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.Session;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.rooms.Room;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.DisplayNames;
+import dchat.client.tui.model.Identity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What limited accounts and their colleagues see. */
+class LimitedAccountsTest {
+  private static final Room OPS =
+      new Room("ops", TestClient.START, "", List.of(), false, Optional.empty(), OptionalLong.of(7));
+
+  private static TestClient startedWith(Room... rooms) {
+    TestClient c = new TestClient(Optional.of("ann"), 80, 24, "").restart();
+    c.model = c.model.identity(new Identity.Member(new Session("ann", "token"), TestClient.START));
+    return c.stream(new StreamEvent.Snapshot(9, List.of(rooms), List.of()));
+  }
+
+  private static TestClient limiting(String name, TestClient c) {
+    return c.stream(new StreamEvent.PeopleChanged())
+        .people(new DisplayNames(Map.of(), Set.of(), Map.of(name, List.of(7L))));
+  }
+
+  @Test
+  void without_general_the_client_opens_another_room_or_the_notes() {
+    assertThat(startedWith(OPS).screen()).contains("[#ops] ann>").doesNotContain("general");
+    assertThat(startedWith().screen())
+        .contains("[@ann] ann>", "you have no room")
+        .doesNotContain("general");
+  }
+
+  @Test
+  void a_draft_stays_when_general_is_lost() {
+    TestClient c = startedWith(new Room(Room.GENERAL, TestClient.START), OPS).type("half");
+    c.stream(new StreamEvent.Snapshot(10, List.of(OPS), List.of())).press(Key.Name.ENTER);
+    assertThat(c.screen()).contains("[#general x] ann> half");
+    assertThat(c.sent()).isEmpty();
+  }
+
+  @Test
+  void colleagues_see_who_is_external_where_they_type() {
+    TestClient c = limiting("gus", startedWith(OPS));
+    assertThat(c.screen()).contains("[#ops external] ann>", "external: gus");
+    assertThat(c.enter("/dm bob").screen()).doesNotContain("external");
+    assertThat(c.enter("/dm gus").screen()).contains("[@gus external]");
+    assertThat(c.enter("/members").lastNote()).contains("gus (external)");
+  }
+
+  @Test
+  void commands_that_would_be_refused_are_not_offered() {
+    TestClient c = limiting("ann", startedWith(OPS));
+    assertThat(c.enter("/help /invite").lastNote()).startsWith("no command");
+    assertThat(limiting("ann", startedWith(OPS)).enter("/create x").lastNote())
+        .contains("can't use /create");
+  }
+
+  @Test
+  void a_public_room_is_left_only_after_a_question() {
+    Account ann = new Account(80, 24, "ops");
+    ann.isLimited = true;
+    ann.joined.add("ops");
+    limiting("ann", ann.connect().c);
+    ann.enter("/close ops").enter("/leave ops");
+    assertThat(ann.c.screen()).contains("you lose access to #ops");
+    assertThat(ann.changes).isEmpty();
+  }
+}
