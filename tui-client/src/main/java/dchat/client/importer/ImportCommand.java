@@ -128,7 +128,15 @@ public final class ImportCommand implements Callable<Integer> {
               + " read its channel. Repeat it for several rooms.")
   private List<String> keptReaders = List.of();
 
+  @Option(
+      names = "--unlimited",
+      paramLabel = "ACCOUNT",
+      split = ",",
+      description = "Don't limit the accounts of these guests. They can read all public rooms.")
+  private List<String> unlimited = List.of();
+
   private PrintWriter out;
+  private ImportGuests guests;
   private ImportRequests requests;
   private ImportPolicy policy;
   private AccountList accounts;
@@ -168,7 +176,10 @@ public final class ImportCommand implements Callable<Integer> {
     fileAllowance = preview.path("fileAllowance").asLong(policy.fileBytesPerDay());
     var people =
         new People(accounts.names(), chosen, confirmed, new ImportPeople(requests)::earlier);
-    var readers = new Readers(people, policy.guestsMayRead(), Set.copyOf(publicTeams));
+    guests =
+        new ImportGuests(out, requests, people, accounts.accounts().orElse(List.of()), unlimited);
+    var readers =
+        new Readers(people, policy.guestsMayRead(), Set.copyOf(publicTeams), guests::isSettled);
     // An administrator has no account that could store files.
     Optional<String> sender =
         client.session().filter(user -> adminToken.token().isEmpty()).map(Session::name);
@@ -177,6 +188,9 @@ public final class ImportCommand implements Callable<Integer> {
       refuse(
           "--confirm: no active user of the export has the account ", people.wrongConfirmations());
       refuse("--public-team: the export has no public channels in ", readers.unknownTeams());
+      refuse(
+          "--unlimited: no guest of the export has the account ",
+          unlimited.stream().filter(one -> !people.guestMatches().contains(one)).toList());
       return run(export, spool, people, readers);
     }
   }
@@ -199,7 +213,7 @@ public final class ImportCommand implements Callable<Integer> {
     long since = keeps ? Long.MIN_VALUE : oldest;
     var counts = new ImportCounts(spool);
     var files = new ImportFiles(requests, export, spool.files(), policy);
-    var memberships = new ImportMembers(requests, people.accounts());
+    var memberships = new ImportMembers(requests, people.accounts(), guests);
     var planner = new ImportPlanner(requests, files, counts, memberships, Set.copyOf(keptReaders));
     List<ImportTarget> targets = plan(spool, planner, since);
     List<ImportTarget> directs = planDirects(spool, planner, oldest);
@@ -212,6 +226,7 @@ public final class ImportCommand implements Callable<Integer> {
     warnOfOldMessages(
         tooOld, spool.directs().stream().mapToLong(each -> each.sizeBefore(oldest)).sum());
     ImportPeople.printWaiting(out, people);
+    guests.printPlan();
     if (dryRun) {
       out.println("\nNothing was changed.");
       return ExitCode.OK;
@@ -223,6 +238,7 @@ public final class ImportCommand implements Callable<Integer> {
     if (!agrees()) {
       return ExitCode.FAILED;
     }
+    guests.limit();
     new ImportPeople(requests).remember(people);
     var importer = new Importer(spec, requests, files, counts, memberships);
     importer.take(all, keeps);

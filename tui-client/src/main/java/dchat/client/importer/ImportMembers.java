@@ -16,6 +16,7 @@ final class ImportMembers {
 
   private final ImportRequests requests;
   private final List<String> accounts;
+  private final ImportGuests guests;
 
   /**
    * What an import changes in a room.
@@ -28,7 +29,8 @@ final class ImportMembers {
   }
 
   /** Creates the step for an export whose users have these accounts. */
-  ImportMembers(ImportRequests requests, List<String> accounts) {
+  ImportMembers(ImportRequests requests, List<String> accounts, ImportGuests guests) {
+    this.guests = guests;
     this.requests = requests;
     this.accounts = accounts;
   }
@@ -58,6 +60,7 @@ final class ImportMembers {
     if (!requests.isUpgraded()) {
       return;
     }
+    guests.admit(target);
     Room room = target.contents().room();
     List<ObjectNode> bodies = bodies("admit", target.changes().admitted());
     if (room.members().isEmpty() && room.joined().isPresent()) {

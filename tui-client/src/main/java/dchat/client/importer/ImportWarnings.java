@@ -65,7 +65,8 @@ final class ImportWarnings {
     }
     if (!people.guestsWithoutAccount().isEmpty()) {
       others.add(
-          "- guests of the other chat, if they register: " + some(people.guestsWithoutAccount()));
+          "- guests of the other chat, unless you invite them with --limited-to: "
+              + some(people.guestsWithoutAccount()));
     }
     boolean publishes =
         targets.stream()

@@ -118,10 +118,17 @@ class ImportIT {
         seen = now;
         chat.change();
       }
+      for (String name : sessions.keySet()) {
+        if (get(name, "/v1/accounts/me").has("limited")) {
+          total.merge("limited guests", 1L, Long::sum);
+          administer("DELETE", "/v1/accounts/" + name + "/limited", "");
+        }
+      }
     }
     assertThat(total.get("imported")).isGreaterThan(total.get("already here"));
     assertThat(total.get("already here")).isGreaterThan(SEEDS);
-    assertThat(total.keySet().toString()).contains("other readers", "nobody has an account");
+    assertThat(total.keySet().toString())
+        .contains("other readers", "nobody has an account", "limited guests");
   }
 
   /** Begins as the client of 0.3.0 does, which doesn't say whether a room is private. */
@@ -271,6 +278,33 @@ class ImportIT {
     sessions.remove("lea");
   }
 
+  @Test
+  void a_guest_is_limited_to_their_channels_which_stay_public() throws Exception {
+    try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
+      register(client, "gil");
+    }
+    Path export =
+        write(
+            folder.resolve("guest"),
+            Map.of(
+                "users.json",
+                    "[{'id':'V1','name':'bob'},{'id':'V2','name':'gil','is_restricted':true}]",
+                "channels.json",
+                    "[{'id':'V3','name':'inner'},{'id':'V4','name':'outer','members':['V2']}]"));
+    List<String> options = List.of("--account=gil=gil", export.toString());
+    assertThat(runAsAdministrator("--dry-run", List.of("--unlimited=gil", export.toString())))
+        .doesNotContain("private", "limited accounts");
+
+    assertThat(runAsAdministrator("--yes", options)).contains("but their channels: gil");
+    assertThat(get(GUEST, "/v1/rooms").findValuesAsText("name")).contains("inner", "outer");
+    assertThat(get("gil", "/v1/rooms").findValuesAsText("name")).containsExactly("outer");
+
+    administer("/v1/accounts/gil/limited", "{\"rooms\":[]}");
+    runAsAdministrator("--yes", options);
+    assertThat(get("gil", "/v1/rooms").path("rooms")).isEmpty();
+    sessions.remove("gil");
+  }
+
   private Path exportWithLatecomer() throws IOException {
     Path export = folder.resolve("late");
     String message = "[{'ts':'1','user':'L2','text':'%s'}]";
@@ -283,6 +317,10 @@ class ImportIT {
             "former/2020-01-01.json", message.formatted("for all"),
             "plans/2020-01-01.json", message.formatted("among few"),
             "L5/2020-01-01.json", message.formatted("among us"));
+    return write(export, files);
+  }
+
+  private static Path write(Path export, Map<String, String> files) throws IOException {
     for (Map.Entry<String, String> file : files.entrySet()) {
       Files.createDirectories(export.resolve(file.getKey()).getParent());
       Files.writeString(export.resolve(file.getKey()), file.getValue().replace('\'', '"'));

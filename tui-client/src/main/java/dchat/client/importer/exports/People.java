@@ -200,6 +200,20 @@ public final class People {
     return accounts.values().stream().filter(account -> !matched.contains(account)).toList();
   }
 
+  /** Returns the confirmed accounts of the other chat's guests. */
+  public List<String> guestAccounts() {
+    return guests().flatMap(id -> reader(id).stream()).distinct().toList();
+  }
+
+  /** Returns their accounts, confirmed or not. */
+  public List<String> guestMatches() {
+    return accounts(guests().toList());
+  }
+
+  private Stream<String> guests() {
+    return known.values().stream().filter(one -> one.kind() == Person.Kind.GUEST).map(Person::id);
+  }
+
   /** Returns the guests of the other chat who have no account. */
   public List<String> guestsWithoutAccount() {
     return known.values().stream()

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -30,14 +31,18 @@ public final class Readers {
   private final People people;
   private final boolean guestsMayRead;
   private final Set<String> publicTeams;
+  private final Predicate<String> isSettled;
   private final Map<Team, Circle> circles = new IdentityHashMap<>();
   private final Map<String, Set<String>> excluded = new LinkedHashMap<>();
 
   /**
    * @param guestsMayRead whether people without an account can read public rooms here
    * @param publicTeams the teams whose public channels everybody here may read
+   * @param isSettled whether a guest's account needs no private rooms to keep it out
    */
-  public Readers(People people, boolean guestsMayRead, Set<String> publicTeams) {
+  public Readers(
+      People people, boolean guestsMayRead, Set<String> publicTeams, Predicate<String> isSettled) {
+    this.isSettled = isSettled;
     this.people = people;
     this.guestsMayRead = guestsMayRead;
     this.publicTeams = Set.copyOf(publicTeams);
@@ -95,7 +100,9 @@ public final class Readers {
   private boolean matters(Person person) {
     return switch (person.kind()) {
       case MEMBER -> true;
-      case GUEST -> people.mayHaveAccount(person);
+      case GUEST ->
+          people.mayHaveAccount(person)
+              && people.accounts(List.of(person.id())).stream().noneMatch(isSettled);
       case BOT, DEACTIVATED -> false;
     };
   }

@@ -34,7 +34,8 @@ class ExportHistoryTest {
   private People people = new People(ACCOUNTS, Map.of());
 
   private ReadExport read(Map<String, String> files) throws IOException {
-    return ReadExport.of(folder, files, people, new Readers(people, false, Set.of()));
+    return ReadExport.of(
+        folder, files, people, new Readers(people, false, Set.of(), account -> false));
   }
 
   private ReadExport slack(Map<String, String> files) throws IOException {

@@ -43,7 +43,7 @@ class ExportReadersTest {
 
   private ReadExport read(Map<String, String> files, String... accounts) throws IOException {
     people = new People(List.of(accounts), chosen);
-    readers = new Readers(people, guestsMayRead, publicTeams);
+    readers = new Readers(people, guestsMayRead, publicTeams, account -> false);
     return ReadExport.of(folder, files, people, readers);
   }
 

@@ -28,7 +28,10 @@ class MattermostExportTest {
   private ReadExport read(String lines, String... accounts) throws IOException {
     var people = new People(List.of(accounts), Map.of());
     return ReadExport.of(
-        folder, Map.of("import.jsonl", CHAT + lines), people, new Readers(people, false, Set.of()));
+        folder,
+        Map.of("import.jsonl", CHAT + lines),
+        people,
+        new Readers(people, false, Set.of(), account -> false));
   }
 
   private static String post(String text, String fields) {

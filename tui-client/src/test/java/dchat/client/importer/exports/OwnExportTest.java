@@ -29,7 +29,10 @@ class OwnExportTest {
   private ReadExport read(String lines) throws IOException {
     var people = new People(List.of("ann"), Map.of());
     return ReadExport.of(
-        folder, Map.of("import.jsonl", lines), people, new Readers(people, false, Set.of()));
+        folder,
+        Map.of("import.jsonl", lines),
+        people,
+        new Readers(people, false, Set.of(), account -> false));
   }
 
   @Test
