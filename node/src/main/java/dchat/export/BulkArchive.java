@@ -171,6 +171,7 @@ final class BulkArchive {
 
   /** Nobody is an administrator, because those can get into private channels. */
   private ObjectNode json(User user, Channels channels) {
+    String role = user.isLimited() ? "guest" : "user";
     ObjectNode json =
         Lines.object()
             .put("username", user.name())
@@ -179,18 +180,18 @@ final class BulkArchive {
             .put("nickname", "")
             .put("first_name", user.realName())
             .put("last_name", "")
-            .put("roles", "system_user");
+            .put("roles", "system_" + role);
     json.putObject("dchat").put("id", user.id());
     if (!user.isActive()) {
       json.put("delete_at", madeAt);
     }
     // Former authors are in the team too, because Zulip drops the replies of users outside it.
     ObjectNode team = json.putArray("teams").addObject();
-    ArrayNode joined = team.put("name", TEAM).put("roles", "team_user").putArray("channels");
+    ArrayNode joined = team.put("name", TEAM).put("roles", "team_" + role).putArray("channels");
     if (user.account().isPresent()) {
       for (Channel channel : channels.channels()) {
         if (channel.members().contains(user.account().getAsLong())) {
-          joined.addObject().put("name", channel.name()).put("roles", "channel_user");
+          joined.addObject().put("name", channel.name()).put("roles", "channel_" + role);
         }
       }
     }

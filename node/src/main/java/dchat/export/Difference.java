@@ -85,6 +85,12 @@ enum Difference {
   SHORTENED_TOPICS(Kind.CHANGED, "topics are cut to 1,024 characters"),
   RENAMED_ACCOUNTS(Kind.CHANGED, "accounts have another name"),
   LOCKED_ACCOUNTS(Kind.CHANGED, "banned or stopped accounts are deactivated users"),
+  LIMITED_ACCOUNTS(
+      Kind.CHANGED,
+      "limited accounts are guests",
+      """
+      SELECT 1, name FROM chat_limited JOIN chat_account ON id = account WHERE deleted_at IS NULL
+      """),
   FORMER_AUTHORS(Kind.CHANGED, "guests, webhooks and deleted accounts are deactivated users"),
   NEW_ROOTS(Kind.CHANGED, "threads begin with a reply, because their root is gone or private"),
   SPLIT_THREADS(Kind.CHANGED, "very long threads are split, and repeat their root"),

@@ -19,7 +19,13 @@ final class Users {
    * @param account empty unless the account still exists
    * @param realName may be empty
    */
-  record User(String id, String name, OptionalLong account, String realName, boolean isActive) {}
+  record User(
+      String id,
+      String name,
+      OptionalLong account,
+      String realName,
+      boolean isActive,
+      boolean isLimited) {}
 
   /**
    * The fifth column is whether the account is locked out in a way that Mattermost doesn't have.
@@ -32,7 +38,7 @@ final class Users {
           UNION SELECT account FROM chat_sso_link WHERE refused <> 0
           UNION SELECT account FROM chat_restriction WHERE kind = 'ban' AND subject = 'account'
             AND room IS NULL AND (until_at IS NULL OR until_at > ?)),
-        a.id || '-' || a.created_at
+        a.id || '-' || a.created_at, a.id IN (SELECT account FROM chat_limited)
       FROM chat_account a WHERE a.deleted_at IS NULL ORDER BY a.id\
       """;
 
@@ -108,14 +114,15 @@ final class Users {
                   accounts.get(id),
                   OptionalLong.of(id),
                   row.getString(3),
-                  isActive));
+                  isActive,
+                  row.getBoolean(7)));
         },
         now);
   }
 
   private String former(String id, String wanted) {
     String name = names.similarTo(valid(wanted));
-    all.add(new User(id, name, OptionalLong.empty(), "", false));
+    all.add(new User(id, name, OptionalLong.empty(), "", false, false));
     report.add(Difference.FORMER_AUTHORS, name);
     return name;
   }

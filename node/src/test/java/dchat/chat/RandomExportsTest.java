@@ -56,7 +56,12 @@ class RandomExportsTest {
       }
     }
     assertThat(differences)
-        .contains("private-periods", "messages-in-deleted-rooms", "former-authors", "moved-times");
+        .contains(
+            "private-periods",
+            "messages-in-deleted-rooms",
+            "former-authors",
+            "moved-times",
+            "limited-accounts");
   }
 
   private static void fill(ChatFixture chat, int seed) throws Exception {

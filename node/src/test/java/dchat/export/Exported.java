@@ -119,6 +119,7 @@ public record Exported(Map<String, byte[]> entries, List<JsonNode> lines, String
 
   /** Returns what a user can read while active. Every member of a team is in its town square. */
   public List<Post> readBy(String name) {
+    boolean isGuest = "system_guest".equals(user(name).get("roles").asText());
     JsonNode teams = user(name).get("teams");
     List<String> joined = teams.path(0).path("channels").findValuesAsText("name");
     return posts().stream()
@@ -134,7 +135,7 @@ public record Exported(Map<String, byte[]> entries, List<JsonNode> lines, String
               boolean isOpen =
                   find("channel", "name", channel).get("type").asText().equals("O")
                       || channel.equals("town-square");
-              return !teams.isEmpty() && (isOpen || joined.contains(channel));
+              return !teams.isEmpty() && (isOpen && !isGuest || joined.contains(channel));
             })
         .toList();
   }

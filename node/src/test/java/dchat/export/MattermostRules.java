@@ -117,7 +117,12 @@ final class MattermostRules {
     assertThat(address).matches("[a-z0-9_+-]+(\\.[a-z0-9_+-]+)*@[a-z.]+");
     assertThat(addresses.add(address)).as(address).isTrue();
     List.of("nickname", "first_name", "last_name").forEach(field -> text(user, field, 0, 64));
-    assertThat(text(user, "roles", 1, 256)).isIn("system_user", "system_admin system_user");
+    assertThat(text(user, "roles", 1, 256))
+        .isIn("system_user", "system_admin system_user", "system_guest");
+    assertThat(
+            user.findValuesAsText("roles").stream().map(role -> role.endsWith("_guest")).distinct())
+        .as("a guest is one at every level")
+        .hasSize(1);
     for (JsonNode team : user.path("teams")) {
       assertThat(teams).contains(text(team, "name", 1, 64));
       // The validator reads this list without checking that it exists.
