@@ -309,6 +309,9 @@ final class Effects implements AutoCloseable {
     if (event instanceof StreamEvent.Live || event instanceof StreamEvent.OtherChat) {
       client.chat().ifPresent(chat -> post.accept(new Msg.ServedBy(chat)));
     }
+    if (event instanceof StreamEvent.Live) {
+      Thread.startVirtualThread(files::resume);
+    }
     Msg message = new Msg.Streamed(event);
     if (event instanceof StreamEvent.SessionOver) {
       passwordChange.thenRun(() -> post.accept(message));

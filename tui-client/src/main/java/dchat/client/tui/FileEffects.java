@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -42,6 +44,7 @@ final class FileEffects {
 
   private final ClusterClient client;
   private final Consumer<Msg> post;
+  private final Set<Cmd.Save> interrupted = ConcurrentHashMap.newKeySet();
 
   FileEffects(ClusterClient client, Consumer<Msg> post) {
     this.client = client;
@@ -146,6 +149,11 @@ final class FileEffects {
     }
   }
 
+  /** Continues the downloads that broke off. Nothing is opened, because the reader has moved on. */
+  void resume() {
+    List.copyOf(interrupted).stream().filter(interrupted::remove).forEach(this::save);
+  }
+
   void save(Cmd.Save save) {
     for (SharedFile file : save.files()) {
       try {
@@ -160,6 +168,8 @@ final class FileEffects {
   }
 
   private void save(SharedFile file, Cmd.Save save) throws IOException, InterruptedException {
+    Cmd.Save again = new Cmd.Save(List.of(file), false, save.folder());
+    interrupted.remove(again);
     Path folder = DownloadFolder.chosen(save.folder(), System.getenv());
     if (file.size() > LARGE) {
       tell("saving " + file.label() + " ...", false);
@@ -172,6 +182,9 @@ final class FileEffects {
                 Optional.empty(),
                 part -> client.downloads().file(file, part, bytes -> {}),
                 saved::add);
+    if (result instanceof Outcome.Unavailable || result instanceof Outcome.Unknown) {
+      interrupted.add(again);
+    }
     switch (result) {
       case Outcome.Done<?> done -> done(saved.getFirst(), save.open());
       case Outcome.Failed<?> failed ->

@@ -8,6 +8,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.api.rooms.Room;
 import dchat.client.fake.Examples;
@@ -221,6 +222,21 @@ class EffectsTest {
       assertThat(next.model.marks().underWay()).as("as a guest").isFalse();
       assertThat(Marks.unsent(next.model)).isEqualTo(Marks.unsent(c.model)).isNotEmpty();
       assertThat(Marks.unsent(next.model.renamed("cy"))).isEmpty();
+    }
+  }
+
+  @Test
+  void a_download_that_failed_continues_after_a_reconnect() {
+    cluster.node(0).dieAt("/v1/files/f");
+    try (Effects effects = new Effects(session(), posted::add)) {
+      SharedFile file = new SharedFile("f", "a.txt", "text/plain", 2, 0, 0);
+      effects.run(new Cmd.Save(List.of(file), false, Optional.of(folder.toString())));
+      eventually(Duration.ofSeconds(60), () -> assertThat(posted).contains(new Msg.Ended()));
+      assertThat(folder.resolve("a.txt")).doesNotExist();
+      cluster.node(0).respond("/v1/files/f", "ok");
+      cluster.node(0).cutStreams();
+      eventually(
+          Duration.ofSeconds(20), () -> assertThat(folder.resolve("a.txt")).hasContent("ok"));
     }
   }
 }

@@ -163,12 +163,19 @@ final class Attachments {
             model, new Request.Preview(file), (m, text) -> Step.of(onPreview(m, file, text))));
   }
 
+  /** Asks again for a text that is still missing after a reconnect. */
+  static Step resumeView(Model model) {
+    return model.pane().mode() instanceof Mode.Preview page && page.text().isEmpty()
+        ? view(model, page.file())
+        : Step.of(model);
+  }
+
   /** Shows the text, unless the reader has closed the page. */
   private static Model onPreview(Model model, SharedFile file, Outcome<String> text) {
     if (!(model.pane().mode() instanceof Mode.Preview page && page.file().equals(file))) {
       return model;
     }
-    return text instanceof Outcome.Failed<?> failed
+    return text instanceof Outcome.Failed<?> failed && model.link().isConnected()
         ? Prompts.back(model).error("can't show " + file.shownName() + ": " + failed.detail())
         : model.mode(new Mode.Preview(file, text.answer(), 0));
   }

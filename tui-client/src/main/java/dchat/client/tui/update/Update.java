@@ -249,7 +249,9 @@ public final class Update {
         SessionEnd.admitted(
             model.link(model.link().live(node, model.now())).outbox(model.outbox().hurry()));
     // The last connection may have broken off between the events of one entry.
-    Step step = Outgoing.pump(Badges.stale(wasOffline ? live.note("connected again") : live));
+    Step step =
+        Outgoing.pump(Badges.stale(wasOffline ? live.note("connected again") : live))
+            .then(Attachments::resumeView);
     return isCompleteReplay && !wasOffline ? step : step.then(Update::readPeople);
   }
 

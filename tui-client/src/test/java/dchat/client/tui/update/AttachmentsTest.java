@@ -15,6 +15,8 @@ import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Request;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -204,5 +206,13 @@ class AttachmentsTest {
     assertThat(c.commands.getLast()).isInstanceOf(Cmd.UploadText.class);
     assertThat(c.model.pane().editor().text()).isEqualTo("draft");
     assertThat(c.sent()).isEmpty();
+  }
+
+  @Test
+  void a_preview_that_was_opened_offline_loads_when_the_connection_returns() {
+    receive("see line 40", LOG);
+    c.stream(new StreamEvent.Offline(List.of(), Duration.ofSeconds(1))).enter("/view");
+    c.answerLast(Request.Preview.class, new Outcome.Unavailable<>("refused")).connect();
+    assertThat(c.requests(Request.Preview.class)).hasSize(2);
   }
 }
