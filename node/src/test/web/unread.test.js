@@ -188,3 +188,16 @@ test('a rejoin is noticed although the room was left while a setting was being s
   const [saved] = receive(after(saving, { type: 'preferred', chat: '#general' }), JOIN);
   assert.deepEqual(general(after(saved, REJOINED)).lines, []);
 });
+
+test('an open thread is read on from where another device has stopped, unless that skips a mention', () => {
+  const tell = (model, message) => update(model, { pane: 'thread/m1', ...message }, IN_THREAD);
+  const page = { type: 'page', place: 'latest', root: line(1), lines, marker: 1 };
+  const [open] = tell(after(started(), { type: 'thread', thread: 'm1' }), page);
+  function markers(more) {
+    const threads = [{ root: 1, id: 'm1', room: 'general', unread: 1, unreadIndexes: [7], ...more }];
+    const report = shown(7, 7, { started: open.panes.main.thread.start });
+    return tell(after(open, counts({}, { threads })), report)[1].map(({ index }) => index);
+  }
+  assert.deepEqual(markers(), [7]);
+  assert.deepEqual(markers({ mentions: 1, mentionItems: [{ index: 2, messageIndex: 2 }] }), []);
+});

@@ -27,7 +27,7 @@
 
 import { notification } from '../notifications/levels.js';
 import { counts, reaches } from '../reading/counts.js';
-import { setsIn, unreadAfter } from '../reading/unread.js';
+import { MAX_UNREAD, setsIn, unreadAfter } from '../reading/unread.js';
 import { MOST_LINES, chatOf } from '../state/model.js';
 import { MAIN, newThread, openThread, withPane, withThread } from '../state/panes.js';
 
@@ -88,7 +88,19 @@ export function withThreadCounts(model, { cursor, rooms, dms, threads = [], acti
   const rest = [...rooms, ...dms].reduce((sum, { mentions = 0 }) => sum - mentions, activity);
   // Activity would flash for a reply that was read on arrival.
   const most = unreadThreads.length < listed.length ? model.threadActivity : rest;
-  return { ...model, unreadThreads, threadActivity: Math.max(0, Math.min(rest, most)) };
+  return { ...withStoredMarker(model, threads), unreadThreads, threadActivity: Math.max(0, Math.min(rest, most)) };
+}
+
+/** No event carries a thread's marker, which another device may move while it is open here. @param {Model} model @param {any[]} threads */
+function withStoredMarker(model, threads) {
+  const thread = openThread(model);
+  const { unreadIndexes = [], mentionItems = [] } = threads.find(({ root }) => root === thread?.root?.index) ?? {};
+  if (!thread || thread.held || !unreadIndexes.length || unreadIndexes.length >= MAX_UNREAD) return model;
+  const inRoom = chatOf(model, model.panes[MAIN].chat).mentionItems.filter((item) =>
+    thread.lines.some(({ index }) => index === item.index),
+  );
+  const first = Math.min(unreadIndexes[0], ...[...mentionItems, ...inRoom].map(({ index }) => index));
+  return withThread(model, { marker: Math.max(thread.marker, first - 1) });
 }
 
 /** Opens a thread of the main pane's conversation, perhaps at a reply. @param {Model} model @param {string} id @param {{id: string, index: number} | null} [reply] @returns {Result} */
