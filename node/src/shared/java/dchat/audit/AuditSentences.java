@@ -25,6 +25,8 @@ public final class AuditSentences {
           entry("sso-unlink", e -> e.didTo("unlinked") + " from single sign-on"),
           entry("sso-refused", e -> "the single sign-on provider ended the access of " + e.target),
           entry("role", e -> e.didTo("made") + " " + withArticle(e.reason)),
+          entry("limit", e -> e.didTo("limited") + " to chosen rooms"),
+          entry("lift-limit", e -> e.didTo("removed the limit of")),
           entry("deactivate", e -> e.didTo("deactivated") + e.because()),
           entry("reactivate", e -> e.didTo("reactivated")),
           entry("set-display-name", e -> e.didTo("changed the display name of")),
