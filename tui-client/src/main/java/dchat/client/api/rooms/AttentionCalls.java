@@ -31,7 +31,8 @@ public final class AttentionCalls {
   }
 
   /**
-   * An edit can turn a mention into the item of its thread, which stands for all unread replies.
+   * Marks an item as read. {@code skipsThreads} is needed because an edit can turn a mention into
+   * the item of its thread, which stands for all unread replies.
    */
   public static Call<Reply> markItemRead(long index, boolean skipsThreads) {
     return Call.of(

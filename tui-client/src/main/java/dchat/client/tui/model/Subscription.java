@@ -8,8 +8,8 @@ import java.util.Optional;
  * What the reader has chosen for a conversation. The nodes keep it with the account.
  *
  * @param level empty for guests
- * @param joinIndex where the reader last joined, but at most the stream's next index. A stream that
- *     is behind a report may still skip messages, so this grows again once it has reached the join
+ * @param joinIndex the index of the last join, capped at the stream's next index, so that it grows
+ *     again, and the room is reloaded, when a lagging stream reaches the join
  */
 public record Subscription(boolean joined, boolean starred, Optional<Level> level, long joinIndex) {
   /** Guests have all public rooms. */
