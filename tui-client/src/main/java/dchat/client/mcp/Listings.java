@@ -25,12 +25,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The tools that list across conversations. A cursor names the last item of the previous page. */
-record Listings(View view, JsonNode args) {
+record Listings(String tool, View view, JsonNode args) {
   private static final int PREVIEW_MESSAGES = 8;
 
   ObjectNode search() {
     String query = view.narrow(args.path("query").asText());
-    var found = unwrap(view.library().search(query, args.optional("cursor").map(JsonNode::asText)));
+    var found = unwrap(view.library().search(query, cursor(".+")));
     var shown = found.lines().stream().filter(hit -> view.shows(hit.conversation())).toList();
     ObjectNode result = page(shown, this::excerpt, ChatEvent::index, found.older());
     found.missingSince().ifPresent(at -> result.put("notYetSearchableSince", Results.time(at)));
@@ -38,16 +38,21 @@ record Listings(View view, JsonNode args) {
   }
 
   ObjectNode mentions() {
-    String cursor = args.path("cursor").asText();
-    require(cursor.matches("\\d{0,18}"), "Pass nextCursor unchanged as cursor.");
-    var before = cursor.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(cursor));
-    var call = AttentionCalls.activity(!args.path("include_read").asBoolean(), before);
-    Activity all = Activity.of(unwrap(view.library().read(call)).body(), view.account());
-    return page(
-        all.items().stream().filter(item -> view.shows(item.message().conversation())).toList(),
-        it -> excerpt(it.message()).put("cause", it.cause().wireName()).put("read", it.read()),
-        Activity.Item::index,
-        all.more() ? Optional.of(all.items().getLast().index()) : Optional.empty());
+    var before = cursor("\\d{1,18}").stream().mapToLong(Long::parseLong).findAny();
+    while (true) {
+      var call = AttentionCalls.activity(!args.path("include_read").asBoolean(), before);
+      Activity all = Activity.of(unwrap(view.library().read(call)).body(), view.account());
+      var shown =
+          all.items().stream().filter(it -> view.shows(it.message().conversation())).toList();
+      if (!shown.isEmpty() || !all.more()) {
+        return page(
+            shown,
+            it -> excerpt(it.message()).put("cause", it.cause().wireName()).put("read", it.read()),
+            Activity.Item::index,
+            all.more() ? Optional.of(shown.getLast().index()) : Optional.empty());
+      }
+      before = OptionalLong.of(all.items().getLast().index());
+    }
   }
 
   ObjectNode conversations() {
@@ -66,20 +71,21 @@ record Listings(View view, JsonNode args) {
     return json;
   }
 
-  /** The keys sort direct messages first, then threads, then rooms. */
+  /** The keys sort direct messages first, then rooms with mentions, threads and other rooms. */
   ObjectNode unread() {
     Unread state = unreadState();
     var items = new TreeMap<String, Supplier<ObjectNode>>();
     for (ConversationId id : state.entries().keySet()) {
       Unread.Entry entry = state.entries().get(id);
-      boolean muted = List.of(Level.MUTED, Level.NOTHING).contains(entry.level().orElse(Level.ALL));
+      boolean muted = entry.level().filter(Level::isMuted).isPresent();
       if (entry.joined() && !muted && view.shows(id) && entry.unread().messageCount() > 0) {
-        items.put((id.isDirect() ? "1" : "3") + id.label(), () -> preview(id, entry));
+        int rank = id.isDirect() ? 1 : entry.unread().mentionCount() > 0 ? 2 : 4;
+        items.put(rank + id.label(), () -> preview(id, entry));
       }
     }
     state.threads().stream()
         .filter(thread -> view.shows(thread.conversation()))
-        .forEach(thread -> items.put("2-" + thread.root(), () -> preview(thread)));
+        .forEach(thread -> items.put("3-" + thread.root(), () -> preview(thread)));
     return page(items).put("total", items.size());
   }
 
@@ -100,14 +106,24 @@ record Listings(View view, JsonNode args) {
   }
 
   private ObjectNode preview(ObjectNode json, MessagePage page, long marker) {
-    List<ChatEvent> unread = page.lines().stream().filter(one -> one.index() > marker).toList();
-    boolean more = page.older() && unread.size() == page.lines().size();
+    List<ChatEvent> later = page.lines().stream().filter(one -> one.index() > marker).toList();
+    var unread =
+        later.stream().filter(m -> !m.isTakenBack() && !m.user().equals(view.account())).toList();
+    boolean more = page.older() && later.size() == page.lines().size();
     json.put("unread", unread.size() + (more ? "+" : ""));
     int omitted = Math.max(0, unread.size() - PREVIEW_MESSAGES);
     unread.stream()
         .skip(omitted)
         .forEach(one -> json.withArray("newest").add(excerpt(one).remove(List.of("in"))));
     return more || omitted > 0 ? json.put("readCursor", "after:" + marker) : json;
+  }
+
+  /** Refuses another tool's cursor, whose empty page would look like the end of the list. */
+  private Optional<String> cursor(String pattern) {
+    Optional<String> given = args.optional("cursor").map(JsonNode::asText);
+    boolean valid = given.stream().allMatch(cursor -> cursor.matches(tool + ":" + pattern));
+    require(valid, "Pass this tool's nextCursor unchanged as cursor.");
+    return given.map(cursor -> cursor.substring(tool.length() + 1));
   }
 
   private Unread unreadState() {
@@ -119,16 +135,16 @@ record Listings(View view, JsonNode args) {
   }
 
   private ObjectNode page(TreeMap<String, Supplier<ObjectNode>> items) {
-    var keys = List.copyOf(items.tailMap(args.path("cursor").asText(), false).keySet());
+    var keys = List.copyOf(items.tailMap(cursor(".+").orElse(""), false).keySet());
     return page(keys, key -> items.get(key).get(), key -> key, Optional.empty());
   }
 
-  private static <T> ObjectNode page(
+  private <T> ObjectNode page(
       List<T> items, Function<T, ObjectNode> convert, Function<T, ?> cursor, Optional<?> rest) {
     ObjectNode result = Results.object();
     int size = result.putArray("items").addAll(Results.fit(items, convert)).size();
     Optional<?> next = size < items.size() ? Optional.of(cursor.apply(items.get(size - 1))) : rest;
-    next.ifPresent(value -> result.put("nextCursor", value.toString()));
+    next.ifPresent(value -> result.put("nextCursor", tool + ":" + value));
     return result;
   }
 }

@@ -6,6 +6,7 @@ import dchat.client.cli.common.NameOption;
 import dchat.client.cli.common.NodesOption;
 import dchat.client.cli.common.TimeoutOption;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,7 +37,9 @@ public final class McpCommand implements Callable<Integer> {
     try (ClusterClient given = nodes.connect();
         ClusterClient client = nodes.connect()) {
       var access = new Access(client, name.given(), who -> NameOption.session(who, given), rooms);
-      var posting = Optional.of(new Posting(timeout.value())).filter(any -> allowsPosting);
+      var posting =
+          Optional.of(new Posting(timeout.value(), InstantSource.system()))
+              .filter(any -> allowsPosting);
       new Tools(access, posting, System.out).serve(System.in);
     }
     return ExitCode.OK;

@@ -5,6 +5,7 @@ import static dchat.client.mcp.ToolException.unwrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Reply;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command.Say;
@@ -14,28 +15,42 @@ import dchat.client.api.rooms.Room;
 import dchat.client.api.threads.ThreadRef;
 import dchat.client.unicode.Sanitizer;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** The tool that posts. */
 final class Posting {
   private static final int MAX_NOTIFIED = 20;
 
+  private static final Duration RETRY_WINDOW = Duration.ofMinutes(10);
+
+  private record Attempt(String id, Instant at) {}
+
   private final Duration timeout;
-  private final TimeOrderedIds ids = new TimeOrderedIds(InstantSource.system());
+  private final InstantSource clock;
+  private final Map<JsonNode, Attempt> attempts = new HashMap<>();
 
-  /** Message ids by arguments, so that repeating an unconfirmed call can't post twice. */
-  private final Map<JsonNode, String> unconfirmed = new ConcurrentHashMap<>();
-
-  Posting(Duration timeout) {
+  Posting(Duration timeout, InstantSource clock) {
     this.timeout = timeout;
+    this.clock = clock;
+  }
+
+  /** Reuses even a confirmed id, because the assistant may have stopped waiting for the result. */
+  private synchronized String id(JsonNode args) {
+    Instant now = clock.instant();
+    attempts.values().removeIf(attempt -> attempt.at().plus(RETRY_WINDOW).isBefore(now));
+    String id =
+        attempts.containsKey(args) ? attempts.get(args).id() : new TimeOrderedIds(clock).next();
+    attempts.put(args, new Attempt(id, now));
+    return id;
   }
 
   ObjectNode post(View view, JsonNode args) {
-    require(
-        args.has("conversation") != args.has("thread"), "Give conversation or thread, not both.");
+    require(args.has("conversation") != args.has("thread"), "Give either conversation or thread.");
     var root = args.optional("thread").map(link -> view.message(link.asText()));
     var to =
         root.map(ChatEvent::conversation)
@@ -45,14 +60,16 @@ final class Posting {
     require(
         audience.notified() <= MAX_NOTIFIED,
         "Not posted: it would notify " + audience.notified() + " people. Mention fewer.");
-    String id = unconfirmed.computeIfAbsent(args, any -> ids.next());
+    var meant =
+        audience.misnamed().orElse(List.of()).stream().map(Audience.Misnamed::accounts).toList();
+    require(meant.isEmpty(), "Not posted. Mention people by their account names: " + meant);
     Say say =
-        new Say(id, view.account(), to, text)
+        new Say(id(args), view.account(), to, text)
             .in(root.map(message -> new ThreadRef(message.id(), false)))
             .to(to, view.room(to).map(Room::conversationId).orElse(OptionalLong.empty()));
-    long index = unwrap(view.client().send(say, timeout, progress -> {})).index();
-    unconfirmed.remove(args);
-    var result = Results.object().put("link", MessageLink.of(view.client(), index).toString());
+    Reply reply = unwrap(view.client().send(say, timeout, progress -> {}));
+    ObjectNode result = Results.object().put("alreadyPosted", reply.replayed());
+    result.put("link", MessageLink.of(view.client(), reply.index()).toString());
     audience.unreachable().forEach(name -> result.withArray("notNotified").add(name));
     return result;
   }

@@ -21,27 +21,27 @@ import java.util.function.Function;
 /** The tool that reads one conversation or thread. */
 record Reading(View view, JsonNode args) {
   private static final int MAX_MESSAGES = 50;
+  private static final int WITH_NEIGHBOURS = 11;
 
   ObjectNode read() {
-    require(
-        args.has("conversation") != args.has("message"), "Give conversation or message, not both.");
-    if (args.has("conversation")) {
+    require(args.has("conversation") || args.has("message"), "Add conversation or message.");
+    if (!args.has("message")) {
       ConversationId id = view.conversation(args.get("conversation").asText());
-      return read(part -> unwrap(view.library().read(id, part)), new Part.Newest());
+      return read(part -> unwrap(view.library().read(id, part)), new Part.Newest(), MAX_MESSAGES);
     }
     ChatEvent target = view.message(args.get("message").asText());
     ConversationId id = target.conversation();
     Part around = new Part.Around(target.index());
     if (target.root().isEmpty() && target.summary().isEmpty()) {
-      return read(part -> unwrap(view.library().read(id, part)), around);
+      return read(part -> unwrap(view.library().read(id, part)), around, WITH_NEIGHBOURS);
     }
     Function<Part, ThreadPage> get = part -> unwrap(view.library().replies(id, target.id(), part));
     ObjectNode result = Results.object();
     result.set("root", Results.message(view, get.apply(new Part.Before(1)).root(), true));
-    return result.setAll(read(get.andThen(ThreadPage::replies), around));
+    return result.setAll(read(get.andThen(ThreadPage::replies), around, MAX_MESSAGES));
   }
 
-  private ObjectNode read(Function<Part, MessagePage> source, Part usual) {
+  private ObjectNode read(Function<Part, MessagePage> source, Part usual, int limit) {
     Part part = args.has("cursor") ? cursor() : args.has("since") ? since(source) : usual;
     MessagePage page = source.apply(part);
     List<ChatEvent> all = page.lines();
@@ -50,7 +50,7 @@ record Reading(View view, JsonNode args) {
         part instanceof Part.After ? 0 : all.stream().filter(one -> one.index() < target).count();
     Function<ChatEvent, ObjectNode> json = one -> Results.message(view, one, one.index() == target);
     Comparator<ChatEvent> distance = Comparator.comparing(m -> Math.abs(all.indexOf(m) - centre));
-    List<ChatEvent> nearest = all.stream().sorted(distance).limit(MAX_MESSAGES).toList();
+    List<ChatEvent> nearest = all.stream().sorted(distance).limit(limit).toList();
     List<ChatEvent> fitting = nearest.subList(0, Results.fit(nearest, json).size());
     List<ChatEvent> shown = all.stream().filter(fitting::contains).toList();
     ObjectNode result = Results.object();
@@ -73,7 +73,7 @@ record Reading(View view, JsonNode args) {
 
   /** Bisects the log for the last earlier message, because nodes page only by index. */
   private Part since(Function<Part, MessagePage> source) {
-    Instant time = time(args.get("since").asText());
+    Instant time = time(args.get("since").asText().replace(' ', 'T'));
     long low = 0;
     long high = Long.MAX_VALUE;
     for (long probe = high; low + 1 < high; probe = low + (high - low) / 2) {
@@ -98,7 +98,7 @@ record Reading(View view, JsonNode args) {
     try {
       return format.parse(text.contains("T") ? text : text + "T00:00", Instant::from);
     } catch (DateTimeException e) {
-      throw new ToolException("Write since as 2026-03-01 or 2026-03-01T09:30, with any offset.");
+      throw new ToolException("Write since as 2026-03-01, 2026-03-01T09:30 or 2026-03-01T09:30Z.");
     }
   }
 }

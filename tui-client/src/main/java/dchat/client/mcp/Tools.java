@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Describes the tools to the assistant and runs its calls. */
 final class Tools {
@@ -20,7 +21,9 @@ final class Tools {
   private static final String UNREAD =
       """
       What the user missed: unread direct messages, followed threads and unmuted rooms, each with \
-      its newest messages. For the rest of one, pass its readCursor to read. Also call mentions.\
+      its newest messages. For the rest of one, call read with cursor=readCursor and its \
+      conversation, or its root's link as message. If a message has replies, read it for the \
+      outcome. Also call mentions. No tool marks anything as read.\
       """;
   private static final String MENTIONS =
       """
@@ -30,26 +33,26 @@ final class Tools {
   private static final String SEARCH =
       """
       Find messages and thread replies, newest first. All words must match, so use one or two. \
-      No OR or synonyms; the last word may be a prefix. Syntax: "exact phrase" from:ann from:me \
-      in:ops in:@bob has:file before:2026-03-01 after:2026-02 on:yesterday. Filters work alone too. \
-      If a match has thread or replies, read it to see how the discussion ended.\
+      No OR, synonyms or verb forms, but the last word may be a stem: invoic. Syntax: "a phrase" \
+      from:ann from:me in:ops in:@bob has:file before:2026-03-01 after:2026-02 on:yesterday. \
+      Filters work alone too. If a match has thread or replies, read it for the outcome. Before \
+      you report a decision, search for its main word alone: it may have been changed elsewhere.\
       """;
   private static final String READ =
       """
       Read messages, oldest first. Give either conversation (#ops, @bob, @bob,carl) for its latest \
       messages and replies, or message (a link or its number) for its untruncated text and its \
       thread or neighbours. since (2026-03-01 or 2026-03-01T09:30) starts at that time. \
-      Authors with ~ are guests or webhooks.\
+      For more, repeat the call with cursor=olderCursor or newerCursor. ~ marks guests and webhooks.\
       """;
   private static final String LIST = "List rooms with their topics, and direct conversations.";
   private static final String POST =
       """
       Post Markdown text as the user, only if the user asked for it. Give either conversation \
       (#ops, @bob) or thread (the link of the message to reply to). Mentions may notify at most \
-      20 people. After an error, repeating the identical call never posts twice.\
+      20 people. Repeating the identical call within ten minutes doesn't post twice.\
       """;
-  private static final String PAGING =
-      " Marks nothing as read. To page, repeat the call with a cursor from the result.";
+  private static final String PAGING = " For more, repeat the call with cursor=nextCursor.";
 
   private final Access access;
   private final LineTransport transport;
@@ -59,11 +62,11 @@ final class Tools {
     this.access = access;
     transport = new LineTransport(out);
     server = McpServer.sync(transport).jsonMapper(LineTransport.JSON);
-    add("unread", UNREAD, (view, args) -> new Listings(view, args).unread());
-    add("mentions", MENTIONS, (view, args) -> new Listings(view, args).mentions(), "include_read");
-    add("search", SEARCH, (view, args) -> new Listings(view, args).search(), "query");
+    list("unread", UNREAD, Listings::unread);
+    list("mentions", MENTIONS, Listings::mentions, "include_read");
+    list("search", SEARCH, Listings::search, "query");
     add("read", READ, (v, args) -> new Reading(v, args).read(), "conversation", "message", "since");
-    add("list_conversations", LIST, (view, args) -> new Listings(view, args).conversations());
+    list("list_conversations", LIST, Listings::conversations);
     posting.ifPresent(tool -> add("post", POST, tool::post, "text", "conversation", "thread"));
   }
 
@@ -75,12 +78,16 @@ final class Tools {
     transport.serve(in);
   }
 
+  private void list(String name, String about, Function<Listings, ObjectNode> run, String... more) {
+    add(name, about + PAGING, (view, args) -> run.apply(new Listings(name, view, args)), more);
+  }
+
   private void add(
       String name, String about, BiFunction<View, JsonNode, ObjectNode> run, String... parameters) {
     boolean reads = !name.equals("post");
     Tool tool =
         Tool.builder(name, Arguments.schema(reads, parameters))
-            .description(reads ? about + PAGING : about)
+            .description(about)
             .annotations(
                 ToolAnnotations.builder().readOnlyHint(reads).destructiveHint(false).build())
             .build();

@@ -46,7 +46,7 @@ record View(ClusterClient client, List<Room> rooms, boolean restricted) {
   ConversationId conversation(String label) {
     ConversationId id = ConversationId.parse(label);
     boolean known = room(id).isPresent() || id.isDirect() && id.isValid() && !restricted;
-    require(known, "No access to '" + label + "'. Use a name from list_conversations.");
+    require(known, "'" + label + "' not found. Use a #room or @account from list_conversations.");
     return room(id).map(Room::id).orElse(id);
   }
 

@@ -121,7 +121,7 @@ class McpIT {
   private static void assertHidden(OfficialClient client, String room, String message)
       throws IOException {
     assertThat(client.error("read", "message", message)).doesNotContain("plan", room);
-    assertThat(client.error("read", "conversation", room)).contains("No access");
+    assertThat(client.error("read", "conversation", room)).contains("not found");
     assertThat(client.error("search", "query", "in:" + room)).doesNotContain("plan");
   }
 

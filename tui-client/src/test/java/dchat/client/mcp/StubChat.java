@@ -29,6 +29,7 @@ final class StubChat implements AutoCloseable {
 
   final List<String> requests = new CopyOnWriteArrayList<>();
   final List<JsonNode> posts = new CopyOnWriteArrayList<>();
+  final ArrayNode misnamed = Results.object().arrayNode();
   volatile int notified;
   volatile boolean confirmsPosts = true;
   volatile String token = "first";
@@ -102,7 +103,8 @@ final class StubChat implements AutoCloseable {
     ObjectNode json = Results.object();
     switch (path[path.length - 1]) {
       case "cluster" -> json.put("node", "stub").put("role", "leader").putArray("members");
-      case "audience" -> json.put("notified", notified).put("confirm", false);
+      case "audience" ->
+          json.put("notified", notified).put("confirm", false).set("misnamed", misnamed);
       case "rooms", "unread" -> conversations(json, uri.getQuery().contains("archived"));
       case "search" -> json.putArray("messages").addAll(page(uri, json, any -> true).reversed());
       case "activity" -> {

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,8 @@ class ToolsTest {
   private final ClusterClient client = PatientClient.of(List.of(chat.url()));
   private final List<Session> sessions = new ArrayList<>(List.of(new Session("ann", "first")));
   private Access access = access(Optional.empty());
-  private Optional<Posting> posting = Optional.of(new Posting(Duration.ofSeconds(30)));
+  private Instant now = StubChat.START;
+  private Optional<Posting> posting = Optional.of(new Posting(Duration.ofSeconds(30), () -> now));
 
   @AfterEach
   void stop() {
@@ -86,7 +88,9 @@ class ToolsTest {
     assertThat(error("read", "message", "http://127.0.0.1:1/#/message/1")).contains("known node");
     assertThat(error("read", "conversation", "ops", "since", "2026-02-30")).contains("2026-03-01");
     assertThat(error("read", "conversation", "ops", "cursor", "7")).contains("unchanged");
-    assertThat(error("mentions", "cursor", "9".repeat(30))).contains("unchanged");
+    assertThat(error("mentions", "cursor", "mentions:" + "9".repeat(30))).contains("unchanged");
+    assertThat(error("unread", "cursor", "after:3")).contains("nextCursor");
+    assertThat(error("search", "query", "x", "cursor", "2")).contains("nextCursor");
     assertThat(call("read", "conversation", "ops", "message", "").get("items")).isEmpty();
   }
 
@@ -145,8 +149,11 @@ class ToolsTest {
   void unread_shows_the_newest_messages_and_leads_to_the_others() {
     LongStream.rangeClosed(1, 30).forEach(index -> chat.say(index, "ops", "x"));
     chat.direct(31, "hello");
+    chat.say(32, "general", "mine").put("user", "ann");
+    chat.say(33, "general", "").put("deleted", true);
     JsonNode unread = call("unread");
-    assertThat(indexes(unread)).startsWith(31L).endsWith(30L).doesNotContain(1L);
+    assertThat(indexes(unread)).startsWith(31L).endsWith(30L).doesNotContain(1L, 32L, 33L);
+    assertThat(indexes(call("read", "message", 15))).hasSize(11).startsWith(10L);
     JsonNode rest = call("read", "conversation", "ops", "cursor", unread.findValue("readCursor"));
     assertThat(indexes(rest)).hasSize(30);
     for (String level : List.of("muted", "nothing")) {
@@ -161,7 +168,9 @@ class ToolsTest {
     chat.say(1, "ops", "open");
     chat.say(2, "board", "secret");
     chat.reply(3, "board", 2, "secret");
-    chat.direct(4, "secret");
+    LongStream.range(4, 70).forEach(index -> chat.direct(index, "secret"));
+    assertThat(indexes(call("mentions"))).containsExactly(1L);
+    chat.say(70, "ops", "open");
     assertThat(
             List.of(
                 call("unread"),
@@ -178,9 +187,9 @@ class ToolsTest {
       assertThat(error("post", "thread", index, "text", "x")).contains("outside");
     }
     for (String other : List.of("#board", "@bob")) {
-      assertThat(error("read", "conversation", other)).contains("No access");
-      assertThat(error("post", "conversation", other, "text", "x")).contains("No access");
-      assertThat(error("search", "query", "x\u00a0IN: ops," + other)).contains("No access");
+      assertThat(error("read", "conversation", other)).contains("not found");
+      assertThat(error("post", "conversation", other, "text", "x")).contains("not found");
+      assertThat(error("search", "query", "x\u00a0IN: ops," + other)).contains("not found");
     }
     call("search", "query", "\"a in:ops b");
     assertThat(chat.requests)
@@ -201,7 +210,7 @@ class ToolsTest {
           chat.rooms.set(2, "ops");
         };
     assertThat(error("read", "conversation", "ops")).contains("just changed");
-    assertThat(error("read", "conversation", "ops")).contains("No access");
+    assertThat(error("read", "conversation", "ops")).contains("not found");
     assertThat(indexes(call("read", "conversation", "sre"))).containsExactly(1L);
     call("post", "conversation", "sre", "text", "x");
     assertThat(chat.posts.getFirst().path("conversationId").asInt()).isEqualTo(1);
@@ -226,15 +235,18 @@ class ToolsTest {
   }
 
   @Test
-  void a_post_that_would_notify_a_crowd_is_refused() {
+  void a_post_that_would_notify_a_crowd_or_miss_its_addressee_is_refused() {
     chat.notified = 21;
     assertThat(error("post", "conversation", "ops", "text", "@channel")).contains("21 people");
+    chat.notified = 0;
+    chat.misnamed.addObject().put("typed", "Bob Lee").putArray("accounts").add("blee");
+    assertThat(error("post", "conversation", "ops", "text", "@Bob Lee")).contains("blee");
     assertThat(chat.posts).isEmpty();
   }
 
   @Test
-  void a_repeated_post_keeps_its_id_until_it_is_confirmed() {
-    posting = Optional.of(new Posting(Duration.ofMillis(200)));
+  void a_repeated_post_keeps_its_id_for_ten_minutes() {
+    posting = Optional.of(new Posting(Duration.ofMillis(200), () -> now));
     Object[] args = {"conversation", "ops", "text", "done"};
     chat.confirmsPosts = false;
     eventually(
@@ -244,9 +256,11 @@ class ToolsTest {
           assertThat(chat.posts).isNotEmpty();
         });
     chat.confirmsPosts = true;
-    for (int messages = 1; messages <= 2; messages++) {
+    for (int minutes : List.of(9, 9, 11)) {
+      now = now.plus(Duration.ofMinutes(minutes));
       eventually(Duration.ofSeconds(30), () -> call("post", args));
-      assertThat(chat.posts.stream().map(post -> post.get("id")).distinct()).hasSize(messages);
+      assertThat(chat.posts.stream().map(post -> post.get("id")).distinct())
+          .hasSize(minutes < 10 ? 1 : 2);
     }
   }
 
