@@ -30,10 +30,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * What all rules share while they apply one batch of commands: the open transaction, the state in
@@ -297,6 +299,18 @@ public final class CommandBatch {
   public void membersChanged(Room room, Moment now) {
     if (moderation().limited().ids().stream().map(OptionalLong::of).anyMatch(room::isVisibleTo)) {
       tell(new PersonalEvent.PeopleChanged(now.index()));
+    }
+  }
+
+  /** The same for one member. Others needn't reload unless they, or that member, are limited. */
+  public void memberChanged(Room room, long member, Moment now) {
+    Set<Long> readers = new HashSet<>(moderation().limited().ids());
+    readers.removeIf(account -> !room.isVisibleTo(OptionalLong.of(account)));
+    if (moderation().isLimited(member)) {
+      tell(new PersonalEvent.PeopleChanged(now.index()));
+    } else if (!readers.isEmpty()) {
+      readers.add(member);
+      tell(new PersonalEvent.PeopleChanged(now.index(), Optional.of(Set.copyOf(readers))));
     }
   }
 

@@ -119,8 +119,10 @@ public class Permissions {
     Optional<Room> room = given.flatMap(name -> Room.find(rooms.get(), name));
     // Bans and mutes have the present name.
     Optional<String> name = room.map(Room::name).or(() -> given);
-    Optional<Reason> hidden =
-        room.filter(found -> !found.isVisibleTo(person.id())).map(found -> Reason.UNKNOWN_ROOM);
+    // A limited account must not be able to tell a hidden room from a missing one.
+    boolean isHidden =
+        room.map(found -> !found.isVisibleTo(person.id())).orElseGet(() -> isLimited(person));
+    Optional<Reason> hidden = given.filter(any -> isHidden).map(any -> Reason.UNKNOWN_ROOM);
     Supplier<Optional<Reason>> toWrite =
         () ->
             toSpeak(person, atMillis)

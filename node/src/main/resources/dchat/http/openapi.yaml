@@ -4123,7 +4123,7 @@ components:
       required: [index]
       properties:
         index: {type: integer, format: int64}
-        warning: {type: string, description: present if the policy lets anybody read or register}
+        warning: {type: string, description: how the policy or a default room weakens the limit}
     Deactivation:
       type: object
       required: [index]
@@ -4485,7 +4485,7 @@ components:
         uses: {type: integer}
         limited: {type: boolean, description: such an invitation is listed only for those who see all of its rooms}
         rooms: {type: array, items: {type: string}}
-        warning: {type: string, description: present if the policy lets anybody read or register}
+        warning: {type: string, description: how the policy or a default room weakens the limit}
         expiresAt: {type: string, format: date-time}
     Invitations:
       type: object

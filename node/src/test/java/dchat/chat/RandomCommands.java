@@ -2,6 +2,8 @@ package dchat.chat;
 
 import dchat.chat.command.AccountCommand.Register;
 import dchat.chat.command.AccountCommand.SignIn;
+import dchat.chat.command.FileCommand.AddFile;
+import dchat.chat.command.FileCommand.AddFilePart;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import java.util.ArrayList;
@@ -68,6 +70,12 @@ final class RandomCommands {
     }
     if (a.sessions().count() < 5 && a.flag()) {
       return a.accounts().count() < 5 && a.flag() ? Register.class : SignIn.class;
+    }
+    // Only a file that was stored before 0.4.0 needs a checksum later.
+    if (a.view().countedTime().isEmpty()
+        && a.history.stream().noneMatch(AddFilePart.class::isInstance)
+        && a.below(8) == 0) {
+      return a.flag() ? AddFile.class : AddFilePart.class;
     }
     return lots.get(a.below(lots.size()));
   }

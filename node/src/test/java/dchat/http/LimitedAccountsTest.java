@@ -177,6 +177,29 @@ class LimitedAccountsTest extends HttpTest {
   }
 
   @Test
+  void neither_an_invitation_nor_the_end_of_a_ban_opens_a_room_that_became_private() {
+    JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
+    chat.post("eve", "project", "hi");
+    done("olga", "PUT /v1/restrictions/b {'kind':'ban','account':'eve','room':'project'}");
+    assertProblem(ask("olga", "PUT " + LIMIT + " {'rooms':['project']}"), 403, "banned");
+    chat.makePrivate("olga", "project");
+    done("olga", "DELETE /v1/restrictions/b");
+
+    assertThat(rooms(done("eve", "GET /v1/rooms"))).isEmpty();
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).isEmpty();
+  }
+
+  @Test
+  void a_join_makes_only_those_reload_people_who_see_a_difference() throws Exception {
+    long before = node.chat.lastAppliedIndex();
+    done("bob", "PUT " + PROJECT + "/members/me");
+
+    assertThat(new Person(node, "eve", "token-eve").eventsAfter(before).toString())
+        .contains("people");
+    assertThat(new Person(node, "ann", "token-ann").eventsAfter(before)).isEmpty();
+  }
+
+  @Test
   void a_half_filled_invitation_is_refused() {
     for (String body : List.of("{'limited':true}", "{'rooms':['project']}", "{'rooms':[]}")) {
       assertThat(ask("olga", "POST /v1/invitations " + body).status()).isEqualTo(400);
@@ -261,6 +284,8 @@ class LimitedAccountsTest extends HttpTest {
     assertThat(done("olga", "PUT " + LIMIT).has("warning")).isFalse();
     assertThat(node.watch.health().matters()).noneMatch(matter -> "limited".equals(matter.name()));
     assertThat(done("olga", "GET " + LIMIT).at("/rooms/0").asText()).isEqualTo("project");
+    assertThat(done("olga", "PUT " + LIMIT + " {'rooms':['general']}").path("warning").asText())
+        .contains("default room");
   }
 
   /** A leader proposes a command only if every node can read its format. */

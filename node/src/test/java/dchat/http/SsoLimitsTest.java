@@ -22,9 +22,15 @@ class SsoLimitsTest extends SsoTest {
     assertLimited(signedIn(finish(visit().put("invitation", code))));
     assertLimited(signIn("ann", "admins"));
 
-    assertThat(olga().delete("/v1/accounts/ann").status()).isEqualTo(200);
+    assertThat(olga().delete("/v1/sso/links/ann").status()).isEqualTo(200);
+    Person second = signedIn(finish(visit().put("newAccount", true)));
+    assertLimited(second);
+    assertThat(olga().delete("/v1/accounts/" + second.name() + "?messages=erase").status())
+        .isEqualTo(200);
+    assertProblem(finish(visit()), 403, "deactivated");
 
-    assertLimited(signIn("ann", "admins"));
+    atProvider("bob");
+    assertProblem(finish(visit().put("invitation", code)), 403, "invitation-invalid");
     assertThat(role(signIn("bob", "admins"))).isEqualTo("owner");
   }
 

@@ -55,7 +55,8 @@ public class AccountRules {
       throws SQLException {
     Permissions permissions = batch.permissions();
     boolean needsInvitation =
-        permissions.areInForce() && !permissions.moderation().policy().isRegistrationOpen();
+        permissions.areInForce() && !permissions.moderation().policy().isRegistrationOpen()
+            || codes.isLimited(invitation);
     Optional<Reason> obstacle =
         isTaken(register.name())
             ? Optional.of(Reason.NAME_TAKEN)
@@ -91,7 +92,9 @@ public class AccountRules {
     if (code.isPresent()
         && (isNeeded || batch.ruleSet().countsEveryInvitation())
         && codes.isInvitationValid(code.get(), now.atMillis())) {
-      limits().applyInvitation(code.get(), now);
+      if (codes.isLimited(code)) {
+        limits().applyInvitation(code.get(), now);
+      }
       codes.useInvitation(code.get());
     }
   }

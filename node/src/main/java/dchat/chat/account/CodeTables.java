@@ -4,6 +4,7 @@ import dchat.chat.Moment;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** Writes invitations and the codes that reset passwords, in the transaction of its connection. */
@@ -21,16 +22,30 @@ public record CodeTables(Statements sql) {
         == 1;
   }
 
-  void setInvitedRooms(String code, List<Long> rooms) throws SQLException {
+  void setInvitedRooms(String code, List<Long> rooms, long index) throws SQLException {
     sql.update("DELETE FROM chat_invitation_room WHERE code = ?", code);
     for (long room : new TreeSet<>(rooms)) {
-      sql.update("INSERT INTO chat_invitation_room (code, conversation) VALUES (?, ?)", code, room);
+      sql.update(
+          "INSERT INTO chat_invitation_room (code, conversation, log_index) VALUES (?, ?, ?)",
+          code,
+          room,
+          index);
     }
   }
 
+  /** Returns whether this code is, or was, an invitation for limited accounts. */
+  boolean isLimited(Optional<String> code) throws SQLException {
+    return code.isPresent()
+        && sql.exists("SELECT 1 FROM chat_invitation_room WHERE code = ?", code.get());
+  }
+
+  /** Leaves out the rooms that have become private since the invitation was made. */
   List<Long> invitedRooms(String code) throws SQLException {
     return sql.list(
-        "SELECT conversation FROM chat_invitation_room WHERE code = ? ORDER BY conversation",
+        """
+        SELECT c.id FROM chat_invitation_room r JOIN chat_conversation c ON c.id = r.conversation
+        WHERE r.code = ? AND (c.kind = 'public' OR c.private_from < r.log_index) ORDER BY c.id
+        """,
         row -> row.getLong(1),
         code);
   }
@@ -74,8 +89,7 @@ public record CodeTables(Statements sql) {
   /** Deletes the codes that had expired at this time. */
   public void deleteExpired(long millis) throws SQLException {
     sql.update("DELETE FROM chat_invitation WHERE expires_at <= ?", millis);
-    sql.update(
-        "DELETE FROM chat_invitation_room WHERE code NOT IN (SELECT code FROM chat_invitation)");
+
     sql.update("DELETE FROM chat_reset WHERE expires_at <= ?", millis);
   }
 }

@@ -42,6 +42,7 @@ record FormerIdentities(CommandBatch batch) {
     unlinking(account);
     var restrictions = new InheritedRestrictions(batch).of(account.id(), now);
     if (batch.moderation().isDeactivated(account.id())
+        || batch.moderation().isLimited(account.id())
         || restrictions.stream().anyMatch(r -> isBan(r) && r.untilMillis().isEmpty())) {
       // Without the account, so that it outlasts an erasure.
       sql()
@@ -49,7 +50,7 @@ record FormerIdentities(CommandBatch batch) {
               "UPDATE chat_former_identity SET account = 0, barred_at = ? WHERE account = ?",
               now.atMillis(),
               account.id());
-    } else if (restrictions.isEmpty() && !batch.moderation().isLimited(account.id())) {
+    } else if (restrictions.isEmpty()) {
       sql().update("DELETE FROM chat_former_identity WHERE account = ?", account.id());
     }
   }

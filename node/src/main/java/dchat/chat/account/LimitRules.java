@@ -37,6 +37,11 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
     if (batch.moderation().isLimited(account.id()) == command.limited() && rooms.equals(before)) {
       return new Accepted(now.index(), true);
     }
+    if (rooms.stream()
+        .filter(id -> !before.contains(id))
+        .anyMatch(id -> members.isBannedFrom(batch.roomMadeAt(id).orElseThrow(), account, now))) {
+      return new Rejected(Reason.BANNED);
+    }
     batch.tables().moderation().limitChanged(account.id(), now.index());
     store(account.id(), command.limited(), rooms, now);
     if (command.limited()) {
@@ -66,14 +71,11 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
   }
 
   /**
-   * Limits the account that this entry creates, if its valid invitation says so. An inviter can't
-   * give access to a room that they have lost since.
+   * Limits the account that this entry creates, with a valid invitation. An inviter can't give
+   * access to a room that they have lost since.
    */
   void applyInvitation(String code, Moment now) throws SQLException {
     List<Long> invited = batch.tables().codes().invitedRooms(code);
-    if (invited.isEmpty()) {
-      return;
-    }
     long inviter =
         new PreparedAccess(batch)
             .inviter(code, now.atMillis())
@@ -96,7 +98,7 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
     store(now.index(), true, publicRooms, now);
   }
 
-  /** Otherwise a person could delete their account, and get a full one through single sign-on. */
+  /** Otherwise a person could lose their link, and get a full account through single sign-on. */
   void inherit(long former, Account heir, Moment now) throws SQLException {
     if (batch.moderation().isLimited(former) && !batch.moderation().isLimited(heir.id())) {
       store(heir.id(), true, Set.of(), now);

@@ -37,7 +37,9 @@ final class NewcomerRules {
     if (obstacle.isPresent()) {
       return obstacle;
     }
-    boolean isAdmitted = batch.policy().sso().admits(person.domain(), person.groups());
+    boolean isAdmitted =
+        batch.policy().sso().admits(person.domain(), person.groups())
+            && !batch.tables().codes().isLimited(person.invitation());
     Optional<String> inviter = isAdmitted ? Optional.empty() : inviter(person, now);
     if (!isAdmitted && inviter.isEmpty()) {
       return Optional.of(

@@ -46,13 +46,18 @@ public class SignInRules {
   }
 
   public ChatResult invite(Actor actor, Invite command, Moment now) throws SQLException {
+    return invite(actor, command, " people", now);
+  }
+
+  private ChatResult invite(Actor actor, Invite command, String whom, Moment now)
+      throws SQLException {
     if (refusesInvitations()) {
       return new Rejected(Reason.REGISTRATION_CLOSED);
     }
     long expiresAt = now.atMillis() + command.validMillis();
     boolean isNew = tables.invite(command.code(), actor.name(), command.uses(), expiresAt, now);
     if (isNew) {
-      batch.audit(actor, AuditLog.Act.of("invite", "for " + command.uses() + " people"), now);
+      batch.audit(actor, AuditLog.Act.of("invite", "for " + command.uses() + whom), now);
     }
     return new Accepted(now.index(), !isNew);
   }
@@ -61,7 +66,7 @@ public class SignInRules {
   public ChatResult inviteLimited(Actor actor, InviteLimited command, Moment now)
       throws SQLException {
     if (!batch.permissions().areInForce() || !accountTables.isAnyRegistered()) {
-      return new Rejected(Reason.LIMITED_ACCOUNT);
+      return new Rejected(Reason.LAST_OWNER);
     }
     for (long id : command.rooms()) {
       Optional<Room> room = batch.roomMadeAt(id).filter(it -> it.isVisibleTo(actor.person().id()));
@@ -70,9 +75,9 @@ public class SignInRules {
       }
     }
     var plain = new Invite(command.origin(), command.code(), command.uses(), command.validMillis());
-    ChatResult result = invite(actor, plain, now);
+    ChatResult result = invite(actor, plain, " limited accounts", now);
     if (result instanceof Accepted done && !done.replayed()) {
-      tables.setInvitedRooms(command.code(), command.rooms());
+      tables.setInvitedRooms(command.code(), command.rooms(), now.index());
     }
     return result;
   }

@@ -128,7 +128,7 @@ public final class SubscriptionRules {
     if (batch.moderation().isLimited(account)) {
       return new Rejected(Reason.LIMITED_ACCOUNT);
     }
-    batch.membersChanged(batch.roomMadeAt(place.id()).orElseThrow(), now);
+    batch.memberChanged(batch.roomMadeAt(place.id()).orElseThrow(), account, now);
     if (command.joined()) {
       tables.join(place, account, now.index());
     } else {

@@ -76,6 +76,11 @@ public final class SsoPolicy {
     return list(ADMIT_GROUPS).anyMatch(groups::contains);
   }
 
+  /** Returns whether any domain or group is admitted. */
+  public boolean admitsWithoutInvitation() {
+    return hasAdmitGroups() || list(ADMIT_DOMAINS).findAny().isPresent();
+  }
+
   /** Returns whether any group is admitted. */
   public boolean hasAdmitGroups() {
     return list(ADMIT_GROUPS).findAny().isPresent();

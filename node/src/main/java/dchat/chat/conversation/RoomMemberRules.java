@@ -125,7 +125,7 @@ public class RoomMemberRules {
       batch.audit(actor, AuditLog.Act.on(account.get(), "room-add", room.name()).in(room), now);
     }
     if (joins) {
-      batch.membersChanged(batch.room(room.name()).orElseThrow(), now);
+      batch.memberChanged(room, command.account(), now);
     }
     return PreferenceChanges.accept(batch, joins, command.account(), now);
   }
@@ -161,7 +161,7 @@ public class RoomMemberRules {
     memberships.admit(room.createdIndex(), account.id());
     batch.change(room.withMember(account.id()));
     tell(ChatEvent.Type.ROOM_ADD, actor, room, account.id(), now);
-    batch.membersChanged(room.withMember(account.id()), now);
+    batch.memberChanged(room, account.id(), now);
   }
 
   /**
@@ -177,7 +177,7 @@ public class RoomMemberRules {
     return true;
   }
 
-  private boolean isBannedFrom(Room room, Account account, Moment now) {
+  public boolean isBannedFrom(Room room, Account account, Moment now) {
     return batch
         .moderation()
         .restriction(Permissions.Person.of(account)::is, Optional.of(room.name()), now.atMillis())
@@ -226,7 +226,7 @@ public class RoomMemberRules {
     }
     if (room.isPrivate() ? isMember(room, account) : isLimitedTo(room, account)) {
       tell(ChatEvent.Type.ROOM_DELETE, actor, room, account, now);
-      batch.membersChanged(room, now);
+      batch.memberChanged(room, account, now);
     }
   }
 

@@ -269,6 +269,9 @@ public class RoomRules {
     if (!mayChange(actor, room, command, hides || reveals)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
+    if (command.owner().filter(batch.moderation()::isLimited).isPresent()) {
+      return new Rejected(Reason.LIMITED_ACCOUNT);
+    }
     Optional<Account> newOwner = command.owner().flatMap(batch::account);
     if (command.owner().isPresent()
         && newOwner.filter(o -> room.isVisibleTo(OptionalLong.of(o.id()))).isEmpty()) {
@@ -277,9 +280,7 @@ public class RoomRules {
     if (command.owner().filter(batch.moderation()::isDeactivated).isPresent()) {
       return new Rejected(Reason.ACCOUNT_DEACTIVATED);
     }
-    if (command.owner().filter(batch.moderation()::isLimited).isPresent()) {
-      return new Rejected(Reason.LIMITED_ACCOUNT);
-    }
+
     if (reveals && visibility.revealable(actor, found).isEmpty()
         || hides && (room.name().equals(Room.GENERAL) || hasSecrets(room))) {
       // Don't show what was written for the members of a private room to others.

@@ -2,6 +2,7 @@ package dchat.chat.event;
 
 import dchat.chat.command.Conversation;
 import dchat.chat.command.Role;
+import java.util.Optional;
 import java.util.Set;
 
 /** An event that only some accounts may see. */
@@ -73,11 +74,19 @@ public sealed interface PersonalEvent extends Event {
     }
   }
 
-  /** Somebody has another display name or picture. */
-  record PeopleChanged(long index) implements PersonalEvent {
+  /**
+   * Somebody has another display name or picture, or some accounts see other people now.
+   *
+   * @param readers empty for everybody
+   */
+  record PeopleChanged(long index, Optional<Set<Long>> readers) implements PersonalEvent {
+    public PeopleChanged(long index) {
+      this(index, Optional.empty());
+    }
+
     @Override
     public boolean concerns(long account) {
-      return true;
+      return readers.isEmpty() || readers.get().contains(account);
     }
   }
 

@@ -156,7 +156,7 @@ public class PostingRules {
         && place.readers().orElseThrow().stream().anyMatch(batch.moderation()::isLimited)
         && !batch.tables().directs().isListed(place)) {
       // A limited account sees its new partners from now on.
-      batch.tell(new PersonalEvent.PeopleChanged(now.index()));
+      batch.tell(new PersonalEvent.PeopleChanged(now.index(), place.readers()));
     }
     MessageDetails details = MessageDetails.NONE;
     if (quoted.isPresent()) {

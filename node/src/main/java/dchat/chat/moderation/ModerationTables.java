@@ -166,6 +166,20 @@ public record ModerationTables(Statements sql) {
         member.id());
   }
 
+  /** Only a limited account can lose a public room. That gives it no claim to the private one. */
+  boolean hasLostItWhilePublic(Room room, Account account) throws SQLException {
+    return sql.exists(
+        """
+        SELECT 1 FROM chat_conversation c, chat_account a
+        WHERE c.id = ? AND a.id = ?
+          AND a.id IN (SELECT account FROM chat_limited UNION SELECT account FROM chat_limit_change)
+          AND c.private_from > (SELECT max(log_index) FROM chat_room_notice n
+            WHERE n.room = c.id AND n.account = a.id)
+        """,
+        room.createdIndex(),
+        account.id());
+  }
+
   /** Deletes restrictions that had ended at this time. */
   public void forgetWhatHasEnded(long millis) throws SQLException {
     sql.update("DELETE FROM chat_restriction WHERE until_at <= ?", millis);

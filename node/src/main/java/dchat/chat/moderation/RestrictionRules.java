@@ -213,6 +213,7 @@ public class RestrictionRules {
     return account.isPresent()
         && room.isPresent()
         && tables.wasRemovedByBan(room.get(), account.get())
+        && !tables.hasLostItWhilePublic(room.get(), account.get())
         && roomMembers.readmit(actor, room.get(), account.get(), now);
   }
 }

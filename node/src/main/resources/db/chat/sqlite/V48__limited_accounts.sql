@@ -19,8 +19,10 @@ CREATE TABLE chat_limited_room (
 ) STRICT, WITHOUT ROWID;
 
 CREATE TABLE chat_invitation_room (
-  -- An invitation with a row here creates limited accounts, so the row outlasts its room.
+  -- A code with a row here never creates a full account, so the row outlasts its room and its invitation.
   code         TEXT NOT NULL,
   conversation INTEGER NOT NULL,
+  -- The entry that made the invitation.
+  log_index    INTEGER NOT NULL,
   PRIMARY KEY (code, conversation)
 ) STRICT, WITHOUT ROWID;

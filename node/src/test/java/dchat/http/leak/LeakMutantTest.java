@@ -64,7 +64,21 @@ class LeakMutantTest {
                 CHAT + "retention/ErasureRules.java",
                 "if (erased.last() > 0)",
                 "if (false)"),
-            "stream shows MESSAGE that has expired"));
+            "stream shows MESSAGE that has expired"),
+        arguments(
+            Mutant.of(
+                "queries ignore limits",
+                CHAT + "conversation/Visibility.java",
+                "FROM chat_limited)",
+                "FROM chat_limited WHERE FALSE)"),
+            "MESSAGE beyond the limit"),
+        arguments(
+            Mutant.of(
+                "events in memory ignore limits",
+                CHAT + "conversation/Place.java",
+                "excluded.isEmpty()",
+                "true"),
+            "a live stream shows MESSAGE beyond the limit"));
   }
 
   @ParameterizedTest
@@ -92,8 +106,11 @@ class LeakMutantTest {
   /** Runs among the mutant's classes, which have their own actor system. */
   static Optional<String> search(Path folder, long first, String finding) throws Exception {
     try (var fixture = new LeakFixture(folder, Optional::empty)) {
-      for (long seed = first; seed < first + MAX_SEEDS; seed++) {
-        for (String kind : fixture.play(seed, Set.of()).keySet()) {
+      boolean hasLimits = finding.endsWith("beyond the limit");
+      LeakSearch.Player player = hasLimits ? fixture::playWithLimits : fixture::play;
+      long end = first + (hasLimits ? LeakTest.SEEDS_WITH_LIMITS : MAX_SEEDS);
+      for (long seed = first; seed < end; seed++) {
+        for (String kind : player.play(seed, Set.of()).keySet()) {
           if (kind.contains(finding)) {
             return Optional.of("seed " + seed + ", " + kind);
           }

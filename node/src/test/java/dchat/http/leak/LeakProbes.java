@@ -27,6 +27,11 @@ final class LeakProbes {
       PUT /v1/rooms/%s/messages/probe {"text":"hi"}
       PUT /v1/rooms/%s/typing
       PUT /v1/rooms/%s/star
+      DELETE /v1/rooms/%s/messages/none
+      PUT /v1/rooms/%s/messages/none/follow
+      GET /v1/rooms/%s/messages/none/replies
+      GET /v1/rooms/%s/messages/none/versions
+      PUT /v1/rooms/%s/read-marker {"index":1}
       POST /v1/rooms/%s/audience {"text":"@channel"}
       GET /v1/search?q=in:%s
       GET /v1/search?q=in:%S

@@ -89,7 +89,7 @@ public final class BotEndpoint extends Endpoint {
         reason -> refusal(reason, name).response());
   }
 
-  private static Problem refusal(ChatResult.Reason reason, String name) {
+  static Problem refusal(ChatResult.Reason reason, String name) {
     return reason == ChatResult.Reason.LAST_OWNER
         ? Problem.of(
             ProblemType.LAST_OWNER, "Register your own account first: the first one owns the chat.")

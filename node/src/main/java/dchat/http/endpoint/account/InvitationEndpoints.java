@@ -18,7 +18,6 @@ import dchat.chat.moderation.ModerationHistory;
 import dchat.chat.moderation.ModerationHistory.Invitation;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.endpoint.Periods;
@@ -149,7 +148,7 @@ public final class InvitationEndpoints extends Endpoint {
                   .put("uses", uses)
                   .put("expiresAt", Json.time(services.clock().millis() + valid.toMillis()));
           if (!rooms.isEmpty()) {
-            LimitEndpoints.withWarning(withRooms(body, rooms), services.policy());
+            LimitEndpoints.withWarning(withRooms(body, rooms), services.policy(), rooms);
           }
           return Json.response(body).withStatus(StatusCodes.CREATED);
         },
@@ -176,7 +175,7 @@ public final class InvitationEndpoints extends Endpoint {
             ProblemType.REGISTRATION_CLOSED,
             "Registration is closed, so nobody could use the invitation. An owner can allow"
                 + " invitations: dchat policy set registration=invite")
-        : Rejections.of(reason, "");
+        : BotEndpoint.refusal(reason, "with this name");
   }
 
   private HttpResponse revoke(Request request, Authority by, String code) {

@@ -7,6 +7,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.ChatView;
+import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
@@ -14,12 +15,15 @@ import dchat.chat.conversation.Room;
 import dchat.chat.moderation.LimitedAccounts;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
+import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
+import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,39 +71,47 @@ public final class LimitEndpoints extends Endpoint {
   private HttpResponse limit(Request request, Authority by, String name) {
     JsonFields fields = await(request.optionalFields("rooms"));
     require(Role.OWNER, by);
-    List<Long> rooms =
+    List<Room> rooms =
         fields.names("rooms", SetLimited.MAX_ROOMS).stream()
             .map(room -> publicRoom(room, by))
             .toList();
+    List<Long> ids = rooms.stream().map(Room::createdIndex).toList();
+    Problem banned = Problem.of(ProblemType.BANNED, name + " is banned. Lift the ban first.");
     long account = await(lookups.account(name)).id();
     return proposals.submit(
         request,
         new SetLimited(
-            by.origin(),
-            account,
-            true,
-            fields.has("rooms") ? Optional.of(rooms) : Optional.empty()),
-        "with this name",
+            by.origin(), account, true, fields.has("rooms") ? Optional.of(ids) : Optional.empty()),
         done ->
             Responses.of(
                 StatusCodes.OK,
-                withWarning(Json.object().put("index", done.index()), services.policy()),
-                done));
+                withWarning(Json.object().put("index", done.index()), services.policy(), rooms),
+                done),
+        why -> (why == Reason.BANNED ? banned : Rejections.of(why, "with this name")).response());
   }
 
-  private long publicRoom(String name, Authority by) {
+  private Room publicRoom(String name, Authority by) {
     Room room = await(lookups.room(name, by.account()));
     if (room.isPrivate()) {
       throw ProblemType.WRONG_FIELD_TYPE.exception(
           "rooms", "The room " + name + " is private. Add the person as a member there instead.");
     }
-    return room.createdIndex();
+    return room;
   }
 
-  static ObjectNode withWarning(ObjectNode body, Policy policy) {
+  static ObjectNode withWarning(ObjectNode body, Policy policy, List<Room> rooms) {
+    List<String> warnings = new ArrayList<>();
     LimitedAccounts.warning(policy)
-        .ifPresent(text -> body.put("warning", text + " " + LimitedAccounts.ADVICE));
-    return body;
+        .ifPresent(text -> warnings.add(text + " " + LimitedAccounts.ADVICE));
+    if (policy.sso().admitsWithoutInvitation()) {
+      warnings.add(
+          "People in a domain or group that single sign-on admits can create a full account.");
+    }
+    if (rooms.stream().anyMatch(room -> room.isDefault() && !room.isPrivate())) {
+      warnings.add(
+          "Everybody is in a default room, so this account can see and message everybody.");
+    }
+    return warnings.isEmpty() ? body : body.put("warning", String.join(" ", warnings));
   }
 
   private HttpResponse lift(Request request, Authority by, String name) {
