@@ -5,6 +5,7 @@ import { MEMBER, after, line, opened, receive, sent, shown, snapshot } from './s
 import { calls, isBold, withChat } from './state/model.js';
 import { update } from './state/update.js';
 import { IN_THREAD, markerIn } from './threads/replies.js';
+import { isFollowing } from './threads/threads.js';
 
 const counts = (room, more) => ({
   type: 'unread',
@@ -200,4 +201,11 @@ test('an open thread is read on from where another device has stopped, unless th
   }
   assert.deepEqual(markers(), [7]);
   assert.deepEqual(markers({ mentions: 1, mentionItems: [{ index: 2, messageIndex: 2 }] }), []);
+});
+
+test('the reader follows a thread once an edit of a reply mentions them by name', () => {
+  const reply = ['chat', line(10, { thread: 'm5', alsoInRoom: true, root: { index: 5 } })];
+  const edit = (cause) => ['message_edit', { index: 11, room: 'general', message: 'm10', text: 'edited', cause }];
+  const follows = (cause) => isFollowing(receive(started(), reply, edit(cause))[0], line(5));
+  assert.deepEqual(['mention', 'here', undefined].map(follows), [true, false, false]);
 });

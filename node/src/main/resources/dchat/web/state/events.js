@@ -15,7 +15,7 @@ import { MAIN, isOpen, openThread, panesOn, turned, withPane, withThread } from 
 import { api } from '../api/calls.js';
 import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js';
 import { findMissing, withArchived } from '../rooms/archiving.js';
-import { withReply, withSummary } from '../threads/threads.js';
+import { withEditedReply, withReply, withSummary } from '../threads/threads.js';
 import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from './conversation.js' */
 /** @import { StreamEvent } from '../api/stream.js' */
@@ -291,5 +291,6 @@ function withHit(model, key, id, text) {
 /** A message was edited or deleted. @param {Model} model @param {any} data @param {StreamEvent} event */
 function revised(model, data, event) {
   const key = chatIn(model, data);
-  return withChange(withRevisedLines(withSummary(withHit(model, key, data.message, data.text), data.root), data, event), data, event);
+  const next = withSummary(withEditedReply(model, key, data), data.root);
+  return withChange(withRevisedLines(withHit(next, key, data.message, data.text), data, event), data, event);
 }

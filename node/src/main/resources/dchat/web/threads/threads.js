@@ -29,7 +29,7 @@ import { notification } from '../notifications/levels.js';
 import { counts, reaches } from '../reading/counts.js';
 import { MAX_UNREAD, setsIn, unreadAfter } from '../reading/unread.js';
 import { MOST_LINES, chatOf } from '../state/model.js';
-import { MAIN, newThread, openThread, withPane, withThread } from '../state/panes.js';
+import { MAIN, linesIn, newThread, openThread, withPane, withThread } from '../state/panes.js';
 
 /** Nodes list at most so many unread threads. */
 const MAX_LISTED = 100;
@@ -115,12 +115,22 @@ export function withOpened(model, id, reply) {
   return [withPane(model, MAIN, { thread }), model.started ? [{ do: 'replies' }] : []];
 }
 
+const startsFollowing = (cause = '') => !/^(here|channel|)$/.test(cause);
+
+/** An edit that adds a mention to a reply makes the reader follow its thread. @param {Model} model @param {Key} key @param {{message: string, cause?: string}} edit */
+export function withEditedReply(model, key, { message, cause }) {
+  const old = linesIn(model, key).find(({ id }) => id === message);
+  return old?.root && cause !== old.cause && startsFollowing(cause)
+    ? withKnown(model, old.root.index, { following: true })
+    : model;
+}
+
 /** A reply has arrived. The room has already dealt with one that it shows, too. @param {Result} result @param {Key} key @param {Line} line @returns {Result} */
 export function withReply([before, earlier], key, line) {
   const { index, root, cause = '' } = line;
   if (!root) return [before, earlier];
   const isNews = counts(before, line);
-  const follows = line.member && line.user === before.me?.name ? before.personal : !/^(here|channel|)$/.test(cause);
+  const follows = line.member && line.user === before.me?.name ? before.personal : startsFollowing(cause);
   const noted = withKnown(withSummary(before, root), root.index, {
     ...(isNews && { newest: index }),
     ...(follows && { following: true }),
