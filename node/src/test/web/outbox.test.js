@@ -177,9 +177,12 @@ test('the upload of another tab holds up text, and continues here when that tab 
   assert.deepEqual(texts(closed.requests), ['', 'later']);
 });
 
-test('a refused file says why, and can be sent again', async () => {
-  const { page, requests } = await deliver(withFile('f1', 10), () => ok, (now) => now.outbox.length === 1, async () => outcomeOf(problem(507, 'The disk is full.')));
-  assert.deepEqual([page.outbox[0].state, page.outbox[0].reason, requests.length], ['rejected', 'The disk is full.', 1]);
+test('a refused file says why, holds up later text, and can be sent again', async () => {
+  const { page, requests } = await deliver(withFile('f1', 10), () => ok, (now) => now.outbox[0].reason, async () => outcomeOf(problem(507, 'The disk is full.')));
+  assert.deepEqual([page.outbox[0].state, page.outbox[0].reason, requests.length], ['rejected', 'The disk is full.', 0]);
+  for (const choice of [{ type: 'drop', id: 'x1' }, { type: 'send-now', id: 'x2' }]) {
+    assert.deepEqual(texts((await deliver(after(page, choice), () => ok, (now) => now.outbox.every(({ files }) => files))).requests), ['later']);
+  }
   const again = await deliver(after(page, { type: 'retry', id: 'x1' }), () => ok);
   assert.deepEqual(again.requests[0].body.files, ['f1']);
 });

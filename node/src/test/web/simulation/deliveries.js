@@ -79,10 +79,17 @@ export class Deliveries {
     }
   }
 
+  /** Whether a message has to wait until the reader deals with a refused upload. */
+  isHeld(outbox, id) {
+    const line = outbox.find((one) => one.id === id && !one.kind && !this.meant.get(id).isHurried);
+    const refused = outbox.filter((one) => one.files && one.state === 'rejected' && one.id < id);
+    return refused.some(({ chat, thread }) => chat === line?.chat && thread === line.thread);
+  }
+
   checkAtRest({ outbox }) {
     for (const [id, { kind, index, isRefused, isOptional, isWithdrawn }] of this.meant) {
       const isShown = outbox.some((one) => one.id === id && one.state === 'rejected');
-      assert.ok(index || isRefused || isOptional, `never sent: ${kind} ${id}`);
+      assert.ok(index || isRefused || isOptional || this.isHeld(outbox, id), `never sent: ${kind} ${id}`);
       const isRejected = Boolean(isRefused && !index && !isWithdrawn && /post|edit/.test(kind));
       assert.equal(isShown, isRejected, `wrong rejection: ${id}`);
     }

@@ -234,7 +234,8 @@ export class Referee {
     const hasEvent = (index) => this.node.events.some(({ id, joined }) => id === index && joined);
     const isStored = ({ index }) => index > model.cursor && !hasEvent(index);
     const waiting = model.outbox.filter((one) => one.state !== 'rejected' && !isStored(one));
-    assert.deepEqual(waiting, [], 'stuck: the outbox');
+    const stuck = waiting.filter(({ id }) => !this.deliveries.isHeld(model.outbox, id));
+    assert.deepEqual(stuck, [], 'stuck: the outbox');
   }
 
   checkPart(model, name, { lines, older, live, loading }, all, pane) {

@@ -60,8 +60,8 @@ const patienceFor = ({ files = [] }) =>
 /** Messages of a conversation or a thread keep their order, and so do changes of one message. @param {Outgoing} line */
 const laneOf = (line) => `${line.who} ${line.target ?? `${line.chat}/${line.thread ?? ''}`}`;
 
-/** @param {Outgoing} line */
-const isPending = ({ state }) => state !== 'sent' && state !== 'rejected';
+/** A refused upload keeps its place, because later messages may refer to it. @param {Outgoing} line */
+const isPending = ({ state, files }) => state !== 'sent' && (state !== 'rejected' || Boolean(files));
 
 /** Returns the messages that are queued before this one. @param {Outgoing[]} outbox @param {Outgoing} line */
 export const aheadOf = (outbox, line) =>

@@ -35,7 +35,7 @@ function outgoing(line, model, actions) {
   const button = (type, label) => h('button', { onClick: () => actions.dispatch({ type, id: line.id }) }, label);
   const free = Boolean(me && !me.ended && !chatIsGone(model, line.chat));
   const uploading = Boolean(line.files && !refused && line.state !== 'sent' && line.state !== 'asking' && (line.progress ?? 0) < 1);
-  const behind = mine && line.state === 'waiting' && !line.files && !line.skipsUploads && aheadOf(model.outbox, line).some(({ files }) => files);
+  const behind = mine && line.state === 'waiting' && !line.skipsUploads && aheadOf(model.outbox, line).some(({ files }) => files);
   const idle = line.state === 'waiting' && !line.tried && (behind || model.link.phase !== 'live');
   return h('article', { key: line.id, class: `line outgoing ${refused ? 'rejected' : line.state}` },
     h('div', { class: 'head' },

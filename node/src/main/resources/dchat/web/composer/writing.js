@@ -317,10 +317,10 @@ export const WRITING = {
 
   drop: (model, { id }) => [withLine(model, id), [{ do: 'deliver' }]],
 
-  /** Sends a text without waiting for uploads. Earlier texts go too, so that texts keep their order. */
+  /** Sends a message without waiting for uploads. Earlier texts go too, so that texts keep their order. */
   'send-now'(model, { pane, id }) {
     const line = model.outbox.find((waiting) => waiting.id === id);
-    const texts = line ? [...aheadOf(model.outbox, line), line].filter(({ files }) => !files) : [];
+    const texts = line ? [...aheadOf(model.outbox, line).filter(({ files }) => !files), line] : [];
     return [texts.reduce((next, text) => withLine(next, text.id, { skipsUploads: true, foreign: false }), model), [{ do: 'deliver' }, { do: 'focus', pane }]];
   },
 
