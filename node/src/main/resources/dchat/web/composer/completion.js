@@ -26,6 +26,7 @@ export class Completion {
   /** @type {Choice[]} */ choices = [];
   /** The chosen suggestion, or -1. */ at = 0;
   /** The emoji, once somebody has written a name. @type {import('../emoji/emoji.js').Emoji[]} */ emojis = [];
+  /** The emoji names that were typed. Pasted ones stay text. */ typedNames = new Set();
   /** Whether the cursor is in a mention. */ mentioning = false;
 
   /** @param {import('./composer.js').Composer} composer */
@@ -70,6 +71,7 @@ export class Completion {
     const { model, actions } = this.composer.props;
     const text = beforeCursor(input);
     const begun = begunIn(text);
+    this.typedNames.add(text.match(/:([\w+-]+):$/)?.[1]);
     const isName = begun.startsWith('@');
     this.offer(text, [], 0);
     actions.namesLike(isName ? begun.slice(1) : '').then((/** @type {string[]} */ found) => {
@@ -150,6 +152,7 @@ export class Completion {
 
   /** Returns a text as it is sent. @param {string} text */
   finished(text) {
-    return withEmoji(this.emojis, withCodeEnded(text));
+    const typed = this.emojis.filter(({ names }) => names.some((name) => this.typedNames.has(name)));
+    return withEmoji(typed, withCodeEnded(text));
   }
 }

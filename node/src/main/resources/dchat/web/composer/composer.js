@@ -81,7 +81,7 @@ export class Composer extends Component {
         'aria-autocomplete': 'list',
         'aria-activedescendant': this.completion.active(),
         ref: this.take,
-        onInput: (/** @type {any} */ event) => this.typed(event.currentTarget, event.inputType === 'historyUndo'),
+        onInput: (/** @type {any} */ event) => this.typed(event.currentTarget, this.pasting || /historyUndo|insertFrom(Paste|Drop)/.test(event.inputType)),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
         onPaste: (/** @type {ClipboardEvent} */ event) => this.paste(event),
         onBlur: () => this.completion.close(),
@@ -135,8 +135,8 @@ export class Composer extends Component {
     footer.style.minHeight = '';
   }
 
-  /** @param {HTMLTextAreaElement} input @param {boolean} undone */
-  typed(input, undone) {
+  /** @param {HTMLTextAreaElement} input @param {boolean} literal whether the text was pasted or restored */
+  typed(input, literal) {
     const { actions, chat } = this.props;
     const text = writable(input.value);
     // What is pasted may contain characters that no node accepts.
@@ -147,8 +147,8 @@ export class Composer extends Component {
     }
     actions.dispatch({ type: 'draft', chat: chat.key, text });
     this.setState({ problem: '' });
-    // Otherwise an emoji's name would be replaced again.
-    if (undone) this.completion.close();
+    // Otherwise an emoji's name would be replaced.
+    if (literal) this.completion.close();
     else this.completion.suggest(input);
   }
 
@@ -262,10 +262,13 @@ export class Composer extends Component {
     const input = /** @type {HTMLTextAreaElement} */ (event.currentTarget);
     const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
     if (text.trim().startsWith('//') && !input.selectionStart) this.pastedWord = text.trim().split(/\s/)[0];
+    for (const name of text.split(':')) this.completion.typedNames.delete(name);
     const formatted = pasted(input, text, html);
     if (formatted === text) return;
     event.preventDefault();
+    this.pasting = true;
     replaceText(input, formatted);
+    this.pasting = false;
   }
 }
 
