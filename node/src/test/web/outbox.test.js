@@ -168,9 +168,12 @@ test('Send now passes an upload but no earlier text, also after a reload', async
   assert.deepEqual(texts(requests), ['later', 'urgent']);
 });
 
-test('the upload of another tab holds up text, and continues here when that tab closes', async () => {
+test('the upload of another tab holds up text, and continues here when that tab closes', async ({ mock: { timers } }) => {
+  timers.enable({ apis: ['Date'] });
   const model = withFile('f1', 19e6);
   Object.assign(model.outbox[0], { foreign: true, at: new Date().toISOString() });
+  await deliver(model, () => ok, () => true, undefined, { request: () => assert.fail('The other tab must get the lock first.') });
+  timers.tick(5000);
   const open = await deliver(model, () => ok, () => true, undefined, { request() {} });
   assert.deepEqual(open.requests, []);
   const closed = await deliver(model, () => ok, undefined, undefined, { request: (name, grant) => queueMicrotask(grant) });

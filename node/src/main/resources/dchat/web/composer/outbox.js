@@ -11,6 +11,9 @@ import { hintFor, questionFor } from './audience.js';
 /** Another tab that wrote a line sends it, unless it has been closed or hangs. */
 const FOREIGN_AFTER = 10_000;
 
+/** Other tabs can learn of an upload before its own tab has got the lock. */
+const CLAIM_DELAY = 3000;
+
 /** Larger files are only sent by the page that has them open. Copying them would take long, and most chats refuse them. */
 export const MOST_STORED = 100e6;
 
@@ -92,7 +95,7 @@ export class Outbox {
     const [held, heldByText] = [new Set(), new Set()];
     for (const line of this.model().outbox.filter(isPending)) {
       const lane = laneOf(line);
-      if (line.files) this.claim(line.id);
+      if (line.files && (!line.foreign || Date.now() - Date.parse(line.at) > CLAIM_DELAY)) this.claim(line.id);
       if (!(line.skipsUploads ? heldByText : held).has(lane) && !this.busy.has(line.id) && this.isDue(line)) this.run(line);
       held.add(lane);
       if (!line.files) heldByText.add(lane);
