@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { Completion } from './composer/completion.js';
+import { opened } from './sample.js';
 import { matching, namedAtEnd, read, suggested, withEmoji } from './emoji/emoji.js';
 
 const all = read(readFileSync(process.env.EXAMPLES + '/../../main/resources/dchat/web/emoji.txt', 'utf8'));
@@ -28,4 +30,11 @@ test('the emoji that somebody means comes first', () => {
   assert.deepEqual(matching(all, 'xyzzy'), []);
   assert.deepEqual(suggested(all, ':sm').slice(0, 2).map(({ emoji, names }) => emoji + names), ['😄smile', '😏smirk']);
   assert.deepEqual(suggested(all, ':thu').map(({ names }) => names[0]), ['thumbsup', 'thumbsdown', 'thunder_cloud_and_rain']);
+});
+
+test('only a name that was typed becomes an emoji when it is sent', () => {
+  const props = { model: opened(), chat: { key: '#general' }, actions: { namesLike: async () => [] } };
+  const completion = Object.assign(new Completion({ props, setState() {} }), { emojis: all, suggestEmoji() {} });
+  completion.suggest({ value: ':tada:', selectionStart: 6 });
+  assert.equal(completion.finished(':tada: :smile:'), '🎉 :smile:');
 });

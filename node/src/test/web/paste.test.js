@@ -57,6 +57,8 @@ test('rich text keeps lists, bold and code', () => {
     ['run ls *a* <b', 'run <code>ls *a* &lt;b</code>', 'run `ls *a* <b`'],
     ['a b', '<b style="font-weight:normal"><span style="font-weight:700">a</span> b</b>', '**a** b'],
     ['Run:\n  if a\n  b', '<p>Run:</p><pre><code>  <b>if</b> a\n  b</code></pre>', 'Run:\n```\n  if a\n  b\n```'],
+    ['a b', `a ${anchor('<span style="font-weight:700">b</span>')}`, `a [b](${URL})`],
+    ['a\n b', '<pre>a</pre><pre> b</pre>', '```\na\n b\n```'],
     ['see map', `see <code>${anchor('map')}</code>`, `see [map](${URL})`],
   ])
     assert.equal(pasted(input(), text, html), expected);
@@ -65,6 +67,10 @@ test('rich text keeps lists, bold and code', () => {
 test('source code, single values and existing markup get no signs', () => {
   for (const [text, html] of [
     ['int a', '<div style="white-space: pre;"><span style="font-weight: bold;">int</span> a</div>'],
+    ['git push', '<span style="font-family: &quot;Hack&quot;, monospace; font-weight: bold">git</span> push'],
+    ['a()\nb()', '<ol style="font-family: Consolas"><li>a()</li><li>b()</li></ol>'],
+    ['if a:\n    b', '<ol><li>if a:</li><li>&nbsp; &nbsp; b</li></ol>'],
+    ['a\tb\n1\t2', '<tr><td><b>a</b></td><td><b>b</b></td></tr><tr><td>1</td><td>2</td></tr>'],
     ['ls -l', '<pre>ls -l</pre>'],
     ['db-2', '<ul><li><b>db-2</b></li></ul>'],
     ['restarted', '<b>restart</b>ed'],

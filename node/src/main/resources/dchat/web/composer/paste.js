@@ -39,7 +39,12 @@ function located(text, html) {
 /** @param {string} text @param {string} html the same text with its formats */
 function withMarkup(text, html) {
   const formats = located(text, html);
-  const isList = formats.filter(({ kind }) => kind === 'item').length > 1;
+  const items = formats.filter(({ kind }) => kind === 'item');
+  // Items of one level that are indented differently are lines of code.
+  const indents = items
+    .filter(({ value }) => value[0] !== ' ')
+    .map(({ from }) => text.slice(text.lastIndexOf('\n', from) + 1).search(/\S/));
+  const isList = items.length > 1 && new Set(indents).size === 1;
   const result = text.split('');
   for (const { kind, from, to, value } of formats) {
     const start = text.lastIndexOf('\n', from) + 1;
@@ -56,10 +61,10 @@ function withMarkup(text, html) {
       result.fill('', start, from);
       signs = [value, ''];
     } else if (kind === 'block') {
-      if (!isPart || (before + after).trim()) continue;
+      if (!(isPart || words.includes('\n')) || (before + after).trim()) continue;
       result.fill('', start, from);
       signs = ['```\n' + before, '\n```'];
-    } else if (isPart && !before.endsWith('*')) {
+    } else if (isPart && !before.endsWith('*') && !(before + words + after).trim().includes('\t')) {
       const sign = kind === 'code' ? '`' : '**';
       // Signs that would stay visible, as in the middle of a word, are left out.
       const shown = (/** @type {string} */ inner) => firstLines(before.slice(-200) + inner + after.slice(0, 200));

@@ -24,9 +24,13 @@ const decoded = (html) =>
 
 /** @param {string} tag @param {string} attributes */
 function kindOf(tag, attributes) {
+  // Editors and terminals use bold for syntax, and lists for line numbers.
+  const isEditor =
+    /font-family:(&quot;|[^;])*(mono|courier|consolas|menlo)/i.test(attributes) ||
+    (tag === 'div' && /white-space: ?pre[;"]/.test(attributes));
+  if (isEditor && !/^(a|pre|code)$/.test(tag)) return 'editor';
   if (KINDS[tag]) return KINDS[tag];
-  // Code editors use bold for syntax, and Google Docs wraps everything in a <b> of normal weight.
-  if (tag === 'div' && /white-space: ?pre[;"]/.test(attributes)) return 'editor';
+  // Google Docs wraps everything in a <b> of normal weight.
   const weight = attributes.match(/[\s;"']font-weight: ?(\w+)/)?.[1];
   return (weight ? /^(bold|[6-9])/.test(weight) : tag === 'b' || tag === 'strong') ? 'bold' : '';
 }
@@ -34,20 +38,28 @@ function kindOf(tag, attributes) {
 /** Returns the text without white space, and its formats, inner ones first. @param {string} html */
 export function formatsIn(html) {
   let letters = '';
+  let endOfProse = 0;
   /** @type {Format[]} */ const formats = [];
   /** @type {(Omit<Format, 'to'> & {tag: string, next: number})[]} */ const open = [];
   for (const [token, closes, name = '', attributes] of html.replace(HIDDEN, '').matchAll(TOKEN)) {
     const tag = name.toLowerCase();
-    if (!tag) letters += decoded(token).replace(/\s/g, '');
-    else if (closes) {
+    if (!tag) {
+      const more = decoded(token).replace(/\s/g, '');
+      letters += more;
+      if (more && !open.some(({ kind }) => kind === 'editor')) endOfProse = letters.length;
+    } else if (closes) {
       const at = open.findLastIndex((element) => element.tag === tag);
       if (at < 0) continue;
       const [{ kind, from, value }] = open.splice(at);
       const isLiteral = open.some(
-        (outer) => /block|editor|link/.test(outer.kind) || (kind === 'bold' && /bold|code/.test(outer.kind)),
+        (outer) => /block|link/.test(outer.kind) || (kind === 'bold' && /bold|code/.test(outer.kind)),
       );
-      if (/link|item|block|code|bold/.test(kind) && !isLiteral && from < letters.length)
-        formats.push({ kind, from, to: letters.length, value });
+      const end = /link|block/.test(kind) ? letters.length : endOfProse;
+      if (!/link|item|block|code|bold/.test(kind) || isLiteral || from >= end) continue;
+      const last = formats.at(-1);
+      // Some editors make a block of each line.
+      if (kind === 'block' && last?.kind === kind && last.to === from) last.to = end;
+      else formats.push({ kind, from, to: letters.length, value });
     } else if (!/^(br|img|meta|hr|input)$/.test(tag)) {
       const lists = open.filter(({ kind }) => kind === 'list');
       const list = lists.pop();
