@@ -14,6 +14,7 @@ test('commands are never posted, and paths and quotes are texts', () => {
   assert.deepEqual(parse('  // a comment'), { text: '  // a comment' });
   for (const text of ['// retry twice', '//', '/// docs', '//host/share', '/* x */']) assert.deepEqual(parse(text), { text });
   assert.deepEqual(parse('//TODO fix', '//TODO'), { text: '//TODO fix' });
+  assert.deepEqual(parse('/dm@bob secret'), { name: 'dm', what: '@bob secret' });
   assert.deepEqual(parse('/nonsense'), { name: 'nonsense', what: '' });
   assert.deepEqual(parse('/home/ann/app.log is full'), { text: '/home/ann/app.log is full' });
   assert.deepEqual(parse('//ban is a command'), { text: '/ban is a command' });
