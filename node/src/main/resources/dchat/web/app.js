@@ -108,6 +108,8 @@ const connection = new Connection(world, (complete) => {
   }, me?.token && me === model.me && !model.started ? 1000 : 0);
 });
 
+/** The ids of the files that are being downloaded to be saved. */
+const saving = new Set();
 let preparing = 0;
 let attaching = Promise.resolve();
 
@@ -240,9 +242,12 @@ const shared = {
   content: (file, options) => downloadWithRetries(world, file, options),
   /** Continues after the reader has left the conversation. @param {import('./files/files.js').SharedFile} file @param {(bytes: number) => void} [onProgress] */
   async save(file, onProgress) {
+    if (saving.has(file.id)) return;
+    saving.add(file.id);
     const who = whoOf(model.me);
     const notice = `${file.name} will be saved when the connection returns.`;
     const content = await actions.content(file, { onProgress, onOutage: () => who === whoOf(model.me) && actions.set({ notice }) });
+    saving.delete(file.id);
     if (model.notice === notice) actions.set({ notice: '' });
     if (who !== whoOf(model.me)) return;
     if (!content) return actions.set({ problem: `${file.name} can’t be read at the moment, or its message was deleted.` });

@@ -63,7 +63,7 @@ export class Remote extends Component {
   /** @param {Remote['props']} old */
   componentDidUpdate(old) {
     const { model, call, revision } = this.props;
-    const canRetry = old.model.link.phase !== 'live' && model.link.phase === 'live' && model.data[call.path]?.problem;
+    const canRetry = old.model.link.phase !== 'live' && model.link.phase === 'live' && (model.data[call.path]?.problem || model.data[call.path]?.outdated);
     if (canRetry || old.call.path !== call.path || old.revision !== revision || old.model.me?.token !== model.me?.token) this.componentDidMount();
   }
 
