@@ -29,3 +29,12 @@ test('a photo that breaks off anywhere keeps its length', async () => {
     }
   }
 });
+
+test('embedded and appended pictures and videos lose their coordinates too', async () => {
+  const nested = (folder) => {
+    const [photo, motion] = ['photo.jpg', 'motion.jpg'].map((name) => readFileSync(`${photos}/${folder}/${name}`));
+    const segment = Buffer.from([0xff, 0xe2, (photo.length + 2) >> 8, photo.length + 2]);
+    return new File([photo.subarray(0, 2), segment, photo, photo.subarray(2), motion], 'photo.jpg');
+  };
+  assert.deepEqual(await bytesOf(await withoutLocation(nested('taken'))), await bytesOf(nested('sent')));
+});
