@@ -86,7 +86,7 @@ test('a forward shows its original or the reason why not, but never its URL', ()
   const words = (model) => wordsIn(drawLine(FORWARD, null, MEMBER, { model }, { current: () => '#general' }));
   assert.match(words(quoting), /look ~bob.* secret$/);
   assert.match(words(after(asking, answered({ passing: true }))), /look Forwarded message$/);
-  assert.match(words(after(asking, answered({ status: 404 }))), /look Forwarded message that you can’t read$/);
+  assert.match(words(after(asking, answered({ status: 404 }))), /look You don’t have access/);
 });
 
 /** Goes through both dialogs. Returns the second one's words, and the text that is sent. */
@@ -102,6 +102,7 @@ function forward(t, model, message, fields) {
 
 test('forwarding a forward passes on the original, and offers a copy if that is private', (t) => {
   assert.equal(forward(t, quoting, FORWARD).text, link(1));
+  assert.equal(forward(t, quoting, line(2, { text: `${link(7)}\n${link(1)}` })).text, link(2));
   assert.doesNotMatch(forward(t, quoting, FORWARD).words, /copy/);
   assert.match(forward(t, withChat(quoting, '#ops', { private: true }), FORWARD).words, /members of #ops.*a copy/);
 });

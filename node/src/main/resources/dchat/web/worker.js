@@ -134,7 +134,7 @@ async function show({ chat, user, reminder, text, id, index, thread, cause, revi
   const [shown] = fresh ? [] : earlier;
   const { title, body, data } = shown ?? {
     title: (reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
-    body: text?.slice(0, 200) ?? (reminder ? 'A saved message' : 'New message'),
+    body: bodyOf(text) ?? (reminder ? 'A saved message' : 'New message'),
     data: { chat, line: { id, index }, thread, reminder, revisedAt, hasText: text !== undefined },
   };
   if (!REPLACES) for (const one of earlier) one.close();
@@ -169,6 +169,9 @@ async function closeRead({ tag, line }) {
   for (const shown of await registration.getNotifications({ tag })) if (indexOf(shown) <= (line?.index ?? 0)) shown.close();
 }
 
+/** A forward's link means nothing in a notification. */
+const bodyOf = (text) => text?.replace(/(^|\n)https?:\/\/[^\s/#]+\/?#\/message\/\d+$/, '$1Forwarded message').slice(0, 200);
+
 /** Replaces the text of an edited or deleted message, unless its notification is gone or another tab was faster. */
 async function revise({ tag, line, text, revisedAt }) {
   const [shown] = await newestFirst({ tag });
@@ -176,7 +179,7 @@ async function revise({ tag, line, text, revisedAt }) {
   if (!shown?.data?.hasText || shown.data.line.id !== line.id || revisionOf(shown) >= revisedAt) return;
   const data = { ...shown.data, revisedAt };
   if (!REPLACES) shown.close();
-  await registration.showNotification(shown.title, { body: text.slice(0, 200), tag, icon: ICON, data, silent: true });
+  await registration.showNotification(shown.title, { body: bodyOf(text), tag, icon: ICON, data, silent: true });
   for (const page of await clients.matchAll({ type: 'window' })) page.postMessage({ shown: [{ ...data, tag }] });
 }
 

@@ -41,7 +41,7 @@ const option = (value, label, effect) =>
   h(
     'label',
     null,
-    h('input', { type: 'radio', name: 'as', value, defaultChecked: value === 'link' }),
+    h('input', { type: 'radio', name: 'as', value, required: true }),
     h('span', null, label, h('small', null, effect)),
   );
 
@@ -62,27 +62,31 @@ export const FORWARD_DIALOGS = {
     const isPrivate = from.private || from.kind === 'direct' || !model.chats[from.key];
     const mayBeHidden =
       (isPrivate || hasOutsider(model, from, to)) && from.key !== to.key && !isNotes(to, model.me?.name);
-    const warning = `Only ${readers} will see the message.`;
+    const warning = isPrivate
+      ? `Only ${readers} will see the message.`
+      : `Some recipients don’t have access to ${from.key}.`;
     const submit = (/** @type {{comment: string, as?: string}} */ { comment, as }) => {
       if (problem) return;
       const forwarded = as === 'copy' ? quotedCopy(line, model) : linkTo(line.index);
       actions.dialog(null);
       actions.tell(to.key, `${writable(comment).trim()}\n${forwarded}`.trim(), titleOf(model, to));
     };
+    // Neither is a safe default: a link may be unreadable, and a copy discloses the text.
     const choice = h(
       'div',
       { class: 'levels', role: 'radiogroup', 'aria-label': 'Forward as' },
       option('link', 'Send a link', warning),
-      option(
-        'copy',
-        'Send a copy of the text',
-        `Every recipient can read it.${line.files ? ' Files aren’t copied.' : ''}`,
-      ),
+      captionOf(line) &&
+        option(
+          'copy',
+          'Send a copy of the text',
+          `Every recipient can read it.${line.files ? ' Files aren’t copied.' : ''}`,
+        ),
     );
     return form(
       { title: `Forward to ${titleOf(model, to)}`, done: 'Forward', submit, problem },
       h('blockquote', { dir: 'auto' }, oneLine(line.text)),
-      mayBeHidden && (captionOf(line) ? choice : h('p', { class: 'unreached' }, warning)),
+      mayBeHidden && choice,
       field('Comment (optional)', { name: 'comment', required: false, autocomplete: 'off', autofocus: true }),
     );
   },

@@ -11,6 +11,7 @@ import { Files, isOnlyNames } from '../files/attachments.js';
 import { h } from '../preact.js';
 import { keyIn } from '../state/conversation.js';
 import { chatOf } from '../state/model.js';
+import { content } from './content.js';
 import { forwardIn } from './links.js';
 import { linkedBy } from './quotes.js';
 import { dayWords, firstLines, timeOf } from './text.js';
@@ -24,7 +25,7 @@ export function ownText(line, model) {
   return forward && linkedBy(line, model).includes(forward.index) ? forward.comment : captionOf(line);
 }
 
-/** Quotes are plain text, so their own links don't expand. @param {Line} message @param {Model} model @param {any} actions */
+/** A quote's own links don't expand. @param {Line} message @param {Model} model @param {any} actions */
 export const linkedMessages = (message, model, actions) =>
   linkedBy(message, model).map((index) => {
     const { line, refused } = model.quotes.get(index) ?? {};
@@ -36,7 +37,9 @@ export const linkedMessages = (message, model, actions) =>
         h(
           'p',
           null,
-          refused ? h('em', null, 'Forwarded message that you can’t read') : h('a', { href }, 'Forwarded message'),
+          refused
+            ? h('em', null, 'You don’t have access to this forwarded message.')
+            : h('a', { href }, 'Forwarded message'),
         )
       );
     if (line.deleted) return h('p', { class: 'linked' }, h('em', null, 'This message was deleted.'));
@@ -55,8 +58,9 @@ export const linkedMessages = (message, model, actions) =>
         { href },
         nameTag(model, line.user, Boolean(line.member)),
         h('small', null, ` ${about.filter(Boolean).join(' · ')}`),
-        h('p', { dir: 'auto' }, firstLines(captionOf(line))),
+        !isForward && h('p', { dir: 'auto' }, firstLines(captionOf(line))),
       ),
+      isForward && captionOf(line) && h('div', { dir: 'auto' }, content(line, model, false, actions)),
       line.files && h(Files, { files: line.files, actions }),
     );
   });

@@ -4,8 +4,11 @@
 /** @param {number} index of a message */
 export const linkTo = (index) => `${location.origin}/#/message/${index}`;
 
-/** A forward's last line is the link to its original. */
-export const FORWARDED = /(?<=^|\n)(https?:\/\/[^\s/#]+)\/?#\/message\/(\d+)$/;
+/** A forward's last line is the link to its original. A list of such links isn't a forward. */
+export const FORWARDED = /(?<=^|\n)(?=http)(?<!#\/message\/[^]*)(https?:\/\/[^\s/#]+)\/?#\/message\/(\d+)$/;
+
+/** Replaces a forward's link where its original can't be shown. @param {string} text */
+export const withForwardLabel = (text) => text.replace(FORWARDED, 'Forwarded message');
 
 /** Returns a forward's comment and the index of its original. @param {string} text @param {string[]} urls of the nodes */
 export function forwardIn(text, urls) {

@@ -2,7 +2,7 @@
 /** The parts of messages: code, links, rooms and mentions. format.js finds the others. Also words for times and days. */
 
 import { linesOf, openSigns } from './format.js';
-import { FORWARDED, isDeceptive } from './links.js';
+import { isDeceptive, withForwardLabel } from './links.js';
 import { pastedIn } from './pasted.js';
 
 /** An address ends at a space, a quotation mark or any punctuation that isn't ASCII, such as “，” or “”. */
@@ -46,7 +46,7 @@ export const oneLine = (text) => firstLines(text).replace(/\s+/g, ' ').slice(0, 
 
 /** The same with its line breaks. @param {string} text */
 export const firstLines = (text) =>
-  linesOf(text.replace(FORWARDED, 'Forwarded message').slice(0, 1000))
+  linesOf(withForwardLabel(text).slice(0, 1000))
     .map(({ kind, sign, pieces }) => (kind === 'item' ? sign : '') + pieces.map((piece) => (piece.kind === 'sign' ? '' : piece.text)).join(''))
     .filter(Boolean).join('\n').trim();
 

@@ -1,6 +1,7 @@
 // @ts-check
 /** Notifications about messages that nobody sees. Phones allow only a service worker to show them. */
 
+import { withForwardLabel } from '../messages/links.js';
 import { isSilent } from './push.js';
 import { isObsolete, revisionOf, tellWorker, track } from './shown.js';
 import { noteInput } from '../page/attention.js';
@@ -64,7 +65,7 @@ function showAlone(news, open) {
   const { chat, text, id, index, thread } = news;
   const user = (news.reminder ? 'Reminder: ' : '') + news.user;
   try {
-    const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: tagOf(news) });
+    const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: withForwardLabel(text).slice(0, 200), tag: tagOf(news) });
     track({ tag: note.tag, chat, line: { id, index }, thread, reminder: news.reminder, revisedAt: news.revisedAt }, note);
     note.onclick = function () {
       window.focus();

@@ -5,6 +5,7 @@ import { h } from '../preact.js';
 import { titleOf } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
 import { Thumbnails, isOnlyNames } from '../files/attachments.js';
+import { withForwardLabel } from '../messages/links.js';
 import { dayWords, momentOf, timeOf } from '../messages/text.js';
 import { conversationOf, isGroup, keyIn } from '../state/conversation.js';
 import { excerpt, parts } from './excerpt.js';
@@ -35,7 +36,8 @@ export function hit(message, model, actions) {
     'button',
     { class: 'hit', onClick: () => actions.jump(message) },
     h('span', { class: 'place' }, place, time),
-    !isOnlyNames(text, files) && h('span', { class: 'what', dir: 'auto' }, marked(excerpt(text, inText))),
+    !isOnlyNames(text, files) &&
+      h('span', { class: 'what', dir: 'auto' }, marked(excerpt(withForwardLabel(text), inText))),
     h(Thumbnails, { files, actions }),
     names,
   );

@@ -50,7 +50,7 @@ class BrowserLinksIT {
       call(ann, "PUT", "rooms/pay/messages/m", "{'text':'The **raise** is 3%'}");
       assertThat(bob.waitForResponse("**/v1/messages/*", () -> forward(ann)).status())
           .isEqualTo(404);
-      assertThat(quotes(ann)).containsText("The raise is 3%");
+      assertThat(quotes(ann)).containsText("The **raise** is 3%");
       assertThat(bob.content()).doesNotContain("raise", "#pay");
 
       call(ann, "PUT", "rooms/pay/members/bob", "");
@@ -82,7 +82,7 @@ class BrowserLinksIT {
       assertThat(quotes(bob)).containsText("the merger");
       call(ann, "PATCH", "rooms/deal", "{'private':true}");
       assertHidden(ann, bob, "merger");
-      quotes(ann).last().click();
+      quotes(ann).last().locator("a").click();
       assertThat(ann.locator(".line.found")).containsText("the merger");
       assertThat(demo.browser.errors()).isEmpty();
     }
@@ -137,6 +137,9 @@ class BrowserLinksIT {
     page.keyboard().type("gen\nGood news");
     assertThat(page.locator("dialog")).containsText("Only members of #pay will see the message.");
     assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
+    page.keyboard().press("Enter");
+    // The dialog stays open until the sender has chosen.
+    page.getByText("Send a link").click();
     page.keyboard().press("Enter");
     assertThat(page.locator(".troubles")).containsText("Forwarded to #general.");
     assertThat(page.locator("h1")).containsText("pay");
