@@ -14,9 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A file to send. It stays open until it is sent, so that it may be moved meanwhile, as logs are.
@@ -153,5 +156,15 @@ public record LocalFile(String name, FileChannel content, long size) implements 
   @Override
   public void close() throws IOException {
     content.close();
+  }
+
+  /**
+   * Returns the positions in the order of sending, so that an oversized file is refused at once.
+   */
+  public static List<Integer> largestFirst(List<LocalFile> files) {
+    return IntStream.range(0, files.size())
+        .boxed()
+        .sorted(Comparator.comparingLong(at -> -files.get(at).size()))
+        .toList();
   }
 }

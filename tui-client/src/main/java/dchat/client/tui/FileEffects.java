@@ -18,8 +18,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -108,14 +110,15 @@ final class FileEffects {
     String names =
         Sanitizer.line(files.stream().map(LocalFile::name).collect(Collectors.joining(", ")));
     long size = files.stream().mapToLong(LocalFile::size).sum();
-    List<SharedFile> stored = new ArrayList<>();
+    Map<Integer, SharedFile> stored = new TreeMap<>();
     long[] sent = {0};
     Consumer<String> show =
         reason -> post.accept(new Msg.Uploading(id, names, sent[0], size, Sanitizer.line(reason)));
     show.accept("");
-    for (LocalFile file : files) {
-      SharedFile shared = file.in(id, stored.size());
-      long before = stored.stream().mapToLong(SharedFile::size).sum();
+    for (int at : LocalFile.largestFirst(files)) {
+      LocalFile file = files.get(at);
+      SharedFile shared = file.in(id, at);
+      long before = stored.values().stream().mapToLong(SharedFile::size).sum();
       try (file) {
         Outcome<Reply> result =
             client.upload(
@@ -136,10 +139,10 @@ final class FileEffects {
         if (result instanceof Outcome.Failed<?> failed) {
           throw new IOException(shared.name() + " wasn't sent: " + failed.detail());
         }
-        stored.add(shared);
+        stored.put(at, shared);
       }
     }
-    post.accept(new Msg.Uploaded(id, stored));
+    post.accept(new Msg.Uploaded(id, List.copyOf(stored.values())));
   }
 
   /** Opens a URL in the reader's browser. */

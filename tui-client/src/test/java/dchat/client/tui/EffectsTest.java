@@ -239,4 +239,19 @@ class EffectsTest {
           Duration.ofSeconds(20), () -> assertThat(folder.resolve("a.txt")).hasContent("ok"));
     }
   }
+
+  @Test
+  void the_largest_file_is_sent_first_but_keeps_its_position() throws Exception {
+    Path small = Files.writeString(folder.resolve("small"), "a");
+    Path large = Files.writeString(folder.resolve("large"), "abc");
+    client.join(client.chats().ask(cluster.urls().getFirst()));
+    client.use(Optional.of(new Session("ann", "token", client.chat())));
+    new FileEffects(client, posted::add).upload(new Cmd.Upload("id", small + " " + large));
+    assertThat(cluster.node(0).requests().toString())
+        .as("%s", posted)
+        .containsSubsequence("name=large", "name=small");
+    assertThat(((Msg.Uploaded) List.copyOf(posted).getLast()).files())
+        .extracting(SharedFile::name)
+        .containsExactly("small", "large");
+  }
 }

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -119,8 +121,10 @@ public final class FilesOption {
       List<SharedFile> stored)
       throws IOException, InterruptedException {
     Outcome<Reply> last = new Outcome.Unavailable<>("no file");
-    for (LocalFile file : files) {
-      SharedFile shared = file.in(message, stored.size());
+    Map<Integer, SharedFile> sent = new TreeMap<>();
+    for (int at : LocalFile.largestFirst(files)) {
+      LocalFile file = files.get(at);
+      SharedFile shared = file.in(message, at);
       LongConsumer meter = meter(spec, shared);
       last =
           client.upload(
@@ -135,8 +139,9 @@ public final class FilesOption {
       if (last instanceof Outcome.Failed) {
         return last;
       }
-      stored.add(shared);
+      sent.put(at, shared);
     }
+    stored.addAll(sent.values());
     return last;
   }
 

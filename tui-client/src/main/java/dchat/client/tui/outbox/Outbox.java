@@ -3,6 +3,7 @@ package dchat.client.tui.outbox;
 import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
+import dchat.client.api.threads.ThreadRef;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,8 +75,8 @@ public record Outbox(
   }
 
   /**
-   * Returns the first upload that a message waits for: an earlier one in its conversation, or its
-   * own. Reactions, edits and deletions don't wait.
+   * Returns the first upload that a message waits for: an earlier one in its conversation or
+   * thread, or its own. Reactions, edits and deletions don't wait.
    */
   public Optional<Upload> uploadAhead(Pending message) {
     if (uploads.isEmpty() || !(message.command() instanceof Command.Say say)) {
@@ -82,17 +84,21 @@ public record Outbox(
     }
     return pending.stream()
         .takeWhile(p -> !p.id().equals(say.id()))
-        .filter(p -> !p.isRejected() && p.command().conversation().equals(say.conversation()))
+        .filter(p -> !p.isRejected() && isBeside(p, say))
         .flatMap(p -> upload(p.id()).stream())
         .findFirst()
         .or(() -> upload(say.id()));
   }
 
-  /** Lets the messages of a conversation pass its unfinished uploads. */
-  public Outbox uploadsLast(ConversationId conversation) {
-    Comparator<Pending> order =
-        Comparator.comparing(
-            p -> isUploading(p) && p.command().conversation().equals(conversation));
+  private static boolean isBeside(Pending other, Command.Say say) {
+    return other.command() instanceof Command.Say earlier
+        && earlier.conversation().equals(say.conversation())
+        && earlier.thread().map(ThreadRef::id).equals(say.thread().map(ThreadRef::id));
+  }
+
+  /** Lets later messages pass some unfinished uploads. */
+  public Outbox uploadsLast(Predicate<Pending> isMeant) {
+    Comparator<Pending> order = Comparator.comparing(isMeant.and(this::isUploading)::test);
     return pending(pending.stream().sorted(order).toList());
   }
 
@@ -223,7 +229,8 @@ public record Outbox(
 
   /**
    * Returns the commands to store. The commands being sent may already be committed when they are
-   * loaded again.
+   * loaded again. Uploads don't survive, so the reader has to decide about the messages behind
+   * them.
    */
   public List<Pending> kept() {
     return pending.stream()
@@ -231,14 +238,28 @@ public record Outbox(
         .map(
             p ->
                 Pending.kept(
-                    p.command(), p.chat(), p.mayBeCommitted() || isUnderWay(p), p.rejection()))
+                    p.command(),
+                    p.chat(),
+                    p.mayBeCommitted() || isUnderWay(p),
+                    p.rejection()
+                        .or(
+                            () ->
+                                uploadAhead(p)
+                                    .map(
+                                        lost ->
+                                            "held back, because the upload of "
+                                                + lost.names()
+                                                + " was interrupted"))))
         .toList();
   }
 
   /** Returns how many waiting commands would be lost if this program ended now. */
   public int endangered() {
     return onDisk
-        ? (int) pending.stream().filter(p -> !p.isRejected() && !survives(p)).count()
+        ? (int)
+            pending.stream()
+                .filter(p -> !p.isRejected() && (!survives(p) || uploadAhead(p).isPresent()))
+                .count()
         : waiting();
   }
 

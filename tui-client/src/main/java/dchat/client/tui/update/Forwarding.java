@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /** Forwards a message as a link or as a quoted copy, in the same formats as the browser client. */
 final class Forwarding {
   private static final String COPY = "> Forwarded from ";
-  private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9])@");
+  private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9])@\u2060?");
 
   /** A word joiner after the sign keeps a mention from notifying anybody again. */
   private static final String SILENT_MENTION = "@\u2060";
@@ -101,6 +101,15 @@ final class Forwarding {
     String text = isPreformatted ? line.text() : "> " + line.text().replace("\n", "\n> ");
     String copy = COPY + line.author(model.chat().displayNames()) + ":\n" + text;
     return post(model, comment, MENTION.matcher(copy).replaceAll(SILENT_MENTION));
+  }
+
+  /** Silences the mentions in an edited copy again, because the input lacks their word joiners. */
+  static String edited(Line line, String text) {
+    int start = Math.max(0, text.indexOf(COPY));
+    return line.text().contains(COPY)
+        ? text.substring(0, start)
+            + MENTION.matcher(text.substring(start)).replaceAll(SILENT_MENTION)
+        : text;
   }
 
   private static Step post(Model model, Command.Say comment, String forwarded) {

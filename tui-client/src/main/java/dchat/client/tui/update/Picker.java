@@ -310,7 +310,12 @@ final class Picker {
               ? Step.of(typing)
               : Outgoing.add(
                   typing,
-                  Command.Change.edit(newId.get(), model.me().orElse(""), conversation, id, text));
+                  Command.Change.edit(
+                      newId.get(),
+                      model.me().orElse(""),
+                      conversation,
+                      id,
+                      Forwarding.edited(about.line(), text)));
       case REACTION -> react(typing, about.line(), text.strip());
       case REMINDER -> Reminders.set(taken, about.line().index(), text, model);
     };

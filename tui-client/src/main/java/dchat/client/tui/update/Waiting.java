@@ -41,9 +41,9 @@ final class Waiting {
     return step.then(Outgoing::pump);
   }
 
-  /** {@code /now} sends the messages that wait for an upload in this conversation. */
+  /** {@code /now} sends the messages that wait for an upload in this pane. */
   static Step now(Model model) {
-    Outbox passed = model.outbox().uploadsLast(model.chat().current());
+    Outbox passed = model.outbox().uploadsLast(one -> OutboxRows.belongsHere(model, one));
     return passed.equals(model.outbox())
         ? Step.of(model.note("no message is waiting for an upload here"))
         : Outgoing.pump(model.outbox(passed));

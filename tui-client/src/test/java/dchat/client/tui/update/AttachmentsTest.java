@@ -18,6 +18,7 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -214,5 +215,21 @@ class AttachmentsTest {
     c.stream(new StreamEvent.Offline(List.of(), Duration.ofSeconds(1))).enter("/view");
     c.answerLast(Request.Preview.class, new Outcome.Unavailable<>("refused")).connect();
     assertThat(c.requests(Request.Preview.class)).hasSize(2);
+  }
+
+  @Test
+  void a_thread_does_not_wait_for_an_upload_in_its_room() {
+    receive("root");
+    upload();
+    assertThat(c.press(Key.control('t')).enter("reply").sent()).containsExactly("id-2");
+  }
+
+  @Test
+  void text_behind_an_upload_is_held_back_after_a_crash() {
+    upload();
+    var stored = c.enter("load that").model.outbox().kept();
+    assertThat(c.restart().recalled(stored, Map.of()).connect().sent()).isEmpty();
+    assertThat(c.screen()).contains("load that", "upload of ~/a.log");
+    assertThat(c.enter("/retry").sent()).containsExactly("id-2");
   }
 }

@@ -148,7 +148,7 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
                         earlier ->
                             simulation.uploading.contains(earlier.id())
                                 && !earlier.isRejected()
-                                && earlier.command().conversation().equals(say.conversation())));
+                                && Place.of(earlier.command()).equals(Place.of(say))));
   }
 
   private void checkOrder() {
@@ -230,7 +230,7 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
                     old ->
                         List.of(
                             old.command(),
-                            old.isRejected(),
+                            old.isRejected() || before.outbox().uploadAhead(old).isPresent(),
                             old.mayBeCommitted() || before.outbox().isUnderWay(old)))
                 .toList());
   }

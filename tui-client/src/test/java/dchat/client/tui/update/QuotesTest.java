@@ -190,4 +190,14 @@ class QuotesTest {
         .contains("[@bob]")
         .containsOnlyOnce("forwarded to #pay");
   }
+
+  @Test
+  void editing_a_copy_does_not_revive_its_mentions() {
+    c.said("ann", "general", "@dana\n> Forwarded from bob:\n> ask @carl")
+        .press(Key.control('x'))
+        .type("e")
+        .enter("!");
+    assertThat(((Command.Change) c.model.outbox().pending().getLast().command()).body())
+        .containsEntry("text", "@dana\n> Forwarded from bob:\n> ask @\u2060carl!");
+  }
 }
