@@ -17,6 +17,9 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
   /** The limit for the input's length. No server accepts longer texts. */
   private static final int MOST_CLUSTERS = 20_000;
 
+  /** Begins a kept text whose first slash is an escape. It never reaches the input. */
+  private static final String ESCAPED = "\u2060";
+
   public static final Editor EMPTY = new Editor(List.of(), 0, "", "");
 
   public Editor {
@@ -27,7 +30,9 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
 
   /** Returns an input with this text, however long it is. It counts as pasted. */
   public static Editor of(String text) {
-    return typed(text).withPasted(text);
+    return text.startsWith(ESCAPED + "//")
+        ? typed(text.substring(1)).withPasted(text.substring(2))
+        : typed(text).withPasted(text);
   }
 
   /** Returns the input after typing this text. */
@@ -45,6 +50,14 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
     return text.contains(":") && Slash.isPosted(text)
         ? Emoji.writtenExcept(text, pasted::contains)
         : text;
+  }
+
+  /**
+   * Returns the text for the history or the disk, from which {@link #of} restores the same message.
+   */
+  public String kept() {
+    String text = withEmoji();
+    return text.startsWith("//") && !text.equals(message()) ? ESCAPED + text : text;
   }
 
   /** Returns the text to post. */
@@ -142,7 +155,7 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
   /** Inserts text that has to be sent literally. */
   public Editor paste(String text) {
     Editor longer = insert(text);
-    return longer == this ? this : longer.withPasted(text);
+    return longer == this ? this : longer.withPasted(cursor == 0 ? "\n" + text : text);
   }
 
   private Editor withPasted(String text) {

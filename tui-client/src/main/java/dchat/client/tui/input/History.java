@@ -79,7 +79,7 @@ public record History(List<String> lines, int at, String draft) {
 
   /** Returns whether {@code typed} is the line at the present position, without a change. */
   public boolean shows(String typed) {
-    return Editor.of(shown()).text().equals(typed);
+    return Editor.of(shown()).text().equals(Editor.of(typed).text());
   }
 
   /** Stops showing an earlier line. */

@@ -35,7 +35,7 @@ public final class Slash {
     boolean isEscaped =
         text.startsWith("//")
             && command(text.substring(1)).isPresent()
-            && !pasted.contains(text.substring(0, Math.min(3, text.length())));
+            && !pasted.replace("://", "").contains(text.substring(0, Math.min(3, text.length())));
     return isEscaped ? typed.substring(0, start) + text.substring(1) : typed;
   }
 

@@ -61,6 +61,11 @@ public sealed interface Question {
   /** Interprets {@code typed} as an answer. To delete a room, the reader must type its name. */
   default Answer answer(String typed) {
     String word = typed.strip();
+    if (this instanceof Copy) {
+      return word.matches("(?i)c|copy")
+          ? Answer.YES
+          : word.matches("(?i)l|link") ? Answer.NO : Answer.NEITHER;
+    }
     if (this instanceof DeleteRoom(ConversationId room)
         && (word.equals(room.name()) || word.equals(room.label()))) {
       return Answer.YES;
@@ -91,7 +96,7 @@ public sealed interface Question {
           "%d/%d open %s? y/n "
               .formatted(
                   at + 1, targets.size(), Grapheme.fit(targets.get(at), Math.max(8, columns - 28)));
-      case Copy any -> "forward a quoted copy (y) or only a link (n)? ";
+      case Copy any -> "forward a quoted copy (c) or only a link (l)? ";
       case AsFile(String text) -> "too long for a message; send it as a file? y/n ";
       case Paste(String text) ->
           text.length() > TextSplitter.LONGEST_MESSAGE

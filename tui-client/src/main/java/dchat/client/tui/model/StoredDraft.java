@@ -17,7 +17,7 @@ public record StoredDraft(
     String text, Optional<MessageDetails.Quote> replyTo, OptionalLong conversationId) {
   static StoredDraft of(Draft draft, OptionalLong conversationId) {
     return new StoredDraft(
-        draft.message().withEmoji(),
+        draft.message().kept(),
         draft
             .about()
             .filter(about -> about.act() == Mode.Act.REPLY)

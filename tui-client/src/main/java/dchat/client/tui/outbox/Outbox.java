@@ -102,6 +102,20 @@ public record Outbox(
     return pending(pending.stream().sorted(order).toList());
   }
 
+  /** Removes a failed upload, and holds back the messages behind it, which may refer to it. */
+  public Outbox refused(Upload upload) {
+    List<Pending> rest = pending.stream().dropWhile(p -> !p.id().equals(upload.id())).toList();
+    return each(p ->
+            rest.contains(p)
+                    && !p.isRejected()
+                    && !isUnderWay(p)
+                    && p.command() instanceof Command.Say say
+                    && isBeside(rest.getFirst(), say)
+                ? p.rejected(upload.missing())
+                : p)
+        .givenUp(upload.id());
+  }
+
   public boolean isUploading(Pending message) {
     return upload(message.id()).isPresent();
   }
@@ -241,15 +255,7 @@ public record Outbox(
                     p.command(),
                     p.chat(),
                     p.mayBeCommitted() || isUnderWay(p),
-                    p.rejection()
-                        .or(
-                            () ->
-                                uploadAhead(p)
-                                    .map(
-                                        lost ->
-                                            "held back, because the upload of "
-                                                + lost.names()
-                                                + " was interrupted"))))
+                    p.rejection().or(() -> uploadAhead(p).map(Upload::missing))))
         .toList();
   }
 

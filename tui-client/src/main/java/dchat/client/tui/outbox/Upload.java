@@ -18,4 +18,9 @@ public record Upload(String id, String names, long sent, long size, String waiti
         size == 0 ? "" : ", %d %% of %s".formatted(100 * sent / size, SharedFile.words(size));
     return names + progress + (waitingFor.isEmpty() ? "" : " (" + waitingFor + ")");
   }
+
+  /** Returns the reason for holding back the messages behind it. */
+  String missing() {
+    return "held back, because the upload of " + names + " didn't finish";
+  }
 }

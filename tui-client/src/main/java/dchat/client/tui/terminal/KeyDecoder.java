@@ -5,6 +5,8 @@ import dchat.client.tui.model.Msg;
 import dchat.client.unicode.Sanitizer;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +23,7 @@ final class KeyDecoder {
   private static final int PASTE_BEGINS = 200;
   private static final int WHEEL_UP = 64;
   private static final int WHEEL_DOWN = 65;
+  private static final int DOUBLE_CLICK_MILLIS = 400;
 
   /** Shift, alt and control don't change the meaning of mouse events. */
   private static final int MOUSE_MODIFIERS = 4 | 8 | 16;
@@ -34,6 +37,12 @@ final class KeyDecoder {
   private boolean pasting;
   private boolean wantsMouse;
   private Key.Pointer pressedAt = new Key.Pointer(0, 0);
+  private Instant doubleClickUntil = Instant.MIN;
+  private final InstantSource clock;
+
+  KeyDecoder(InstantSource clock) {
+    this.clock = clock;
+  }
 
   /** Decodes bytes, together with earlier ones that were incomplete. */
   List<Msg> feed(byte[] bytes, int length) {
@@ -49,8 +58,8 @@ final class KeyDecoder {
   }
 
   /**
-   * Returns whether the reader has dragged, or used another button than the left, since the last
-   * call.
+   * Returns whether the reader has dragged, double-clicked, or used another button than the left,
+   * since the last call.
    */
   boolean wantsMouse() {
     boolean was = wantsMouse;
@@ -273,10 +282,13 @@ final class KeyDecoder {
       Key.Name name = button == WHEEL_UP ? Key.Name.WHEEL_UP : Key.Name.WHEEL_DOWN;
       messages.add(new Msg.Pressed(Key.mouse(name, column, row)));
     } else if (pressed) {
+      doubleClickUntil = row == pressedAt.row() ? doubleClickUntil : Instant.MIN;
       pressedAt = new Key.Pointer(column, row);
     } else if (button == 0
         && row == pressedAt.row()
-        && Math.abs(column - pressedAt.column()) <= 1) {
+        && Math.abs(column - pressedAt.column()) <= 1
+        && clock.instant().isAfter(doubleClickUntil)) {
+      doubleClickUntil = clock.instant().plusMillis(DOUBLE_CLICK_MILLIS);
       messages.add(new Msg.Pressed(Key.mouse(Key.Name.CLICK, column, row)));
     } else {
       // Touchpads report sideways scrolling as higher buttons.

@@ -14,6 +14,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -205,7 +206,7 @@ public final class TerminalDevice implements AutoCloseable {
   }
 
   private void read(InputStream in, Consumer<Msg> events) {
-    KeyDecoder decoder = new KeyDecoder();
+    KeyDecoder decoder = new KeyDecoder(InstantSource.system());
     byte[] buffer = new byte[8192];
     try {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {

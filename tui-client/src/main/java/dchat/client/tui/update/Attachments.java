@@ -107,15 +107,20 @@ final class Attachments {
     String id = uploaded.id();
     return model.outbox().find(id).isPresent()
         ? Outgoing.pump(model.outbox(model.outbox().uploaded(id, uploaded.files())))
-        : onFailed(model, id, "an upload wasn't posted, because its sender has left");
+        : onFailed(
+            model, id, SharedFile.names(uploaded.files()) + " wasn't sent: its sender signed out");
   }
 
-  /** Says why files weren't sent, unless the reader has dropped them. Later messages go ahead. */
+  /** Says why files weren't sent, unless the reader has dropped them. */
   static Step onFailed(Model model, String id, String reason) {
-    return model.outbox().upload(id).isEmpty()
+    Optional<Upload> upload = model.outbox().upload(id);
+    return upload.isEmpty()
         ? Step.of(model)
         : Outgoing.pump(
-            quotingAgain(model, id).outbox(model.outbox().givenUp(id)).settled(id).error(reason));
+            quotingAgain(model, id)
+                .outbox(model.outbox().refused(upload.get()))
+                .settled(id)
+                .error(reason));
   }
 
   /** Restores the quote for another attempt, unless the reader has moved on. */
@@ -133,8 +138,8 @@ final class Attachments {
   /** {@code /save}: saves a message's files, or the one with this name. */
   static Step save(Model model, String name, Picker picker) {
     return picker
-        .target(model, line -> !named(line, name).isEmpty())
-        .map(line -> named(line, name))
+        .target(model, line -> !named(model, line, name).isEmpty())
+        .map(line -> named(model, line, name))
         .map(files -> save(model, files, false))
         .orElseGet(
             () ->
@@ -144,7 +149,7 @@ final class Attachments {
   /** {@code /view}: shows the beginning of a message's text file, or of the one with this name. */
   static Step view(Model model, String name, Picker picker) {
     Function<Line, Optional<SharedFile>> text =
-        line -> named(line, name).stream().filter(SharedFile::hasPreview).findFirst();
+        line -> named(model, line, name).stream().filter(SharedFile::hasPreview).findFirst();
     return picker
         .target(model, line -> text.apply(line).isPresent())
         .flatMap(text)
@@ -180,15 +185,15 @@ final class Attachments {
         : model.mode(new Mode.Preview(file, text.answer(), 0));
   }
 
-  private static List<SharedFile> named(Line line, String name) {
-    return line.details().files().stream()
+  private static List<SharedFile> named(Model model, Line line, String name) {
+    return files(model, line).stream()
         .filter(file -> name.isEmpty() || file.shownName().equalsIgnoreCase(name))
         .toList();
   }
 
   /** Saves the files of a message, or opens them. */
   static Step save(Model model, Line line, boolean open) {
-    List<SharedFile> files = line.details().files();
+    List<SharedFile> files = files(model, line);
     return files.isEmpty()
         ? Step.of(model.error("this message has no file"))
         : save(model, files, open);
@@ -196,5 +201,10 @@ final class Attachments {
 
   private static Step save(Model model, List<SharedFile> files, boolean open) {
     return Step.of(model, new Cmd.Save(files, open, model.ui().settings().downloadFolder()));
+  }
+
+  /** Returns the files of a message, or of the one that it forwards. */
+  static List<SharedFile> files(Model model, Line line) {
+    return Forwarding.original(model, line).line().details().files();
   }
 }

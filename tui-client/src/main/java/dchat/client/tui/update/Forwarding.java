@@ -5,7 +5,6 @@ import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Line;
-import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Loaded;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -45,20 +44,25 @@ final class Forwarding {
   /** Asks where to forward a message, or its original if it is a forward itself. */
   static Model offer(Model model, Line line, String comment) {
     Chat chat = model.chat();
-    Quotes.Original original =
-        Quotes.forwardedBy(line)
-            .flatMap(link -> chat.quotes().get(link).original())
-            .filter(
-                one ->
-                    line.details().files().isEmpty()
-                        && !one.line().isTakenBack()
-                        && model.identity().locked().isEmpty())
-            .orElse(new Quotes.Original(chat.current(), line));
+    Quotes.Original original = original(model, line);
     Optional<ConversationId> privateSource =
         Optional.of(original.conversation())
             .filter(id -> id.isDirect() || !chat.has(id) || chat.room(id).isPrivate());
     Source what = new Source.Forward(original.line(), comment, privateSource);
     return Lists.show(model, Mode.Choosing.of(what, Loaded.NONE));
+  }
+
+  /** Returns the loaded original of a forward, and otherwise the message itself. */
+  static Quotes.Original original(Model model, Line line) {
+    Chat chat = model.chat();
+    return Quotes.forwardedBy(line)
+        .flatMap(link -> chat.quotes().get(link).original())
+        .filter(
+            one ->
+                line.details().files().isEmpty()
+                    && !one.line().isTakenBack()
+                    && model.identity().locked().isEmpty())
+        .orElse(new Quotes.Original(chat.current(), line));
   }
 
   /** Posts a link, or offers a copy first if the recipients may be unable to open it. */
@@ -116,9 +120,7 @@ final class Forwarding {
     ConversationId to = comment.conversation();
     String text = comment.text().isEmpty() ? forwarded : comment.text() + "\n" + forwarded;
     return Outgoing.say(
-        model.link().health() == Link.Health.LIVE
-            ? model
-            : model.note("waiting to forward to " + to.label()),
+        model.note("forwarding to " + to.label()),
         new Command.Say(comment.id(), comment.user(), to, text).to(to, comment.conversationId()));
   }
 

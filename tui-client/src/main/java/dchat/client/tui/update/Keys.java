@@ -65,7 +65,11 @@ public final class Keys {
         key.name() == Key.Name.PAGE_DOWN && before.pane().mode() instanceof Mode.Typing
             ? scrolling.covered(before)
             : 0;
-    Model model = Moves.touched(before);
+    Model model =
+        Moves.touched(
+            key.pointer().isPresent()
+                ? before
+                : before.ui(before.ui().firstRoom(Optional.empty())));
     if (covered > 0) {
       return Step.of(scrolling.scroll(model, covered - scrolling.page(model)));
     }
@@ -182,13 +186,12 @@ public final class Keys {
           Step.of(
               InputLine.toRow(model, -1)
                   .map(moved -> edit(model, moved))
-                  .orElseGet(() -> history(model, pane.history().back(pane.editor().withEmoji()))));
+                  .orElseGet(() -> history(model, pane.history().back(pane.editor().kept()))));
       case DOWN ->
           Step.of(
               InputLine.toRow(model, 1)
                   .map(moved -> edit(model, moved))
-                  .orElseGet(
-                      () -> history(model, pane.history().forward(pane.editor().withEmoji()))));
+                  .orElseGet(() -> history(model, pane.history().forward(pane.editor().kept()))));
       case PAGE_UP -> Step.of(scrolling.scroll(model, scrolling.page(model)));
       case PAGE_DOWN -> Step.of(scrolling.scroll(model, -scrolling.page(model)));
       case HOME -> Step.of(pane.editor().isEmpty() ? scrolling.toStart(model) : edited(model, key));
@@ -295,7 +298,10 @@ public final class Keys {
         .orElseGet(
             () ->
                 Outgoing.sayHere(
-                    posting(taken(model, text)), newId.get(), input.message(), Optional.empty()));
+                    posting(taken(model, input.kept())),
+                    newId.get(),
+                    input.message(),
+                    Optional.empty()));
   }
 
   private Step command(Model model, String text) {

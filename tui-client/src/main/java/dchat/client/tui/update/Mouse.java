@@ -1,6 +1,5 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ConversationId;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -30,23 +29,14 @@ record Mouse(Scrolling scrolling, Picker picker) {
         : ThreadPanes.toggle(Prompts.back(model), picker);
   }
 
-  /**
-   * Scrolls messages without moving the keyboard, or moves through a list of rooms that doesn't
-   * fit.
-   */
+  /** Scrolls without moving the keyboard. */
   Model wheel(Model model, Key key) {
     int step = key.name() == Key.Name.WHEEL_UP ? -Keys.WHEEL_ROWS : Keys.WHEEL_ROWS;
     if (key.pointer().filter(at -> isOverRooms(model, at)).isPresent()) {
-      return isFree(model) && RoomsPane.overflows(model) ? browse(model, step) : model;
+      return RoomsPane.scrolled(model, step);
     }
     Place place = key.pointer().map(at -> placeAt(model, at)).orElse(model.chat().place());
     return model.inPaneOf(place, m -> scrolling.scroll(m, -step));
-  }
-
-  private static Model browse(Model model, int step) {
-    List<ConversationId> ids = model.listing().ids();
-    int at = ids.indexOf(RoomsPane.marked(model)) + step;
-    return model.mode(new Mode.Browsing(ids.get(Math.clamp(at, 0, ids.size() - 1))));
   }
 
   /** A click must not close a prompt, or the rest of a password would be typed as a message. */

@@ -182,7 +182,7 @@ final class Picker {
       case "v" -> view(model, line);
       case "s" -> Attachments.save(Prompts.back(model), line, false);
       case "o" ->
-          line.details().files().isEmpty()
+          Attachments.files(model, line).isEmpty()
               ? MessageLinks.openIn(Prompts.back(model), line, this)
               : Attachments.save(Prompts.back(model), line, true);
       case "g" -> MessageLinks.openIn(Prompts.back(model), line, this);
@@ -206,7 +206,7 @@ final class Picker {
   /** Shows a long message as a whole, and its text file; or only the message's beginning again. */
   private Step view(Model model, Line line) {
     Optional<SharedFile> text =
-        line.details().files().stream().filter(SharedFile::hasPreview).findFirst();
+        Attachments.files(model, line).stream().filter(SharedFile::hasPreview).findFirst();
     boolean whole = text.isPresent() || !model.pane().unfolded().contains(line.index());
     Model shown = show(model.pane(model.pane().unfolded(line.index(), whole)), line.index());
     return text.map(file -> Attachments.view(shown, file)).orElseGet(() -> Step.of(shown));

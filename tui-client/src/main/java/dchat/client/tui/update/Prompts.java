@@ -299,7 +299,7 @@ final class Prompts {
   /** Returns the history with a text that is about to leave the input. */
   static History remembering(Model model, Editor typed) {
     History history = model.pane().history();
-    return typed.text().isBlank() ? history : history.add(typed.withEmoji());
+    return typed.text().isBlank() ? history : history.add(typed.kept());
   }
 
   /** Returns to the draft. */

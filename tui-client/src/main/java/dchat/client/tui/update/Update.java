@@ -69,8 +69,9 @@ public final class Update {
    *
    * @param isWatched whether anybody sees the screen; otherwise nothing on it counts as read
    */
-  public Update(View view, Supplier<String> newId, boolean asksForPasswords, boolean isWatched) {
-    this(view, newId, asksForPasswords, isWatched, false);
+  public static Update plain(
+      View view, Supplier<String> newId, boolean asksForPasswords, boolean isWatched) {
+    return new Update(view, newId, asksForPasswords, isWatched, false);
   }
 
   private Update(

@@ -34,8 +34,12 @@ final class Waiting {
     if (here.isEmpty()) {
       return nothing(model);
     }
+    // An upload goes before the text behind it, which may well say that it was the wrong file.
+    List<Pending> urgent =
+        here.stream().filter(one -> one.isRejected() || model.outbox().isUploading(one)).toList();
     Step step = Step.of(model);
-    for (Pending line : argument.equals("all") ? here : List.of(next(here))) {
+    for (Pending line :
+        argument.equals("all") ? here : List.of(next(urgent.isEmpty() ? here : urgent))) {
       step = step.then(m -> giveUp(m, line));
     }
     return step.then(Outgoing::pump);

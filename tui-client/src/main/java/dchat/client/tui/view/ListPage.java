@@ -41,7 +41,7 @@ public final class ListPage {
           .limit(1)
           .forEach(first -> notices.add(Row.of(Grapheme.fit(first, width), Tone.OWN)));
       if (privateSource.isPresent()) {
-        String warning = "only members of its conversation can open a link to this message";
+        String warning = "only members of " + privateSource.get().label() + " can open the link";
         notices.addAll(Row.wrap(List.of(), warning, Tone.WARNING, width));
       }
     }

@@ -53,7 +53,12 @@ final class QuoteRows {
     String author = line.author(model.chat().displayNames());
     String when = timeline.recent(line.at(), model.now());
     String edited = line.details().is("edited") ? " (edited)" : "";
-    String head = author + " in " + one.conversation().label() + ", " + when + edited;
+    var source = one.conversation();
+    boolean isPrivate =
+        source.isDirect() || model.chat().has(source) && model.chat().room(source).isPrivate();
+    String access =
+        isPrivate && !model.chat().isOpen(source) ? " (visible only to its members)" : "";
+    String head = author + " in " + one.conversation().label() + ", " + when + edited + access;
     var layout = new TextRows(Timeline.known(model, line), Tone.QUIET, false, 0, width);
     List<SharedFile> files = line.details().files();
     List<Row> body =

@@ -73,12 +73,14 @@ public final class RoomsPane {
     return Optional.empty();
   }
 
-  public static boolean overflows(Model model) {
+  /** Scrolls the list, if it doesn't fit. */
+  public static Model scrolled(Model model, int rows) {
     List<ConversationId> all = model.listing().ids();
-    return shown(model, all).size() < all.size();
+    int first = Math.max(0, all.indexOf(shown(model, all).getFirst()) + rows);
+    return model.ui(model.ui().firstRoom(Optional.of(first)));
   }
 
-  public static ConversationId marked(Model model) {
+  private static ConversationId marked(Model model) {
     return model.pane().mode() instanceof Mode.Browsing(ConversationId room)
         ? room
         : model.chat().current();
@@ -90,6 +92,10 @@ public final class RoomsPane {
     int space =
         Layout.of(model).height()
             - (int) all.stream().map(id -> section(listing, id)).distinct().count();
+    if (all.size() > space && space > 1 && model.ui().firstRoom().isPresent()) {
+      int end = Math.min(all.size(), model.ui().firstRoom().get() + space - 1);
+      return all.subList(end - (space - 1), end);
+    }
     return all.size() <= space
         ? all
         : all.stream()

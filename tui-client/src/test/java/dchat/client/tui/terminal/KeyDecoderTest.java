@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Msg;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class KeyDecoderTest {
-  private final KeyDecoder decoder = new KeyDecoder();
+  private final KeyDecoder decoder = new KeyDecoder(() -> Instant.EPOCH);
 
   private List<Msg> feed(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -88,7 +89,7 @@ class KeyDecoderTest {
   }
 
   @Test
-  void the_wheel_and_a_click_have_a_position_and_only_a_drag_releases_the_mouse() {
+  void the_wheel_and_a_click_have_a_position_and_a_drag_releases_the_mouse() {
     assertThat(
             feed(
                 "\u001b[<64;10;5M\u001b[<69;10;5M\u001b[<66;10;5M\u001b[<0;300;2M\u001b[<0;300;2m"))
@@ -148,7 +149,7 @@ class KeyDecoderTest {
           bytes[i] = (byte) "\u001b[O~;012".charAt(random.nextInt(8));
         }
       }
-      KeyDecoder fresh = new KeyDecoder();
+      KeyDecoder fresh = new KeyDecoder(() -> Instant.EPOCH);
       List<Msg> all = new ArrayList<>();
       assertThatCode(
               () -> {
@@ -166,5 +167,11 @@ class KeyDecoderTest {
                 }
               });
     }
+  }
+
+  @Test
+  void a_double_click_opens_one_room_and_releases_the_mouse() {
+    assertThat(feed("\u001b[<0;5;2M\u001b[<0;5;2m".repeat(2))).hasSize(1);
+    assertThat(decoder.wantsMouse()).isTrue();
   }
 }

@@ -109,10 +109,11 @@ class AttachmentsTest {
   }
 
   @Test
-  void a_refused_upload_releases_what_waits() {
+  void a_refused_upload_holds_back_what_waits() {
     String id = upload();
     assertThat(c.enter("later").sent()).isEmpty();
-    assertThat(c.send(new Msg.NotUploaded(id, "too large")).sent()).containsExactly("id-2");
+    assertThat(c.send(new Msg.NotUploaded(id, "too large")).sent()).isEmpty();
+    assertThat(c.enter("/retry").sent()).containsExactly("id-2");
   }
 
   @Test
@@ -231,5 +232,12 @@ class AttachmentsTest {
     assertThat(c.restart().recalled(stored, Map.of()).connect().sent()).isEmpty();
     assertThat(c.screen()).contains("load that", "upload of ~/a.log");
     assertThat(c.enter("/retry").sent()).containsExactly("id-2");
+  }
+
+  @Test
+  void drop_takes_the_upload_and_not_the_retraction_behind_it() {
+    String id = upload();
+    assertThat(c.enter("wrong file").enter("/drop").commands).contains(new Cmd.Withdraw(id));
+    assertThat(c.sent()).containsExactly("id-2");
   }
 }

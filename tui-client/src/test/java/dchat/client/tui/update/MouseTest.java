@@ -26,8 +26,9 @@ class MouseTest {
           .isEqualTo(label);
     }
     assertThat(c.drafts()).isEqualTo(Map.of("general", "draft"));
-    assertThat(c.press(Key.mouse(Key.Name.WHEEL_UP, 5, 3)).press(Key.Name.ENTER).current())
-        .isEqualTo("i");
+    assertThat(c.screen()).doesNotContain("#d");
+    assertThat(c.press(Key.mouse(Key.Name.WHEEL_UP, 5, 3)).screen()).contains("#d");
+    assertThat(c.enter("- still typing").sent()).hasSize(1);
   }
 
   @Test

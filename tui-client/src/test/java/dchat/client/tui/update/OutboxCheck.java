@@ -79,6 +79,17 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
   private void checkState(Pending old, Pending now, Msg msg, String entered) {
     boolean isRejected = old.isRejected();
     boolean isUncertain = old.mayBeCommitted();
+    if (msg instanceof Msg.NotUploaded failed
+        && old.command() instanceof Command.Say say
+        && !before.outbox().isUnderWay(old)) {
+      isRejected |=
+          before.outbox().pending().stream()
+              .takeWhile(one -> one != old)
+              .anyMatch(
+                  one ->
+                      one.id().equals(failed.id())
+                          && Place.of(one.command()).equals(Place.of(say)));
+    }
     if (msg instanceof Msg.Answered(String id, var outcome) && id.equals(old.id())) {
       assertThat(outcome.answer()).as("7: a confirmed command leaves the outbox").isEmpty();
       isUncertain |= !isRejected && outcome instanceof Outcome.Unknown;

@@ -90,4 +90,17 @@ class PastingTest {
       assertThat(TestClient.live(80, 24).enter(slip).sent()).as(slip).isEmpty();
     }
   }
+
+  @Test
+  void a_typed_escape_survives_a_pasted_url_the_history_and_a_restart() {
+    for (int way : List.of(0, 2, 3, 5)) {
+      TestClient c =
+          TestClient.live(80, 24, "ops").type("//api is ").send(new Msg.Pasted("https://api.test"));
+      detour(c, way);
+      c.press(Key.Name.ENTER).press(Key.Name.UP).press(Key.Name.ENTER);
+      assertThat(c.model.outbox().pending())
+          .map(one -> Timeline.text(one.command()))
+          .containsExactly("/api is https://api.test", "/api is https://api.test");
+    }
+  }
 }

@@ -135,7 +135,7 @@ class QuotesTest {
     assertThat(c.screen()).contains("FORWARD TO", "bob: secret", "only members");
     c.type("dana").answerLast(Request.Names.class, new Outcome.Done<>(List.of("dana")));
     c.press(Key.Name.ENTER)
-        .enter("n")
+        .enter("l")
         .answer(
             new Request.LinkTo(4), new Outcome.Done<>(MessageLink.parse(URL + 4).orElseThrow()));
     var sent = (Command.Say) c.requested(Cmd.Send.class).getLast().command();
@@ -167,6 +167,7 @@ class QuotesTest {
                 ChatEvent.Standing.MEMBER,
                 MessageDetails.answering(Optional.empty(), files))));
     assertThat(c.screen()).contains("| this cable?", "| [a.png, 640x480").doesNotContain(URL);
+    assertThat(c.enter("/save").commands).contains(new Cmd.Save(files, false, Optional.empty()));
     assertThat(c.enter("/forward").enter("pay").requests(Request.LinkTo.class))
         .containsExactly(new Request.LinkTo(1));
   }
@@ -175,9 +176,9 @@ class QuotesTest {
   @CsvSource({"true", "false"})
   void a_copy_needs_consent_and_is_confirmed_once_it_is_stored(boolean eventComesFirst) {
     c.sentDirect("bob", "ask @carl\n:key: a@b.c").enter("/dm bob");
-    assertThat(c.enter("/forward").enter("pay").press(Key.Name.ESCAPE).lastNote())
+    assertThat(c.enter("/forward").enter("pay").press(Key.Name.ENTER).lastNote())
         .isEqualTo("not forwarded");
-    assertThat(c.enter("/forward look").enter("pay").enter("y").screen())
+    assertThat(c.enter("/forward look").enter("pay").enter("c").screen())
         .doesNotContain("forwarded to");
     c.answerLast(Request.Reach.class, new Outcome.Done<>(Audience.NOBODY)).pass(Duration.ZERO);
     var sent = (Command.Say) c.requested(Cmd.Send.class).getLast().command();

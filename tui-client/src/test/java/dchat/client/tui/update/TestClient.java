@@ -79,7 +79,7 @@ public final class TestClient {
 
   /** Runs the client as in a pipe. */
   void unwatched() {
-    update = new Update(view, () -> "id-" + ++ids, false, false);
+    update = Update.plain(view, () -> "id-" + ++ids, false, false);
     restart();
   }
 
