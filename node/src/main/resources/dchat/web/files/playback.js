@@ -19,7 +19,7 @@ class Playback extends EventTarget {
   element() {
     if (this.audio) return this.audio;
     const audio = new Audio();
-    audio.onplay = audio.onpause = audio.ontimeupdate = audio.ondurationchange = () => this.show();
+    audio.onplay = audio.onpause = audio.ontimeupdate = audio.ondurationchange = audio.onratechange = () => this.show();
     audio.onended = () => this.stop();
     audio.onerror = () => this.show({ problem: 'This browser can’t play this file.' });
     // Only videos are in the document.

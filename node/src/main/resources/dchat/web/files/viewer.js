@@ -154,6 +154,7 @@ export class Viewer extends Component {
     const { file } = this;
     const { items, at } = this.gallery();
     const line = items[at]?.line;
+    const ids = viewableIn(line).map((item) => item.file.id);
     const zooms = isPicture(file);
     const picture = {
       style: { width: `calc(var(--zoom, 1) * ${fitted(file)})`, aspectRatio: `${file.width} / ${file.height}` },
@@ -187,7 +188,7 @@ export class Viewer extends Component {
           h(
             'small',
             null,
-            items.length > 1 && `${at + 1} of ${items.length} · `,
+            ids.length > 1 && `${ids.indexOf(file.id) + 1} of ${ids.length} · `,
             h('bdi', null, name),
             ' · ',
             sizeWords(file.size),

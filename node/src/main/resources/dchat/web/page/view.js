@@ -3,6 +3,7 @@
 
 import { h } from '../preact.js';
 import { Composer } from '../composer/composer.js';
+import { AudioPlayer } from '../files/audio-player.js';
 import { titleOf } from '../accounts/directory.js';
 import { calls, chatOf, hasUnread, isModerator, mentionsInAll, showsCluster } from '../state/model.js';
 import { badge, icon, iconButton } from './icons.js';
@@ -103,6 +104,7 @@ function Header({ model, actions, chat }) {
       onClick: () => actions.dispatch({ type: 'star', chat: chat.key, starred: !chat.starred }),
     }, icon('star')),
     words ? h('button', { class: 'topic', title: words, onClick: about }, words) : h('span', { class: 'topic' }),
+    model.narrow && h(AudioPlayer, { compact: true, actions }),
     // The role may arrive late. This button then moves only what is to its left.
     isModerator(model) && h('button', { class: 'quiet tool', title: 'Administration', onClick: administer }, icon('manage'), h('span', { class: 'label' }, 'Admin')),
     h('button', { class: 'quiet tool', title: chat.kind === 'room' ? 'Topic, members, notifications, leave, rename, archive' : 'Star, notifications, leave', 'aria-label': `About ${chat.key}`, onClick: about }, icon('info'), h('span', { class: 'label' }, 'About')),

@@ -23,8 +23,10 @@ export function UnreadBar({ model, actions, chat, pane }) {
       h(
         'p',
         { class: 'skipped' },
-        skipped ? h('button', { onClick: tell('first-unread') }, '↑ First unread') : h('span', null, 'Kept unread'),
-        h('button', { onClick: tell('mark-read') }, 'Mark as read'),
+        skipped
+          ? h('button', { onClick: tell('first-unread') }, '↑ First', detail(' unread', 'filler'))
+          : h('span', null, 'Marked', detail(' unread', 'filler')),
+        h('button', { onClick: tell('mark-read') }, 'Mark', detail(' as', 'filler'), ' read'),
       ),
     mention,
     !(pane.atEnd && chat.live) &&
@@ -37,8 +39,8 @@ export function UnreadBar({ model, actions, chat, pane }) {
   );
 }
 
-/** A narrow pane leaves this out. @param {string} words */
-const detail = (words) => h('span', { class: 'detail' }, words);
+/** A narrow pane leaves out details, and a very narrow one also fillers. @param {string} words */
+const detail = (words, look = 'detail') => h('span', { class: look }, words);
 
 /** Returns a button for what gives the conversation its number and isn't on the screen. @param {Parameters<typeof UnreadBar>[0]} props */
 function toMention({ model, actions, chat, pane }) {

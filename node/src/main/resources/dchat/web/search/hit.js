@@ -7,7 +7,7 @@ import { nameTag } from '../accounts/faces.js';
 import { Thumbnails, isOnlyNames } from '../files/attachments.js';
 import { withForwardLabel } from '../messages/links.js';
 import { dayWords, momentOf, timeOf } from '../messages/text.js';
-import { conversationOf, isGroup, keyIn } from '../state/conversation.js';
+import { conversationOf, isGroup, isNotes, keyIn } from '../state/conversation.js';
 import { excerpt, parts } from './excerpt.js';
 
 /** @param {import('./excerpt.js').Part[]} all */
@@ -16,6 +16,7 @@ const marked = (all) => all.map(({ text, match }) => (match ? h('mark', null, te
 /** What follows the author's name: " in #ops", or " to you". @param {any} message @param {import('../state/model.js').Model} model */
 export function placeOf(message, model) {
   const chat = conversationOf(keyIn(message, model.me?.name));
+  if (isNotes(chat, model.me?.name)) return ' in your notes';
   const link = chat.kind === 'room' ? ' in ' : isGroup(chat) ? ' in your group with ' : ' to ';
   const isToReader = chat.kind !== 'room' && chat.name === (message.from ?? message.user);
   return [link, h('bdi', null, isToReader ? 'you' : titleOf(model, chat)), message.thread && ', in a thread'];

@@ -149,7 +149,6 @@ class BrowserMediaIT {
     press(bob, "Next");
     assertThat(bob.locator(".viewer img")).hasAttribute("alt", "second.jpg");
     assertThat(bob.locator("dialog .caption .name")).hasText("bob");
-    assertThat(bob.locator("dialog .caption")).containsText("2 of 2");
     bob.keyboard().press("ArrowLeft");
     assertThat(bob.locator(".viewer img")).hasAttribute("alt", "first.jpg");
     screenshots(bob, "viewer-laptop");
@@ -191,6 +190,7 @@ class BrowserMediaIT {
     assertThat(eve.locator("nav .audio")).hasCount(0);
 
     eve.locator(".file").click();
+    assertThat(eve.locator("dialog .caption")).containsText("2 of 2");
     assertThat(eve.locator(".viewer")).containsText("This browser can’t open this file.");
     screenshots(eve, "unsupported-laptop");
     assertThat(eve.waitForDownload(() -> press(eve, "Download")).path())
