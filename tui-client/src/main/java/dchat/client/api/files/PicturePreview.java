@@ -84,7 +84,8 @@ final class PicturePreview {
     canvas.setRenderingHint(
         RenderingHints.KEY_INTERPOLATION, RenderingHints.VALUE_INTERPOLATION_BILINEAR);
     canvas.transform(orientation.transform(width, height));
-    canvas.drawImage(source, 0, 0, width, height, Color.WHITE, null);
+    // JPEG has no transparency. Both black and white drawings are readable on gray.
+    canvas.drawImage(source, 0, 0, width, height, new Color(0xa0a0a0), null);
     canvas.dispose();
     return result;
   }

@@ -61,12 +61,12 @@ class PicturePreviewTest {
   }
 
   @Test
-  void a_transparent_strip_becomes_white_and_keeps_one_row() throws IOException {
+  void a_transparent_strip_becomes_gray_and_keeps_one_row() throws IOException {
     BufferedImage preview =
         previewOf(encoded(new BufferedImage(5000, 1, BufferedImage.TYPE_INT_ARGB), "png"));
 
     assertThat(preview.getWidth()).isEqualTo(960);
-    assertThat(preview.getRGB(500, 0)).isEqualTo(0xffffffff);
+    assertThat(preview.getRGB(500, 0)).isEqualTo(0xffa0a0a0);
   }
 
   @Test
