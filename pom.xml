@@ -62,15 +62,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <scala.version>2.13.18</scala.version>
     <closure-compiler.version>v20261118</closure-compiler.version>
-    <google-java-format.version>1.35.0</google-java-format.version>
 
-    <!-- What the formatter does: report and fail (default), or rewrite with -Pformat. -->
-    <formatter.skip>false</formatter.skip>
-    <formatter.mode>--set-exit-if-changed</formatter.mode>
-    <formatter.dry-run>--dry-run</formatter.dry-run>
-    <!-- The formatter skips files that equal those of this Git revision, which CI has checked. If
-         there is no such revision, it skips none. -->
-    <formatter.trusted>origin/HEAD</formatter.trusted>
     <!-- A JUnit tag expression. The profiles at the end select other tests. -->
     <tests.selected>!gate &amp; !extended</tests.selected>
     <!-- Whether a test's output is shown only if it fails. -->
@@ -526,129 +518,19 @@
             </execution>
           </executions>
         </plugin>
-        <!-- The formatter parses with the JDK it runs on, so it has to run on the toolchain's JDK and
-             not inside Maven (which may be 17 and can't read record patterns): three small steps
-             instead of Spotless, which formats in Maven's own JVM. -->
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.10.0</version>
-          <executions>
-            <execution>
-              <id>fetch-formatter</id>
-              <phase>initialize</phase>
-              <goals>
-                <goal>copy</goal>
-              </goals>
-              <configuration>
-                <skip>${formatter.skip}</skip>
-                <artifactItems>
-                  <artifactItem>
-                    <groupId>com.google.googlejavaformat</groupId>
-                    <artifactId>google-java-format</artifactId>
-                    <version>${google-java-format.version}</version>
-                    <classifier>all-deps</classifier>
-                    <destFileName>formatter.jar</destFileName>
-                  </artifactItem>
-                </artifactItems>
-                <outputDirectory>${project.build.directory}/formatter</outputDirectory>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.2.0</version>
-          <executions>
-            <!-- Only files that changed since their last check are looked at: it takes seconds instead
-                 of half a minute. -->
-            <execution>
-              <id>list-sources</id>
-              <phase>initialize</phase>
-              <goals>
-                <goal>run</goal>
-              </goals>
-              <configuration>
-                <skip>${formatter.skip}</skip>
-                <target>
-                  <mkdir dir="${project.build.directory}/formatter" />
-                  <exec executable="git" dir="${project.basedir}" outputproperty="changed" resultproperty="git.result"
-                        errorproperty="git.errors" failifexecutionfails="false">
-                    <arg line="diff --name-only --relative ${formatter.trusted} -- src" />
-                  </exec>
-                  <exec executable="git" dir="${project.basedir}" outputproperty="untracked"
-                        errorproperty="git.errors" failifexecutionfails="false">
-                    <arg line="ls-files --others -- src" />
-                  </exec>
-                  <!-- An empty list would select all files. -->
-                  <condition property="candidates" value="none${line.separator}${changed}${line.separator}${untracked}" else="src/**">
-                    <equals arg1="${git.result}" arg2="0" />
-                  </condition>
-                  <echo file="${project.build.directory}/formatter/candidates.txt">${candidates}</echo>
-                  <fileset id="sources" dir="${project.basedir}" includesfile="${project.build.directory}/formatter/candidates.txt">
-                    <filename name="**/*.java" />
-                    <different targetdir="${project.build.directory}/formatter/checked" />
-                  </fileset>
-                  <pathconvert property="sources.lines" refid="sources" pathsep="${line.separator}">
-                    <!-- The formatter splits its list at spaces, which the checkout's path may contain. -->
-                    <map from="${project.basedir}${file.separator}" to="" />
-                  </pathconvert>
-                  <!-- The formatter refuses an empty list. -->
-                  <echo file="${project.build.directory}/formatter/Placeholder.java">class Placeholder {}${line.separator}</echo>
-                  <echo file="${project.build.directory}/formatter/sources.txt">target/formatter/Placeholder.java${line.separator}${sources.lines}</echo>
-                </target>
-              </configuration>
-            </execution>
-            <execution>
-              <id>remember-checked-sources</id>
-              <phase>generate-resources</phase>
-              <goals>
-                <goal>run</goal>
-              </goals>
-              <configuration>
-                <skip>${formatter.skip}</skip>
-                <target>
-                  <copy todir="${project.build.directory}/formatter/checked">
-                    <fileset dir="${project.basedir}" includesfile="${project.build.directory}/formatter/candidates.txt">
-                      <filename name="**/*.java" />
-                    </fileset>
-                  </copy>
-                </target>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.3</version>
           <executions>
-            <execution>
-              <id>check-format</id>
-              <phase>process-sources</phase>
-              <goals>
-                <goal>exec</goal>
-              </goals>
-              <configuration>
-                <skip>${formatter.skip}</skip>
-                <executable>java</executable>
-                <arguments>
-                  <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                  <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                  <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                  <argument>--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</argument>
-                  <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                  <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                  <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
-                  <argument>-XX:TieredStopAtLevel=1</argument>
-                  <argument>-XX:+UseSerialGC</argument>
-                  <argument>-jar</argument>
-                  <argument>${project.build.directory}/formatter/formatter.jar</argument>
-                  <argument>${formatter.mode}</argument>
-                  <argument>${formatter.dry-run}</argument>
-                  <argument>@${project.build.directory}/formatter/sources.txt</argument>
-                </arguments>
-              </configuration>
-            </execution>
             <!-- Puts the licences of all libraries into the jar. Fails if one is unknown. -->
             <execution>
               <id>notices</id>
@@ -713,7 +595,7 @@
             </goals>
             <configuration>
               <version>[21,)</version>
-              <!-- Else, where Maven runs on such a JDK, none is chosen, and the formatter would run on
+              <!-- Else, where Maven runs on such a JDK, none is chosen, and the bundler would run on
                    whatever java is on the path. -->
               <useJdk>Never</useJdk>
             </configuration>
@@ -753,11 +635,27 @@
     <profile>
       <!-- mvn -Pformat process-sources rewrites the sources in place. -->
       <id>format</id>
-      <properties>
-        <formatter.mode>--replace</formatter.mode>
-        <formatter.dry-run>--replace</formatter.dry-run>
-        <formatter.trusted>no-revision</formatter.trusted>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <inherited>false</inherited>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/.ci/format</executable>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- The tests that mvn verify leaves out. .ci/run narrows them with -Dtests.selected. -->

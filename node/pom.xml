@@ -214,6 +214,8 @@
             <phase>generate-resources</phase>
             <goals>
               <goal>copy</goal>
+              <!-- Sets a property with the path of Preact's jar. -->
+              <goal>properties</goal>
             </goals>
             <configuration>
               <artifactItems>
@@ -242,53 +244,6 @@
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <execution>
-            <id>prepare-bundle</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target xmlns:unless="ant:unless">
-                <condition property="bundle.current" else="false">
-                  <and>
-                    <resourcecontains resource="${bundler.directory}/result" substring="ok" />
-                    <uptodate targetfile="${bundler.directory}/bundle.js">
-                      <srcfiles dir="${project.basedir}/src" includes="build/* main/resources/dchat/web/**/*.js" />
-                      <srcfiles file="${project.basedir}/../pom.xml" />
-                    </uptodate>
-                  </and>
-                </condition>
-                <truncate file="${bundler.directory}/result" unless:true="${bundle.current}" />
-                <unzip src="${org.webjars.npm:preact:jar}" dest="${bundler.directory}">
-                  <patternset includes="**/preact/*/LICENSE **/dist/preact.module.js" />
-                  <flattenmapper />
-                </unzip>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>await-bundle</id>
-            <phase>compile</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <waitfor maxwait="5" maxwaitunit="minute" checkevery="100">
-                  <length file="${bundler.directory}/result" when="greater" length="0" />
-                </waitfor>
-                <condition property="bundle.ok">
-                  <resourcecontains resource="${bundler.directory}/result" substring="ok" />
-                </condition>
-                <fail unless="bundle.ok" message="The browser client couldn't be bundled: see above." />
-                <!-- The compiler plugin deletes, at its next run, any file that appeared here while it ran. -->
-                <copy todir="${project.build.outputDirectory}/dchat/web" granularity="0">
-                  <fileset dir="${bundler.directory}" includes="bundle.js*" />
-                </copy>
-              </target>
-            </configuration>
-          </execution>
           <!-- An image must not get a client that is older than its node. -->
           <execution>
             <id>former-client</id>
@@ -308,7 +263,6 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <!-- Runs beside the Java compiler, which leaves a core idle. -->
           <execution>
             <id>bundle</id>
             <phase>process-resources</phase>
@@ -316,7 +270,6 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <async>true</async>
               <executable>java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -325,9 +278,10 @@
                 <argument>--class-path=${bundler.directory}/closure-compiler-${closure-compiler.version}.jar</argument>
                 <argument>src/build/Bundle.java</argument>
                 <argument>src/main/resources/dchat/web</argument>
-                <argument>${bundler.directory}</argument>
-                <argument>${bundler.directory}</argument>
-                <argument>${bundler.directory}/result</argument>
+                <argument>${org.webjars.npm:preact:jar}</argument>
+                <argument>${project.build.outputDirectory}/dchat/web</argument>
+                <argument>src/build</argument>
+                <argument>../pom.xml</argument>
               </arguments>
             </configuration>
           </execution>

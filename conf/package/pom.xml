@@ -48,10 +48,6 @@
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>check-format</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
             <id>notices</id>
             <phase>none</phase>
           </execution>

@@ -27,7 +27,7 @@ final class BuildClient {
     }
     addSettings(command, "settings");
     addSettings(command, "global-settings");
-    command.addAll(List.of("-Dmaven.test.skip=true", "-Dformatter.skip=true", "package"));
+    command.addAll(List.of("-Dmaven.test.skip=true", "package"));
     System.out.println("Building the terminal client for the image");
     System.exit(new ProcessBuilder(command).inheritIO().start().waitFor());
   }

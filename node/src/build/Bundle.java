@@ -10,6 +10,8 @@ import com.google.javascript.jscomp.VariableRenamingPolicy;
 import com.google.javascript.jscomp.WarningLevel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,31 +21,39 @@ import java.util.stream.Stream;
 /**
  * Bundles the browser client's modules and Preact with Closure Compiler.
  *
- * <p>{@code java Bundle.java SOURCE_FOLDER PREACT_FOLDER OUTPUT_FOLDER RESULT_FILE}
+ * <p>{@code java Bundle.java SOURCE_FOLDER PREACT_JAR OUTPUT_FOLDER [OTHER_INPUT...]}
  *
- * <p>Maven empties the result file if a script has changed. It compiles the Java sources meanwhile,
- * and then waits for the result.
+ * <p>Does nothing if the bundle is newer than the sources and the other inputs.
  */
 final class Bundle {
   private Bundle() {}
 
   public static void main(String[] args) throws IOException {
-    if (Files.size(Path.of(args[3])) > 0) {
-      return;
+    List<Path> inputs = new ArrayList<>(Stream.of(args).map(Path::of).toList());
+    Path output = Files.createDirectories(inputs.remove(2));
+    if (hasChanged(inputs, output.resolve("bundle.js").toFile().lastModified())) {
+      try (FileSystem jar = FileSystems.newFileSystem(inputs.get(1));
+          Stream<Path> versions = Files.list(jar.getPath("META-INF/resources/webjars/preact"))) {
+        bundle(inputs.get(0), versions.findFirst().orElseThrow(), output);
+      }
     }
-    String result = "failed";
-    try {
-      bundle(Path.of(args[0]), Path.of(args[1]), Files.createDirectories(Path.of(args[2])));
-      result = "ok";
-    } finally {
-      Files.writeString(Path.of(args[3]), result);
+  }
+
+  private static boolean hasChanged(List<Path> inputs, long since) throws IOException {
+    for (Path input : inputs) {
+      try (Stream<Path> files = Files.walk(input)) {
+        if (files.anyMatch(file -> file.toFile().lastModified() >= since)) {
+          return true;
+        }
+      }
     }
+    return false;
   }
 
   private static void bundle(Path sources, Path preact, Path output) throws IOException {
     List<SourceFile> modules = modulesIn(sources);
-    modules.add(
-        SourceFile.fromCode("preact.js", Files.readString(preact.resolve("preact.module.js"))));
+    String library = Files.readString(preact.resolve("dist/preact.module.js"));
+    modules.add(SourceFile.fromCode("preact.js", library));
     var compiler = new Compiler(System.err);
     if (!compiler.compile(List.of(), modules, options()).success) {
       throw new IOException("The browser client has errors: see above.");
