@@ -60,10 +60,10 @@ public record Quotes(Map<MessageLink, Quote> byLink) {
             .toList();
   }
 
-  /** Returns the link of a forward, which has the last line to itself. */
+  /** Returns the link of a forward: its only message link, alone on the last line. */
   public static Optional<MessageLink> forwardedBy(Line line) {
     return mayLink(line)
-        ? finalLink(line.text()).filter(linksIn(line)::contains)
+        ? finalLink(line.text()).filter(link -> linksIn(line).equals(List.of(link)))
         : Optional.empty();
   }
 
