@@ -209,3 +209,10 @@ test('the reader follows a thread once an edit of a reply mentions them by name'
   const follows = (cause) => isFollowing(receive(started(), reply, edit(cause))[0], line(5));
   assert.deepEqual(['mention', 'here', undefined].map(follows), [true, false, false]);
 });
+
+test('a room that a post joins amid other events is loaded again, because they may leave it out', () => {
+  const left = after(started({ joined: false }), { type: 'open', chat: '#ops' });
+  const posting = { ...left, outbox: [{ id: 'm10', chat: '#general' }] };
+  const [model] = receive(posting, ['chat', line(10, { user: 'ann' })], ['chat', line(11, { cause: 'reply' })], JOIN);
+  assert.deepEqual(general(after(model, REJOINED)).lines, []);
+});

@@ -249,8 +249,9 @@ function arrivedInRoom(model, key, line) {
     ...(line.room && model.personal && (!model.chats[key] || chat.gone) && { added: true }),
   };
   const next = withoutKnown(withChat(model, key, change), [line]);
-  // Writing in a room joins it.
-  return model.outbox.some(({ id }) => id === line.id) && line.user === model.me?.name ? joined(next, key) : withArrival(next, key, line);
+  if (line.user !== model.me?.name || !model.outbox.some(({ id }) => id === line.id)) return withArrival(next, key, line);
+  // Writing in a room joins it. The rest of this batch may still leave it out, so the real join has to reload it.
+  return joined(isFollowed(model, chat) ? next : withChat(next, key, { joinIndex: line.index }), key);
 }
 
 /** @param {Line[]} lines @param {number} most */
