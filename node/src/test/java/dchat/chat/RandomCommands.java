@@ -77,6 +77,12 @@ final class RandomCommands {
         && a.below(8) == 0) {
       return a.flag() ? AddFile.class : AddFilePart.class;
     }
+    // Otherwise a rare kind may be missing from all logs of a run.
+    if (a.below(12) == 0) {
+      List<Class<?>> missing = new ArrayList<>(lots.stream().distinct().toList());
+      a.history.forEach(command -> missing.remove(command.getClass()));
+      return a.any(missing.stream());
+    }
     return lots.get(a.below(lots.size()));
   }
 

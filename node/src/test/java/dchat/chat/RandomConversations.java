@@ -361,7 +361,7 @@ final class RandomConversations {
             new EndImport(
                 a.by(Role.OWNER),
                 a.earlier(ImportRoom.class).id(),
-                a.rarely(List.of(a.accountId()))));
+                Optional.of(List.of(a.accountId())).filter(any -> a.flag())));
   }
 
   private ImportMessage importedMessage() {

@@ -33,7 +33,10 @@ record RandomImports(RandomCommands all, RandomChoices a) {
         1,
         ImportJoins.class,
         () -> new ImportJoins(owner(), ended(), List.of(a.accountId()), List.of(a.accountId())));
-    all.add(4, ImportMember.class, () -> new ImportMember(owner(), ended(), a.accountId()));
+    all.add(
+        4,
+        ImportMember.class,
+        () -> new ImportMember(owner(), a.flag() ? ended() : endedPrivate(), a.accountId()));
     all.add(1, ArchiveImport.class, () -> new ArchiveImport(owner(), ended()));
     all.add(
         1,
@@ -85,6 +88,15 @@ record RandomImports(RandomCommands all, RandomChoices a) {
 
   private String ended() {
     return a.earlier(EndImport.class).id();
+  }
+
+  private String endedPrivate() {
+    return a.any(
+            a.history.stream()
+                .filter(EndImport.class::isInstance)
+                .map(EndImport.class::cast)
+                .filter(end -> end.members().isPresent()))
+        .id();
   }
 
   private ImportMessage message() {

@@ -13,6 +13,7 @@ import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
 import dchat.http.HttpFixture.Reply;
 import java.util.List;
 import java.util.Optional;
@@ -197,6 +198,40 @@ class LimitedAccountsTest extends HttpTest {
     assertThat(new Person(node, "eve", "token-eve").eventsAfter(before).toString())
         .contains("people");
     assertThat(new Person(node, "ann", "token-ann").eventsAfter(before)).isEmpty();
+  }
+
+  @Test
+  void a_replay_names_no_room_that_the_account_has_lost() throws Exception {
+    done("olga", "DELETE " + LIMIT);
+    chat.createRoom("ann", "merger");
+    long id = node.chat.lastAppliedIndex();
+    done("eve", "PUT /v1/rooms/merger/read-marker {'index':%d}".formatted(id));
+    done("olga", "PUT " + LIMIT);
+    done("ann", "DELETE /v1/rooms/merger");
+    done("ann", "POST /v1/rooms/merger2/restore {'id':%d}".formatted(id));
+    chat.makePrivate("ann", "merger2");
+
+    assertThat(new Person(node, "eve", "token-eve").eventsAfter(0).toString())
+        .doesNotContain("merger");
+  }
+
+  /** A node that lags behind may not know of the limit yet. */
+  @Test
+  void the_rules_refuse_what_the_routes_refuse() {
+    var add =
+        new RoomCommand.AddToPublicRoom(
+            Origin.member(chat.session("eve"), ""), "project", chat.account("bob"));
+
+    assertThat(CommandCodec.decodeResult(node.apply(add.encoded())))
+        .isEqualTo(new Rejected(Reason.LIMITED_ACCOUNT));
+  }
+
+  @Test
+  void a_display_name_does_not_confirm_a_stranger() {
+    done("eve", "PUT /v1/accounts/me/display-name {'displayName':'Bob'}");
+
+    assertThat(done("eve", "GET /v1/people").findValues("mistakable")).isEmpty();
+    assertThat(done("ann", "GET /v1/people").findValues("mistakable")).hasSize(1);
   }
 
   @Test

@@ -89,7 +89,6 @@ public record CodeTables(Statements sql) {
   /** Deletes the codes that had expired at this time. */
   public void deleteExpired(long millis) throws SQLException {
     sql.update("DELETE FROM chat_invitation WHERE expires_at <= ?", millis);
-
     sql.update("DELETE FROM chat_reset WHERE expires_at <= ?", millis);
   }
 }

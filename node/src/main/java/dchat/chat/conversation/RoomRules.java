@@ -280,7 +280,6 @@ public class RoomRules {
     if (command.owner().filter(batch.moderation()::isDeactivated).isPresent()) {
       return new Rejected(Reason.ACCOUNT_DEACTIVATED);
     }
-
     if (reveals && visibility.revealable(actor, found).isEmpty()
         || hides && (room.name().equals(Room.GENERAL) || hasSecrets(room))) {
       // Don't show what was written for the members of a private room to others.

@@ -29,6 +29,10 @@ import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/bots}: accounts for programs, which nobody has to register and sign in. */
 public final class BotEndpoint extends Endpoint {
+  static final Problem NO_OWNER_YET =
+      Problem.of(
+          ProblemType.LAST_OWNER, "Register your own account first: the first one owns the chat.");
+
   private final Passwords passwords;
   private final Tokens tokens = new Tokens();
 
@@ -89,10 +93,7 @@ public final class BotEndpoint extends Endpoint {
         reason -> refusal(reason, name).response());
   }
 
-  static Problem refusal(ChatResult.Reason reason, String name) {
-    return reason == ChatResult.Reason.LAST_OWNER
-        ? Problem.of(
-            ProblemType.LAST_OWNER, "Register your own account first: the first one owns the chat.")
-        : Rejections.of(reason, name);
+  private static Problem refusal(ChatResult.Reason reason, String name) {
+    return reason == ChatResult.Reason.LAST_OWNER ? NO_OWNER_YET : Rejections.of(reason, name);
   }
 }

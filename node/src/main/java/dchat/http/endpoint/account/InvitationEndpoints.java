@@ -18,6 +18,7 @@ import dchat.chat.moderation.ModerationHistory;
 import dchat.chat.moderation.ModerationHistory.Invitation;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
+import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.endpoint.Periods;
@@ -78,7 +79,6 @@ public final class InvitationEndpoints extends Endpoint {
           invitation.rooms().stream()
               .flatMap(id -> services.chat().get().room(id).stream())
               .toList();
-
       ObjectNode json =
           list.addObject()
               .put("code", invitation.code())
@@ -170,12 +170,15 @@ public final class InvitationEndpoints extends Endpoint {
   }
 
   private static Problem refusal(ChatResult.Reason reason) {
+    if (reason == ChatResult.Reason.LAST_OWNER) {
+      return BotEndpoint.NO_OWNER_YET;
+    }
     return reason == ChatResult.Reason.REGISTRATION_CLOSED
         ? Problem.of(
             ProblemType.REGISTRATION_CLOSED,
             "Registration is closed, so nobody could use the invitation. An owner can allow"
                 + " invitations: dchat policy set registration=invite")
-        : BotEndpoint.refusal(reason, "with this name");
+        : Rejections.of(reason, "with this name");
   }
 
   private HttpResponse revoke(Request request, Authority by, String code) {
