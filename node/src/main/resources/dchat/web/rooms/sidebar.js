@@ -126,12 +126,11 @@ function UnreadTools({ model, actions }) {
   // People press an icon to find out what it does.
   const markAllRead = () => actions.markAllRead({ alwaysAsk: true });
   const disabled = !nextUnread(model) && !model.unreadThreads.length;
+  const next = { title: 'Next unread (Alt Shift ↓)', 'aria-label': 'Next unread', disabled };
   return [
-    model.personal && [
-      iconButton('read', 'Mark all read', markAllRead, { title: 'Mark all read (Shift Esc)' }),
-      iconButton('skip', 'Next unread', () => actions.nextUnread(), { title: 'Next unread (Alt Shift ↓)', disabled }),
-    ],
+    model.personal && iconButton('read', 'Mark all read', markAllRead, { title: 'Mark all read (Shift Esc)' }),
     iconButton('filter', 'Show unread only', () => fold(actions, hides ? [] : FOLDABLE), { 'aria-pressed': hides }),
+    model.personal && h('button', { class: 'quiet', ...next, onClick: () => actions.nextUnread() }, 'Next'),
   ];
 }
 
