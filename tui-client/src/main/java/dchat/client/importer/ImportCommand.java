@@ -216,6 +216,9 @@ public final class ImportCommand implements Callable<Integer> {
     var memberships = new ImportMembers(requests, people.accounts(), guests);
     var planner = new ImportPlanner(requests, files, counts, memberships, Set.copyOf(keptReaders));
     List<ImportTarget> targets = plan(spool, planner, since);
+    refuse(
+        "these guests have full accounts; run 'dchat account limit' or add --unlimited for: ",
+        guests.undecided(targets));
     List<ImportTarget> directs = planDirects(spool, planner, oldest);
     new ImportPlan(out).print(export.chat(), spool, people, targets, files);
     counts.printPlan(out);
@@ -226,7 +229,7 @@ public final class ImportCommand implements Callable<Integer> {
     warnOfOldMessages(
         tooOld, spool.directs().stream().mapToLong(each -> each.sizeBefore(oldest)).sum());
     ImportPeople.printWaiting(out, people);
-    guests.printPlan();
+    guests.printPlan(targets);
     if (dryRun) {
       out.println("\nNothing was changed.");
       return ExitCode.OK;
@@ -238,7 +241,7 @@ public final class ImportCommand implements Callable<Integer> {
     if (!agrees()) {
       return ExitCode.FAILED;
     }
-    guests.limit();
+    guests.limit(targets);
     new ImportPeople(requests).remember(people);
     var importer = new Importer(spec, requests, files, counts, memberships);
     importer.take(all, keeps);

@@ -5,11 +5,10 @@ import dchat.client.api.accounts.AccountCalls.Account;
 import dchat.client.api.accounts.LimitCalls;
 import dchat.client.importer.exports.People;
 import dchat.client.importer.exports.Room;
-import dchat.client.text.Formats;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Limits the accounts of the other chat's guests, so that public channels can stay public. */
 final class ImportGuests {
@@ -60,43 +59,81 @@ final class ImportGuests {
     return toLimit.get();
   }
 
-  void printPlan() {
-    if (!toLimit().isEmpty()) {
-      out.printf(
-          "%nThese guests get limited accounts, and lose all public rooms but their channels:"
-              + " %s%nTo exempt one, add --unlimited=ACCOUNT.%n",
-          String.join(", ", toLimit()));
-    }
-    List<String> unconfirmed = new ArrayList<>(people.guestMatches());
-    unconfirmed.removeAll(people.guestAccounts());
-    if (!unconfirmed.isEmpty()) {
-      out.printf(
-          "%nGuests who registered after the first import get their channels when you add"
-              + " --confirm=%s%n",
-          String.join(",", unconfirmed));
-    }
+  /**
+   * Returns those whom a repeated import won't limit unasked: an owner may have lifted the limit.
+   */
+  List<String> undecided(List<ImportTarget> targets) {
+    return targets.stream().anyMatch(ImportGuests::exists)
+        ? toLimit().stream().filter(name -> !people.decisions().containsValue(name)).toList()
+        : List.of();
   }
 
-  /** Has to succeed before any room appears. */
-  void limit() {
-    toLimit()
-        .forEach(name -> requests.done(requests.send(LimitCalls.limit(name, Optional.empty()))));
+  private static boolean exists(ImportTarget target) {
+    return target.state() == ImportTarget.State.VISIBLE;
   }
 
-  /** Adds guests to a public room. A repeated import doesn't bring back those who were removed. */
-  void admit(ImportTarget target) {
-    Room room = target.contents().room();
-    if (room.members().isPresent()) {
-      return;
-    }
+  void printPlan(List<ImportTarget> targets) {
+    print(
+        "These guests get limited accounts: %s%nThey keep only the public rooms for their channels."
+            + " Their bots and webhooks stop, and their private rooms get other owners. To exempt"
+            + " one, add --unlimited=ACCOUNT.",
+        toLimit().stream());
+    print(
+        "These guests registered after the first import: %s%nUnless they are limited, they can read"
+            + " every public room. Name them with --confirm to limit them and give them their"
+            + " channels.",
+        people.guestMatches().stream()
+            .filter(name -> !people.guestAccounts().contains(name) && !unlimited.contains(name)));
     for (String name : people.guestAccounts()) {
-      boolean isNew =
-          target.state() != ImportTarget.State.VISIBLE || people.decisions().containsValue(name);
-      if (room.joined().orElse(List.of()).contains(name)
-          && (toLimit().contains(name) || isNew && alreadyLimited.contains(name))) {
-        add(name, presentName(target));
+      if (alreadyLimited.contains(name) && !isNew(name)) {
+        List<String> rooms = roomsOf(name);
+        print(
+            name + " isn't in these rooms of an earlier import, and won't be added: %s",
+            targets.stream()
+                .filter(target -> exists(target) && guestsOf(target).anyMatch(name::equals))
+                .map(ImportTarget::name)
+                .filter(room -> !rooms.contains(room)));
       }
     }
+  }
+
+  private void print(String format, Stream<String> names) {
+    names
+        .reduce((all, next) -> all + ", " + next)
+        .ifPresent(all -> out.printf("%n" + format + "%n", all));
+  }
+
+  /** Has to succeed before any room appears, and before the confirmations are stored. */
+  void limit(List<ImportTarget> targets) {
+    toLimit()
+        .forEach(name -> requests.done(requests.send(LimitCalls.limit(name, Optional.empty()))));
+    for (ImportTarget target : targets) {
+      guestsOf(target)
+          .filter(name -> exists(target) && isNew(name))
+          .forEach(name -> add(name, target.name()));
+    }
+  }
+
+  private boolean isNew(String name) {
+    return toLimit().contains(name) || people.decisions().containsValue(name);
+  }
+
+  /** Adds guests to a new room. A repeated import doesn't bring back those who were removed. */
+  void admit(ImportTarget target) {
+    if (!exists(target) && guestsOf(target).findAny().isPresent()) {
+      String room = presentName(target);
+      guestsOf(target).forEach(name -> add(name, room));
+    }
+  }
+
+  /** Returns the limited accounts that were in a public room's channel. */
+  private Stream<String> guestsOf(ImportTarget target) {
+    Room room = target.contents().room();
+    return room.joined().filter(all -> room.members().isEmpty()).orElse(List.of()).stream()
+        .filter(
+            name ->
+                toLimit().contains(name)
+                    || alreadyLimited.contains(name) && people.guestAccounts().contains(name));
   }
 
   /** Another room may have taken the planned name. */
@@ -110,12 +147,18 @@ final class ImportGuests {
         .asText();
   }
 
+  private List<String> roomsOf(String name) {
+    return requests.done(requests.send(LimitCalls.get(name))).rooms();
+  }
+
   private void add(String name, String room) {
-    List<String> rooms = requests.done(requests.send(LimitCalls.get(name))).rooms();
-    if (!rooms.contains(room)
-        && requests.send(LimitCalls.limit(name, Optional.of(Formats.join(rooms, List.of(room)))))
-            instanceof Outcome.Failed<?> failed) {
-      out.printf("%nCouldn't add %s to #%s: %s%n", name, room, failed.detail());
+    List<String> rooms = Stream.concat(roomsOf(name).stream(), Stream.of(room)).distinct().toList();
+    Outcome<?> outcome = requests.send(LimitCalls.limit(name, Optional.of(rooms)));
+    // The room may be private by now, or the guest banned from it.
+    if (outcome instanceof Outcome.Rejected<?> refusal) {
+      out.printf("%nCouldn't add %s to #%s: %s%n", name, room, refusal.detail());
+    } else {
+      requests.done(outcome);
     }
   }
 }

@@ -10,6 +10,7 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.cli.Main;
+import dchat.client.cli.common.ExitCode;
 import dchat.client.demo.DemoCluster;
 import dchat.client.fake.Cli;
 import dchat.client.fake.RealNodes;
@@ -295,13 +296,18 @@ class ImportIT {
     assertThat(runAsAdministrator("--dry-run", List.of("--unlimited=gil", export.toString())))
         .doesNotContain("private", "limited accounts");
 
-    assertThat(runAsAdministrator("--yes", options)).contains("but their channels: gil");
+    assertThat(runAsAdministrator("--yes", options)).contains("limited accounts: gil");
     assertThat(get(GUEST, "/v1/rooms").findValuesAsText("name")).contains("inner", "outer");
     assertThat(get("gil", "/v1/rooms").findValuesAsText("name")).containsExactly("outer");
 
     administer("/v1/accounts/gil/limited", "{\"rooms\":[]}");
-    runAsAdministrator("--yes", options);
+    assertThat(runAsAdministrator("--yes", options)).contains("won't be added: outer");
     assertThat(get("gil", "/v1/rooms").path("rooms")).isEmpty();
+
+    administer("DELETE", "/v1/accounts/gil/limited", "");
+    assertThat(runAsAdministrator("--yes", options, ExitCode.USAGE))
+        .contains("--unlimited for: gil");
+    assertThat(get("gil", "/v1/accounts/me").has("limited")).isFalse();
     sessions.remove("gil");
   }
 
@@ -344,13 +350,17 @@ class ImportIT {
   }
 
   private String runAsAdministrator(String mode, List<String> options) {
+    return runAsAdministrator(mode, options, ExitCode.OK);
+  }
+
+  private String runAsAdministrator(String mode, List<String> options, int expected) {
     List<String> command = new ArrayList<>(List.of("import", mode, "--node", node()));
     command.addAll(List.of("--admin-token-file", adminToken.toString()));
     command.addAll(options);
     var output = new StringWriter();
     int code =
         Main.run(new PrintWriter(output), new PrintWriter(output), command.toArray(String[]::new));
-    assertThat(code).as("%s", output).isZero();
+    assertThat(code).as("%s", output).isEqualTo(expected);
     return output.toString();
   }
 

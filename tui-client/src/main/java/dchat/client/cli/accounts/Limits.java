@@ -22,7 +22,7 @@ final class Limits {
       name = "limit",
       description = {
         "Let a member or a bot see only the rooms it is added to. For owners.",
-        "It keeps its private rooms and direct messages. Its bots and webhooks stop."
+        "It stays in its private rooms, but no longer owns them. Its bots and webhooks stop."
       },
       footer = {"", "Example:", "  dchat account limit gus --rooms design,launch"})
   static final class Limit implements Callable<Integer> {
