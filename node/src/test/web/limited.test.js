@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { PEOPLE, POLICY } from './accounts/directory.js';
 import { nameTag, nameWithAccount } from './accounts/faces.js';
 import { externalWords } from './accounts/limited.js';
-import { openPolicyWarning } from './admin/limits.js';
+import { RoomChoice, openPolicyWarning } from './admin/limits.js';
 import { offerFor } from './composer/offers.js';
 import { run } from './composer/slash.js';
 import { copyOf } from './offline/copy.js';
@@ -64,6 +64,13 @@ test('a limited account leaves a public room only after a question', () => {
   run({ name: 'leave', what: '' }, model, { dialog: (one) => void dialogs.push(one.kind) });
   assert.deepEqual(dialogs, ['leave-room']);
   assert.doesNotMatch(JSON.stringify(update(model, { type: 'close', chat: '#ops' })[1]), /members/);
+});
+
+test('the filter keeps chosen rooms in the form, and private ones are marked', () => {
+  const model = limitedTo(OPS, { name: 'pay', topic: '', private: true }, { name: 'pets', topic: '' });
+  const choice = new RoomChoice({ model, chosen: ['ops'] });
+  choice.state.filter = 'pay';
+  assert.equal(wordsIn(choice.render()), 'Rooms #pay private #ops includes everybody Chosen: #ops');
 });
 
 test('the administration warns unless both ways in are closed', () => {

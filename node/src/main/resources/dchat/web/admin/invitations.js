@@ -3,20 +3,20 @@
  * Creating, listing and revoking invitations.
  *
  * @import { Props, Secret } from './parts.js'
- * @typedef {{code: string, link?: string, by: string, uses: number, expiresAt: string, limited?: boolean, rooms?: string[]}} Invitation
+ * @typedef {{code: string, link?: string, by: string, uses: number, expiresAt: string, limited?: boolean, rooms?: string[], warning?: string}} Invitation
  */
 
 import { h } from '../preact.js';
 import { shownName } from '../accounts/directory.js';
 import { adminApi } from '../api/admin-calls.js';
 import { api } from '../api/calls.js';
+import { localOutcome } from '../api/client.js';
 import { choice, field } from '../page/forms.js';
 import { submitTo } from '../page/input.js';
 import { count } from '../rooms/questions.js';
-import { roomsLike } from '../rooms/directory-dialog.js';
 import { roomKey } from '../state/conversation.js';
 import { changeButton, changeForm, changing, problemOf } from './changes.js';
-import { chosenRooms, openPolicyWarning, roomChoice } from './limits.js';
+import { RoomChoice, chosenRooms, openPolicyWarning } from './limits.js';
 import { dayAndTime, list, loaded, note, opener, paged, row, section } from './parts.js';
 
 const PERIODS = [
@@ -44,7 +44,7 @@ const validity = ({ uses, expiresAt, limited, rooms = [] }, now) =>
 /** @param {Invitation} invitation @param {number} now @returns {Secret} */
 const secretOf = (invitation, now) => ({
   title: 'Send this link',
-  words: `It works for ${validity(invitation, now)}.`,
+  words: `It works for ${validity(invitation, now)}. ${invitation.warning ?? ''}`.trim(),
   values: [{ label: 'Link', value: invitation.link ?? `${location.origin}/#invite=${invitation.code}` }],
 });
 
@@ -67,14 +67,14 @@ export const INVITATION_DIALOGS = {
       {
         title: 'Invite external people',
         done: 'Create a link',
-        work: (send, given) => invite(props, send, given, { limited: true, rooms: chosenRooms(given) }),
+        work: async (send, given, rooms = chosenRooms(given)) =>
+          rooms.length
+            ? invite(props, send, given, { limited: true, rooms })
+            : localOutcome(400, { detail: 'Choose at least one room.' }),
       },
       note('They get limited accounts, and see only these rooms, with their members and earlier messages.'),
       openPolicyWarning(props),
-      roomChoice(
-        'Rooms (at least one)',
-        roomsLike(props.model, '').map(({ name }) => name),
-      ),
+      h(RoomChoice, { model: props.model }),
       termFields(),
     ),
 };
