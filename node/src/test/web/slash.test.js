@@ -112,7 +112,7 @@ test('/invite adds people to a room, and /status shows how it was read', () => {
   const actions = new Proxy({}, { get: (_, name) => (...given) => void done.push([name, ...given]) });
   const open = opened({ me: MEMBER });
   const closed = { ...open, chats: { '#general': { ...open.chats['#general'], private: true } } };
-  assert.match(run(parse('/invite @ravi'), open, actions), /Everyone is in #general/);
+  assert.match(run(parse('/invite @ravi'), open, actions), /All full members are in #general/);
   assert.equal(run(parse('/invite tom'), open, actions, { chat: '#ops' }), '');
   assert.equal(run(parse('/members'), open, actions, { chat: '#ops' }), '');
   for (const text of ['/invite @ravi, bob', '/invite', '/status 2h at the dentist', '/status 2 days off']) assert.equal(run(parse(text), closed, actions), '');

@@ -66,7 +66,7 @@ export function shownName(model, name, member = true) {
 /** Returns what a conversation is called on the screen. @param {Model} model @param {import('../state/conversation.js').Conversation} chat */
 export function titleOf(model, chat) {
   if (chat.kind === 'room') return chat.key;
-  return chat.people.map((name) => shownName(model, name)).join(', ') + (isNotes(chat, model.me?.name) ? ' (you)' : '');
+  return chat.people.map((name) => shownName(model, name) + (personOf(model, name)?.limited && name !== model.me?.name ? ' (external)' : '')).join(', ') + (isNotes(chat, model.me?.name) ? ' (you)' : '');
 }
 
 /** Returns the accounts that this page has met, the likeliest partners first. @param {Model} model */

@@ -13,7 +13,7 @@ export const faceOf = (model, name, member, actions, large) =>
   h(Face, { name, initials: initialsOf((member && personOf(model, name)?.displayName) || name), file: member ? pictureOf(model, name) : undefined, actions, large });
 
 /** @param {Model} model @param {string} name */
-const externalTag = (model, name) => isLimited(model, name) && [' ', h('small', { class: 'external' }, 'external')];
+const externalTag = (model, name) => isLimited(model, name) && name !== model.me?.name && [' ', h('small', { class: 'external' }, 'external')];
 
 /** The name of a person as others see it. The account is in the tooltip. @param {Model} model @param {string} name @param {boolean} [member] */
 export const nameTag = (model, name, member = true) =>

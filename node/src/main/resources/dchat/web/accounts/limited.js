@@ -24,16 +24,19 @@ export function homeOf({ chats, me, started, copiedAt }, left = '') {
   return (usable.find(({ kind }) => kind === 'room') ?? usable[0])?.key ?? directKey(me.name);
 }
 
+/** Returns the other active limited accounts in a conversation. @param {Model} model @param {Chat} chat */
+export const externalsIn = (model, chat) =>
+  everybody(model)
+    .filter(({ name, limited, deactivated }) => limited && !deactivated && name !== model.me?.name)
+    .filter(({ name, conversationIds }) =>
+      chat.kind === 'room' ? conversationIds?.includes(chat.conversationId ?? -1) : chat.people.includes(name),
+    );
+
 /** Returns the note above the input, or an empty string. @param {Model} model @param {Chat} chat */
 export function externalWords(model, chat) {
   const hasRoom = Object.values(model.chats).some(({ kind, gone }) => kind === 'room' && !gone);
   if (model.started && isLimited(model) && !hasRoom) return 'You aren’t in any room. Ask your contact here to add you.';
-  const names = everybody(model)
-    .filter(({ name, limited, deactivated }) => limited && !deactivated && name !== model.me?.name)
-    .filter(({ name, conversationIds }) =>
-      chat.kind === 'room' ? conversationIds?.includes(chat.conversationId ?? -1) : chat.people.includes(name),
-    )
-    .map(({ name }) => shownName(model, name));
+  const names = externalsIn(model, chat).map(({ name }) => shownName(model, name));
   if (!names.length || chat.gone) return '';
   const others = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
   return `External ${names.length > 1 ? 'members' : 'member'} here: ${names.slice(0, MAX_NAMES).join(', ')}${others}`;

@@ -54,14 +54,14 @@ function whyNot(verb, model, chat) {
 /** @type {Command['run']} */
 function invite(typed, model, actions, chat) {
   const names = typed.split(/[\s,]+/).filter(Boolean).map((name) => name.replace(/^@/, ''));
-  if (chat.private || (chat.kind === 'room' && chat.key !== GENERAL)) {
+  if (chat.private || (chat.kind === 'room' && (chat.key !== GENERAL || names.some((name) => isLimited(model, name))))) {
     if (!model.me?.token) return 'Adding people needs an account.';
     const wrong = names.find((name) => !isName(name));
     if (wrong !== undefined) return `${wrong} isn’t the name of an account.`;
     return names.length ? void actions.addPeople(chat.name, names) : actions.dialog({ kind: 'add-people', room: chat.name });
   }
   if (!names.length) return isModerator(model) ? actions.set({ admin: 'admin/invitations' }) : 'Only moderators can invite people to the chat.';
-  return chat.kind === 'room' ? `Everyone is in ${GENERAL}.` : 'The people in a direct conversation never change. Start another one with /dm.';
+  return chat.kind === 'room' ? `All full members are in ${GENERAL}.` : 'The people in a direct conversation never change. Start another one with /dm.';
 }
 
 /** @type {Command['run']} */
@@ -170,7 +170,7 @@ export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
 export function run({ name, what }, model, actions, pane = model.panes[MAIN]) {
   const command = COMMANDS.find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as text, begin with two slashes.`;
-  if (!commandsFor(model).includes(command)) return `External accounts can’t use /${name}.`;
+  if (!commandsFor(model).includes(command)) return `Limited accounts can’t use /${name}.`;
   if (actions.thread && command.names[0] === 'leave' && !what) return 'Write /unfollow to leave this thread, or press Esc to close it.';
   if (what && !command.what) return `Write /${name} without “${what}”.`;
   if (command.what && !command.what.startsWith('[') && !what) return `Something is missing: ${usageOf(command)}`;

@@ -1,7 +1,9 @@
 // @ts-check
 /** Forwards a message as a link, which shows it only to those who can read the original, or as a copy of its text. */
 
-import { PEOPLE, shownName, titleOf } from '../accounts/directory.js';
+import { shownName, titleOf } from '../accounts/directory.js';
+import { externalsIn } from '../accounts/limited.js';
+import { Externals } from '../composer/notes.js';
 import { obstacle } from '../composer/writing.js';
 import { field, form } from '../page/forms.js';
 import { Switcher } from '../page/switcher.js';
@@ -25,16 +27,7 @@ function quotedCopy({ text, user, member }, model) {
 }
 
 /** Whether a recipient's account is limited to other rooms. @param {Model} model @param {Chat} from @param {Chat} to */
-function hasOutsider(model, from, to) {
-  /** @type {{name: string, limited?: boolean, conversationIds?: unknown[]}[]} */
-  const people = model.data[PEOPLE]?.people ?? [];
-  return people.some(
-    ({ name, limited, conversationIds: rooms = [] }) =>
-      limited &&
-      !rooms.includes(from.conversationId) &&
-      (to.kind === 'direct' ? to.people.includes(name) : rooms.includes(to.conversationId)),
-  );
-}
+const hasOutsider = (model, from, to) => externalsIn(model, to).some((one) => !externalsIn(model, from).includes(one));
 
 /** @param {string} value @param {string} label @param {string} effect */
 const option = (value, label, effect) =>
@@ -87,6 +80,7 @@ export const FORWARD_DIALOGS = {
       { title: `Forward to ${titleOf(model, to)}`, done: 'Forward', submit, problem },
       h('blockquote', { dir: 'auto' }, oneLine(line.text)),
       mayBeHidden && choice,
+      h(Externals, { model, chat: to }),
       field('Comment (optional)', { name: 'comment', required: false, autocomplete: 'off', autofocus: true }),
     );
   },

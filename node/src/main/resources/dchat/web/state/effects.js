@@ -146,10 +146,11 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       readingNames = setTimeout(async () => {
         readingNames = 0;
         const askedAt = (namesAt = Date.now());
+        const { cursor } = model();
         // An outdated list would hide that somebody external is in a room.
         const answer = await readPage(api.people());
         if (!answer || askedAt !== namesAt) return;
-        if (answer.passing && model().link.phase !== 'offline') setTimeout(commands.people, NAMES_PAUSE);
+        if ((answer.passing || (answer.applied || cursor) < cursor) && model().link.phase !== 'offline') setTimeout(commands.people, NAMES_PAUSE);
         const latest = answer.ok ? answer.data : model().data[PEOPLE] && { ...model().data[PEOPLE], outdated: answer.reason };
         if (latest) set({ data: { ...model().data, [PEOPLE]: latest } });
       }, pause);

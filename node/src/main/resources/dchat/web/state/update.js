@@ -15,7 +15,7 @@ import { PREFERENCES, withLocalSaved, withoutLocal } from '../rooms/preferences.
 import { roomFound, roomMissing } from '../rooms/archiving.js';
 import { QUOTES } from '../messages/quotes.js';
 import { withOpened } from '../threads/threads.js';
-import { homeOf } from '../accounts/limited.js';
+import { homeOf, isLimited } from '../accounts/limited.js';
 
 /**
  * @typedef {import('./model.js').Model} Model
@@ -159,7 +159,7 @@ const HANDLERS = {
   'page-failed'(model, { chat, gone, reason, since }) {
     const wanted = conversationOf(chat);
     if (gone && !eventsAfter(model, since, wanted.name)) return reloaded(model, chat);
-    if (gone) return lost(model, chat, isGroup(wanted) ? reason : missingWords(wanted));
+    if (gone) return lost(model, chat, isGroup(wanted) ? reason : missingWords(model, wanted));
     return model.chats[chat] ? withChat(model, chat, { loading: false }) : model;
   },
 
@@ -200,8 +200,11 @@ const HANDLERS = {
   },
 };
 
-/** @param {import('./conversation.js').Conversation} conversation */
-const missingWords = ({ kind, key, name }) => (kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`);
+/** @param {Model} model @param {import('./conversation.js').Conversation} conversation */
+function missingWords(model, { kind, key, name }) {
+  if (isLimited(model)) return kind === 'room' ? `You aren’t in a room ${key}.` : 'You can only write to people in your rooms.';
+  return kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`;
+}
 
 /** Shows a conversation in a pane, which may be a new one: its first unread message, its end, or a given message. @param {Model} model @param {any} message @returns {Result} */
 function shown(model, { pane, chat, panel = model.panel, line = null, admin = null, back = false }) {

@@ -78,7 +78,7 @@ public final class AccountText {
           case "moderator" -> "you are a moderator: use /reports, /mute, /kick and /ban";
           default ->
               me.limited()
-                  ? "your account is external: you see the rooms that you were added to"
+                  ? "your account is limited: you see the rooms that you were added to"
                   : "you can send direct messages now, and create your own rooms";
         });
   }

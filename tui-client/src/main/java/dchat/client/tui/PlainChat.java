@@ -252,6 +252,7 @@ public final class PlainChat {
     output.printUnread(model);
     failed |= output.printNotes(model) && isPipe();
     output.printHealth(model);
+    output.printExternals(model);
     printQuestion(effects);
     out.flush();
   }

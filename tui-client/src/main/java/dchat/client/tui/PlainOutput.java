@@ -52,6 +52,7 @@ final class PlainOutput {
   private final Set<Line> printedNotes = Collections.newSetFromMap(new IdentityHashMap<>());
   private final SequencedSet<Long> printedLines = new LinkedHashSet<>();
   private final SequencedSet<Long> printedInThread = new LinkedHashSet<>();
+  private String externals = "";
   private Link.Health health = Link.Health.CONNECTING;
   private OptionalLong lastChosen = OptionalLong.empty();
   private boolean announcesUnread;
@@ -257,6 +258,21 @@ final class PlainOutput {
       }
     }
     return hasError;
+  }
+
+  /** Names the external people when their conversation is opened, and when they change. */
+  void printExternals(Model model) {
+    String now =
+        model.externals().isEmpty()
+            ? ""
+            : "-- ["
+                + model.chat().current().label()
+                + "] external: "
+                + String.join(", ", model.externals());
+    if (!now.isEmpty() && !now.equals(externals)) {
+      out.println(now);
+    }
+    externals = now;
   }
 
   void printHealth(Model model) {

@@ -23,7 +23,8 @@ public record Attention(
     Set<Long> checked,
     Set<ConversationId> unknown,
     Refresh refresh,
-    UnreadThreads threads) {
+    UnreadThreads threads,
+    PeopleRead people) {
   static final Attention NONE =
       new Attention(
           false,
@@ -33,7 +34,8 @@ public record Attention(
           Set.of(),
           Set.of(),
           Refresh.IDLE,
-          UnreadThreads.NONE);
+          UnreadThreads.NONE,
+          new PeopleRead(0, false));
 
   /**
    * The state of asking for the counts again.
@@ -49,6 +51,9 @@ public record Attention(
     }
   }
 
+  /** The latest request for the list of people. */
+  public record PeopleRead(int number, boolean hasFailed) {}
+
   /** Returns the end of the pause, while it lasts. */
   public Optional<Instant> pause(Instant now) {
     return pausedUntil.filter(now::isBefore);
@@ -63,26 +68,37 @@ public record Attention(
         Set.of(),
         unknown,
         refresh,
-        unread.map(UnreadThreads::of).orElse(UnreadThreads.NONE));
+        unread.map(UnreadThreads::of).orElse(UnreadThreads.NONE),
+        people);
   }
 
   public Attention visited(Set<ConversationId> next) {
-    return new Attention(kept, pausedUntil, quietHours, next, checked, unknown, refresh, threads);
+    return new Attention(
+        kept, pausedUntil, quietHours, next, checked, unknown, refresh, threads, people);
   }
 
   public Attention checked(Set<Long> next) {
-    return new Attention(kept, pausedUntil, quietHours, visited, next, unknown, refresh, threads);
+    return new Attention(
+        kept, pausedUntil, quietHours, visited, next, unknown, refresh, threads, people);
   }
 
   public Attention unknown(Set<ConversationId> next) {
-    return new Attention(kept, pausedUntil, quietHours, visited, checked, next, refresh, threads);
+    return new Attention(
+        kept, pausedUntil, quietHours, visited, checked, next, refresh, threads, people);
   }
 
   public Attention refresh(Refresh next) {
-    return new Attention(kept, pausedUntil, quietHours, visited, checked, unknown, next, threads);
+    return new Attention(
+        kept, pausedUntil, quietHours, visited, checked, unknown, next, threads, people);
   }
 
   public Attention threads(UnreadThreads next) {
-    return new Attention(kept, pausedUntil, quietHours, visited, checked, unknown, refresh, next);
+    return new Attention(
+        kept, pausedUntil, quietHours, visited, checked, unknown, refresh, next, people);
+  }
+
+  public Attention people(PeopleRead next) {
+    return new Attention(
+        kept, pausedUntil, quietHours, visited, checked, unknown, refresh, threads, next);
   }
 }

@@ -88,6 +88,11 @@ public record Chat(
     return similar.stream().filter(id -> similar.size() == 1 || id.key().equals(typed)).findFirst();
   }
 
+  /** Returns whether a conversation is direct, a private room, or unknown. */
+  public boolean isPrivate(ConversationId id) {
+    return id.isDirect() || !has(id) || room(id).isPrivate();
+  }
+
   public boolean has(ConversationId room) {
     return conversations.get(room).isPresent();
   }

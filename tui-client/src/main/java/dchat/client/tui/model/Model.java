@@ -319,6 +319,10 @@ public record Model(
 
   /** Returns the other limited accounts in the open conversation. */
   public List<String> externals() {
-    return chat().displayNames().externals(chat().currentRoom(), me());
+    return externals(chat().current());
+  }
+
+  public List<String> externals(ConversationId id) {
+    return chat().displayNames().externals(chat().withRoom(id).room(id), me());
   }
 }

@@ -76,6 +76,7 @@ public sealed interface Request<T> {
     public Outcome<Answer> send(ClusterClient client) {
       return client
           .library()
+          .current()
           .profiles()
           .map(
               all ->

@@ -1,7 +1,6 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
-import java.util.Optional;
 
 /** What the list shows. */
 public sealed interface Source {
@@ -15,10 +14,9 @@ public sealed interface Source {
   /**
    * The rooms and people to which a message of the open conversation can be forwarded.
    *
-   * @param privateSource the conversation of the message, unless everybody can read it
+   * @param from the conversation of the message
    */
-  record Forward(Line line, String comment, Optional<ConversationId> privateSource)
-      implements Source {}
+  record Forward(Line line, String comment, ConversationId from) implements Source {}
 
   /** Mentions and replies, newest first. */
   record Activity(boolean onlyUnread) implements Source {}

@@ -43,12 +43,8 @@ final class Forwarding {
 
   /** Asks where to forward a message, or its original if it is a forward itself. */
   static Model offer(Model model, Line line, String comment) {
-    Chat chat = model.chat();
     Quotes.Original original = original(model, line);
-    Optional<ConversationId> privateSource =
-        Optional.of(original.conversation())
-            .filter(id -> id.isDirect() || !chat.has(id) || chat.room(id).isPrivate());
-    Source what = new Source.Forward(original.line(), comment, privateSource);
+    Source what = new Source.Forward(original.line(), comment, original.conversation());
     return Lists.show(model, Mode.Choosing.of(what, Loaded.NONE));
   }
 
@@ -74,14 +70,8 @@ final class Forwarding {
     String me = model.me().orElse("");
     var comment = new Command.Say(id, me, to, what.comment()).to(to, model.chat().permanentId(to));
     Line line = what.line();
-    boolean hasExternals =
-        !model
-            .chat()
-            .displayNames()
-            .externals(model.chat().withRoom(to).room(to), model.me())
-            .isEmpty();
     boolean offersCopy =
-        what.privateSource().map(from -> !from.equals(to)).orElse(hasExternals)
+        mayBeHidden(model, what.from(), to)
             && !to.equals(ConversationId.direct(me))
             && !SharedFile.isOnlyNames(line.text(), line.details().files());
     String warning =
@@ -91,6 +81,12 @@ final class Forwarding {
     return offersCopy
         ? Step.of(Prompts.ask(model.warning(warning), new Question.Copy(line, comment)))
         : link(model, line, comment);
+  }
+
+  private static boolean mayBeHidden(Model model, ConversationId from, ConversationId to) {
+    return model.chat().isPrivate(from)
+        ? !from.equals(to)
+        : !model.externals(from).containsAll(model.externals(to));
   }
 
   static Step link(Model model, Line line, Command.Say comment) {

@@ -1,6 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.AccountCalls.AccountList;
 import dchat.client.api.accounts.ProfileCalls;
@@ -8,8 +9,12 @@ import dchat.client.api.rooms.RoomCalls;
 import dchat.client.text.AccountText;
 import dchat.client.text.Formats;
 import dchat.client.tui.model.ApiAction;
+import dchat.client.tui.model.Attention.PeopleRead;
+import dchat.client.tui.model.Chat;
+import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Presence;
+import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.view.InputHint;
 import java.util.ArrayList;
@@ -24,6 +29,35 @@ final class People {
   private static final int MOST_NAMES = 100;
 
   private People() {}
+
+  /** Reads the list of people. An outdated one would hide that somebody external is in a room. */
+  static Step read(Model model) {
+    int number = model.chat().attention().people().number() + 1;
+    return Step.of(
+        model.attention(old -> old.people(new PeopleRead(number, false))),
+        new Cmd.Query<>(new Request.People(), (m, outcome) -> Step.of(onRead(m, number, outcome))));
+  }
+
+  private static Model onRead(Model model, int number, Outcome<Request.People.Answer> outcome) {
+    Chat chat = model.chat();
+    if (number != chat.attention().people().number()) {
+      return model;
+    }
+    return switch (outcome) {
+      case Outcome.Done(Request.People.Answer all) ->
+          model.chat(
+              chat.presence(chat.presence().names(all.names()).mentionable(all.mentionable())));
+      case Outcome.Rejected<?> refusal -> model;
+      case Outcome.Failed<?> failed ->
+          model.attention(old -> old.people(new PeopleRead(number, true)));
+    };
+  }
+
+  static Step retry(Model model) {
+    return model.chat().attention().people().hasFailed() && model.link().isConnected()
+        ? read(model)
+        : Step.of(model);
+  }
 
   /** {@code /members}. */
   static Step members(Model model, String argument) {

@@ -59,7 +59,7 @@ final class RoomCommands {
   /** Asks whether to delete a room for everybody. */
   static Step askToDelete(Model model, String argument) {
     if (model.isLimited()) {
-      return Step.of(model.error("external accounts can't delete rooms"));
+      return Step.of(model.error("limited accounts can't delete rooms"));
     }
     ConversationId room = argument.isEmpty() ? model.chat().current() : meant(model, argument);
     if (room.isDirect()) {

@@ -42,7 +42,7 @@ final class RoomListKeys {
 
   static Model askForRoom(Model model) {
     if (model.isLimited()) {
-      return model.error("external accounts can't create rooms");
+      return model.error("limited accounts can't create rooms");
     }
     Pane pane = model.pane();
     return model.pane(pane.draft(Draft.EMPTY).mode(new Mode.NewRoom(pane.draft())));

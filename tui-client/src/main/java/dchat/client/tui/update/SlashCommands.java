@@ -278,7 +278,7 @@ final class SlashCommands {
         (m, a) ->
             isOffered(m, usage)
                 ? checked(syntax, help, handler).run(m, a)
-                : Step.of(m.error("external accounts can't use " + name)));
+                : Step.of(m.error("limited accounts can't use " + name)));
   }
 
   private static boolean isOffered(Model model, Usage usage) {

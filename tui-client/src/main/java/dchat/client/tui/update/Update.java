@@ -25,7 +25,6 @@ import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Quotes;
 import dchat.client.tui.model.Renames;
 import dchat.client.tui.model.Reports;
-import dchat.client.tui.model.Request;
 import dchat.client.tui.model.RoomChanges;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
@@ -170,7 +169,7 @@ public final class Update {
     }
     Step step = Outgoing.pump(later).then(m -> Step.of(m, triesAgain(model, now)));
     if (now.getEpochSecond() != model.now().getEpochSecond()) {
-      step = step.then(RoomLookup::checkAgain);
+      step = step.then(RoomLookup::checkAgain).then(People::retry);
     }
     if (now.getEpochSecond() / LIST_RETRY_SECONDS
         != model.now().getEpochSecond() / LIST_RETRY_SECONDS) {
@@ -213,7 +212,7 @@ public final class Update {
       case StreamEvent.Happened(ChatEvent happened) -> Events.apply(model, happened, timeline);
       case StreamEvent.Typing(String user, ConversationId conversation, Optional<String> thread) ->
           Step.of(onTyping(model, user, new Place(conversation, thread)));
-      case StreamEvent.PeopleChanged p -> readPeople(model).then(Posting::recheck);
+      case StreamEvent.PeopleChanged p -> People.read(model).then(Posting::recheck);
       case StreamEvent.RoomChanged(ConversationId room) ->
           Lists.reload(Badges.stale(model), Source.Saved.class)
               .then(m -> RoomLookup.check(m, Stream.of(room).filter(m.chat()::has)));
@@ -253,26 +252,7 @@ public final class Update {
     Step step =
         Outgoing.pump(Badges.stale(wasOffline ? live.note("connected again") : live))
             .then(Attachments::resumeView);
-    return isCompleteReplay && !wasOffline ? step : step.then(Update::readPeople);
-  }
-
-  private static Step readPeople(Model model) {
-    return Step.of(
-        model,
-        new Cmd.Query<>(
-            new Request.People(),
-            (m, outcome) ->
-                Step.of(
-                    outcome
-                        .answer()
-                        .map(
-                            all ->
-                                m.chat()
-                                    .presence()
-                                    .names(all.names())
-                                    .mentionable(all.mentionable()))
-                        .map(presence -> m.chat(m.chat().presence(presence)))
-                        .orElse(m))));
+    return isCompleteReplay && !wasOffline ? step : step.then(People::read);
   }
 
   /** Owners see more in the status line. */

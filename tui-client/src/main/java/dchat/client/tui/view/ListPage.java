@@ -33,15 +33,15 @@ public final class ListPage {
     this.list = list;
     choices = Choices.of(model, list);
     entries = new EntryRows(timeline, model, list, width);
-    if (list.source() instanceof Source.Forward(var line, var comment, var privateSource)) {
+    if (list.source() instanceof Source.Forward(var line, var comment, var from)) {
       String excerpt = ThreadRows.excerpt(model, line.user(), line.text());
       notices.add(Row.of(Grapheme.fit("| " + excerpt, width), Tone.QUIET));
       comment
           .lines()
           .limit(1)
           .forEach(first -> notices.add(Row.of(Grapheme.fit(first, width), Tone.OWN)));
-      if (privateSource.isPresent()) {
-        String warning = "only members of " + privateSource.get().label() + " can open the link";
+      if (model.chat().isPrivate(from)) {
+        String warning = "only members of " + from.label() + " can open the link";
         notices.addAll(Row.wrap(List.of(), warning, Tone.WARNING, width));
       }
     }

@@ -2,12 +2,15 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +57,14 @@ class LimitedAccountsTest {
     assertThat(c.enter("/dm bob").screen()).doesNotContain("external");
     assertThat(c.enter("/dm gus").screen()).contains("[@gus external]");
     assertThat(c.enter("/members").lastNote()).contains("gus (external)");
+  }
+
+  @Test
+  void the_list_of_people_is_read_again_after_a_failure() {
+    TestClient c = TestClient.live(80, 24).stream(new StreamEvent.PeopleChanged());
+    c.answerLast(Request.People.class, new Outcome.Unavailable<>("no node")).commands.clear();
+    c.send(new Msg.Tick(c.model.now().plusSeconds(1)));
+    assertThat(c.requests()).contains(new Request.People());
   }
 
   @Test
