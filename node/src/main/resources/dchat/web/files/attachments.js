@@ -6,7 +6,7 @@ import { clean } from '../messages/text.js';
 import { AudioPlayer } from './audio-player.js';
 import { durationIn, durationWords } from './duration.js';
 import { Excerpt, hasExcerpt } from './excerpt.js';
-import { PICTURE_TYPE, isVideo, playableType } from './formats.js';
+import { PICTURE_TYPE, backdropOf, isVideo, playableType } from './formats.js';
 import { MAX_AUTOMATIC_BYTES } from './previews.js';
 import { Source } from './source.js';
 import { icon } from '../page/icons.js';
@@ -138,7 +138,7 @@ class Picture extends Component {
     const [across, down] = [part.width, part.height].map((side) => Math.max(MIN_SIDE, Math.round(side * scale)));
     const name = clean(file.name);
     const inside = url
-      ? h('img', { src: url, alt: name, onLoad: this.readDuration, onError: () => this.source.drop(true) })
+      ? h('img', { src: url, alt: name, class: file.preview ? '' : backdropOf(file), onLoad: this.readDuration, onError: () => this.source.drop(true) })
       : (failed || (!file.preview && file.size > MAX_AUTOMATIC_BYTES)) && h('span', null, h('b', null, name), `Load ${sizeWords(file.size)}`);
     const moves = isVideo(file) || (file.preview && file.type === 'image/gif');
     const onClick = () => { this.load(true); view(this.props); };

@@ -28,6 +28,9 @@ export function playableType({ name, type }) {
 /** @param {{name: string, type: string}} file */
 export const isVideo = (file) => playableType(file).startsWith('video/');
 
+/** Returns the class for a picture that may be transparent. @param {{type: string}} file */
+export const backdropOf = ({ type }) => (PICTURE_TYPE.test(type) && type !== 'image/jpeg' ? 'checkered' : '');
+
 /** Gives content a type that can't run as a page or script. @param {Blob} content */
 export const inert = (content) =>
   PICTURE_TYPE.test(content.type) ? content : new Blob([content], { type: 'application/octet-stream' });

@@ -3,7 +3,7 @@
 
 import { Component, h } from '../preact.js';
 import { clean } from '../messages/text.js';
-import { playableType } from './formats.js';
+import { backdropOf, playableType } from './formats.js';
 import { Source } from './source.js';
 
 /** A picture or video in the viewer, with its preview until it has arrived. @extends {Component<Props>} */
@@ -35,7 +35,9 @@ export class Original extends Component {
     const poster = this.preview.url || undefined;
     const onError = () => (src ? this.setState({ unsupported: true }) : this.preview.drop());
     if (!src || !playableType(file))
-      return (src || poster) && h('img', { src: src || poster, alt: clean(file.name), onError });
+      return (
+        (src || poster) && h('img', { src: src || poster, alt: clean(file.name), class: backdropOf(file), onError })
+      );
     const player = { src, poster, autoplay, controls: true, playsInline: true, onError, onLoadedMetadata: this.opened };
     return h('video', player);
   }

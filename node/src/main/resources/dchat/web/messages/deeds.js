@@ -91,6 +91,12 @@ export const isMouse = ({ pointerType }) => pointerType === 'mouse' || (pointerT
 const iconOf = (name, on = false) =>
   h('svg', { viewBox: '0 0 20 20', class: on ? 'icon on' : 'icon', 'aria-hidden': 'true' }, h('path', { d: ICONS[name] }));
 
+/** The header would cut off the bar of a message that begins above the screen. @param {HTMLElement | null} bar */
+function keepInView(bar) {
+  const list = bar?.closest('.lines');
+  if (bar && list) bar.style.marginTop = `${Math.max(0, list.getBoundingClientRect().top - bar.getBoundingClientRect().top)}px`;
+}
+
 /** @extends {Component<{deeds: Deed[]}, {menu: '' | 'up' | 'down'}>} */
 export class DeedBar extends Component {
   /** The menu opens to the side that has more room. @param {any} event */
@@ -106,7 +112,7 @@ export class DeedBar extends Component {
     const front = deeds.filter(({ emoji, behind }) => !behind && (!emoji || REACTIONS.indexOf(emoji) < IN_BAR));
     const rest = deeds.filter(({ behind }) => behind);
     const close = () => this.setState({ menu: '' });
-    return deeds.length > 0 && h('span', { class: 'deeds', onKeyDown: (event) => event.key === 'Escape' && close() },
+    return deeds.length > 0 && h('span', { class: 'deeds', ref: keepInView, onKeyDown: (event) => event.key === 'Escape' && close() },
       front.map(({ key, label, icon = '', emoji, on, act }) =>
         h('button', { key, title: `${label} (${key})`, 'aria-label': label, 'aria-keyshortcuts': key, onClick: act }, emoji ?? iconOf(icon, on))),
       rest.length > 0 && h('button', { title: 'More', 'aria-label': 'More', 'aria-expanded': Boolean(menu), onClick: (event) => this.toggle(event) }, iconOf('more')),
