@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { after, opened, sent as written } from './sample.js';
 
 /** An IndexedDB that refuses a Blob, as WebKit's may. */
 const stored = new Map();
@@ -63,4 +64,22 @@ test('a file above the limit is refused when it is attached', async () => {
   const attach = (size) => prepared(new File([new Uint8Array(size)], 'talk.wav'), 1);
   assert.equal((await attach(2 ** 20)).size, 2 ** 20);
   assert.equal(await attach(2 ** 20 + 1), 'talk.wav is too large. The limit is 1 MiB per file.');
+});
+
+test('a file can be sent while it is being prepared, and a refusal reaches its draft or upload', async () => {
+  const { enqueue, upload } = await import('./files/files.js');
+  const nodes = { all: ['node'], after: () => 'node', attempt: async () => ({ status: 201, data: {} }) };
+  for (const content of ['a photo', '']) {
+    stored.clear();
+    const { placeholder, ready } = enqueue(new File([content], 'photo'), 1, () => {});
+    const drafted = after(opened(), { type: 'attach', chat: '#general', files: [placeholder] });
+    const outcome = await upload(nodes, placeholder, () => 'token', Boolean);
+    const done = { type: 'prepared', id: placeholder.id, result: await ready };
+    const { outbox } = after(drafted, written('caption'), written('next', { id: 'x2' }), done);
+    const { drafts, problem } = after(drafted, done);
+
+    assert.deepEqual([outbox[0].files, outbox[1].files], [[content ? done.result : placeholder], undefined]);
+    assert.deepEqual(drafts['#general'].files, content ? [done.result] : []);
+    assert.deepEqual([outcome.reason, problem], Array(2).fill(content ? '' : 'photo is empty.'));
+  }
 });

@@ -7,7 +7,7 @@ import { POLICY } from './accounts/directory.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
 import { downloadWithRetries } from './files/downloads.js';
-import { forget, forgetUnused, prepared, upload } from './files/files.js';
+import { enqueue, forget, forgetUnused, prepared, upload } from './files/files.js';
 import { returnFocus, settleFocus, watchFocus } from './page/focus.js';
 import { isComposing, shortcutOf } from './page/input.js';
 import { Keeper, UNSAVED } from './storage/keeper.js';
@@ -110,8 +110,6 @@ const connection = new Connection(world, (complete) => {
 
 /** The ids of the files that are being downloaded to be saved. */
 const saving = new Set();
-let preparing = 0;
-let attaching = Promise.resolve();
 
 /** The actions of one pane. Those of the main pane also serve the rest of the page. @param {string} pane @param {import('./state/update.js').Handlers} [handlers] */
 function actionsIn(pane, handlers) {
@@ -161,24 +159,18 @@ function actionsIn(pane, handlers) {
   };
 }
 
-/** Adds files to the next message, one after the other. @param {string} pane @param {Key} chat @param {File[]} files @returns {Promise<unknown>} */
+/** Adds files to the next message, one after the other. @param {string} pane @param {Key} chat @param {File[]} files */
 function attach(pane, chat, files) {
-  if (!model.me?.token) return Promise.resolve(actions.set({ problem: 'Sign in to send files.' }));
-  if (draftOf(model, chat, pane).about?.act === 'edit') return Promise.resolve(actions.set({ problem: 'Files can’t be added to a message that was sent. Finish editing, then send them.' }));
+  if (!model.me?.token) return actions.set({ problem: 'Sign in to send files.' });
+  if (draftOf(model, chat, pane).about?.act === 'edit') return actions.set({ problem: 'Files can’t be added to a message that was sent. Finish editing, then send them.' });
   const who = whoOf(model.me);
-  const add = async () => {
-    for (const file of files) {
-      // Earlier files may have been added only now.
-      if (attachedTo(model, chat, pane).length >= MOST_FILES) return actions.set({ problem: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
-      actions.set({ preparing: { pane, chat, name: file.name } });
-      const ready = await prepared(file, model.data[POLICY]?.['files.max-mib']).finally(() => actions.set({ preparing: null }));
-      if (who !== whoOf(model.me)) return;
-      if (typeof ready === 'string') actions.set({ problem: ready });
-      else dispatch({ type: 'attach', pane, chat, files: [ready] });
-    }
-  };
-  preparing++;
-  return (attaching = attaching.then(add).finally(() => preparing--));
+  for (const file of files) {
+    if (attachedTo(model, chat, pane).length >= MOST_FILES) return actions.set({ problem: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
+    const onStart = () => who === whoOf(model.me) && actions.set({ preparing: { pane, chat, name: file.name } });
+    const { placeholder, ready } = enqueue(file, model.data[POLICY]?.['files.max-mib'], onStart);
+    dispatch({ type: 'attach', pane, chat, files: [placeholder] });
+    ready.then((result) => dispatch({ type: 'prepared', id: placeholder.id, result }));
+  }
 }
 
 const shared = {
@@ -221,8 +213,6 @@ const shared = {
     const words = !waiting ? 'This can’t be undone.' : `This includes ${waiting === 1 ? 'one mention or direct message' : `${waiting} mentions and direct messages`} that you haven’t read.`;
     actions.dialog({ kind: 'confirm', question: { title: 'Mark everything as read?', words, done: 'Mark as read' }, call: api.markAllRead(model.cursor), change: { allReadTo: model.cursor } });
   },
-  /** Someone who pastes a picture and presses Enter wants to send it. @returns {Promise<unknown> | null} */
-  attaching: () => (preparing ? attaching : null),
   /** Sends a refused text as a file. @param {import('./state/model.js').Outgoing} line */
   async asFile(line) {
     const file = await prepared(new File([line.text], 'text.txt', { type: 'text/plain' }));
@@ -410,7 +400,7 @@ addEventListener('online', () => nodes.check());
 addEventListener('visibilitychange', people);
 addEventListener('pagehide', () => keeper.leave(model));
 addEventListener('beforeunload', (event) => {
-  if (model.outbox.some((line) => line.state !== 'sent' && line.stored === false)) event.preventDefault();
+  if (model.preparing || model.outbox.some((line) => line.state !== 'sent' && line.stored === false)) event.preventDefault();
 });
 onWritten((items) => keeper.take(items));
 onKept((key, value) => {

@@ -19,7 +19,6 @@ import { isGroup } from '../state/conversation.js';
 import { MAIN, inputId } from '../state/panes.js';
 import { ThreadDrafts } from '../threads/summary.js';
 import { homeOf } from '../accounts/limited.js';
-/** @import { Key } from '../state/conversation.js' */
 
 /** How long a typing notice stays visible. */
 const TYPING = 5000;
@@ -53,7 +52,7 @@ export class Composer extends Component {
     }
     const label = chat.archived ? 'This room is archived' : actions.thread ? 'Reply in the thread' : `Write to ${isGroup(chat) ? 'the group' : titleOf(model, chat)}`;
     const { text, about } = draftIn(this.props);
-    const files = attachedTo(model, chat.key, pane.id);
+    const files = attachedTo(model, chat.key, pane.id).filter(({ pending }) => !pending || !model.preparing);
     const typing = Object.keys(chat.typing).filter((name) => model.now - chat.typing[name] < TYPING).map((name) => shownName(model, name));
     const closed = !text && !about && !files.length && !chat.archived && readOnly(model, chat.key, actions.thread);
     return h('footer', { class: closed ? 'composer closed' : 'composer' },
@@ -217,11 +216,6 @@ export class Composer extends Component {
     const { model, actions, chat } = this.props;
     if (!this.input) return;
     this.completion.close();
-    const attaching = actions.attaching();
-    if (attaching) {
-      attaching.then(() => this.sendFrom(chat.key, whoOf(model.me)));
-      return;
-    }
     // The screen may be behind, so what counts is the input itself.
     const typed = this.ready(this.input.value);
     const files = actions.attached(chat.key);
@@ -241,15 +235,6 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.input.value = actions.draft(chat.key);
-  }
-
-  /** Sends what waited for its files. Meanwhile, the reader may write in another conversation, or be somebody else. @param {Key} key @param {string} who */
-  sendFrom(key, who) {
-    const { model, actions, chat } = this.props;
-    if (who !== whoOf(model.me)) return;
-    const typed = parse(this.ready(actions.draft(key)), this.pastedWord);
-    if (key === chat.key && this.input) this.send();
-    else if ('text' in typed && actions.attached(key).length) actions.send(key, typed.text, who);
   }
 
   /** Returns a text as it is sent. @param {string} text */

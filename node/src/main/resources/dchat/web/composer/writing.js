@@ -213,6 +213,20 @@ export const WRITING = {
     return withDraft(model, chat, pane, { ...draft, files: draft.files?.filter((file) => file.id !== id) });
   },
 
+  /** A file replaces its placeholder. If it was refused, it leaves its draft, or its message's upload reports why. */
+  prepared(model, { id, result }) {
+    const isRefused = typeof result === 'string';
+    const has = (/** @type {Draft | Outgoing} */ { files }) => files?.some((file) => file.id === id);
+    const replaced = (/** @type {any} */ text) => (has(text) ? { ...text, files: text.files.flatMap((file) => (file.id !== id ? file : isRefused ? [] : result)) } : text);
+    return {
+      ...model,
+      preparing: null,
+      drafts: Object.fromEntries(Object.entries(model.drafts).map(([key, draft]) => [key, replaced(draft)])),
+      outbox: isRefused ? model.outbox : model.outbox.map(replaced),
+      problem: isRefused && Object.values(model.drafts).some(has) ? result : model.problem,
+    };
+  },
+
   'also-in-room': (model, { pane, chat, alsoInRoom }) => withDraft(model, chat, pane, { ...draftOf(model, chat, pane), alsoInRoom }),
 
   /** Answers or edits a message, or stops with null. */
@@ -248,7 +262,6 @@ export const WRITING = {
     if (open && open.id === thread) {
       return [withThread(next, { ...AT_END, newAfter: null }), open.live ? commands : [...commands, { do: 'replies', latest: true }]];
     }
-    // Files may be ready only after the reader has opened another conversation.
     if (chat !== model.panes[pane]?.chat) return [next, commands];
     const { live } = chatOf(model, chat);
     const [read, more] = live && model.panes[pane].atEnd ? caughtUp(next, pane) : [next, []];

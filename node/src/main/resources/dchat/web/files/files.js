@@ -17,6 +17,7 @@ import { OBSOLETE, localOutcome, sendOnce } from '../api/client.js';
  * @prop {number} [width]   of a picture in pixels
  * @prop {number} [height]
  * @prop {boolean} [preview]  whether it has a small JPEG for conversations
+ * @prop {boolean} [pending]  it is still being prepared
  */
 
 /** Sent with one request: a multiple of the part that nodes store, and not much for a slow connection. */
@@ -62,7 +63,7 @@ export function remember(id, content) {
  * @param {File} file @param {number} [maxMib] the chat's limit
  * @returns {Promise<SharedFile | string>} or why it can't be sent
  */
-export async function prepared(file, maxMib = Infinity) {
+export async function prepared(file, maxMib = Infinity, id = newId(Date.now())) {
   try {
     await file.slice(0, 1).arrayBuffer();
   } catch {
@@ -70,13 +71,26 @@ export async function prepared(file, maxMib = Infinity) {
   }
   if (!file.size) return `${file.name} is empty.`;
   if (file.size > maxMib * 2 ** 20) return `${file.name} is too large. The limit is ${maxMib} MiB per file.`;
-  const id = newId(Date.now());
   const ready = await drawn(file).catch(() => null);
   if (!ready) return `${file.name} can’t be checked for location data. To send it as it is, pack it into an archive.`;
   const { content, name, width, height, preview } = ready;
   await keep(id, content);
   if (preview) await keep(previewKey(id), preview);
   return { id, name: name || 'file', type: content.type || 'application/octet-stream', size: content.size, width, height, ...(preview && { preview: true }) };
+}
+
+/** @type {Map<string, Promise<SharedFile | string>>} */ const preparations = new Map();
+
+/**
+ * Prepares a file after the earlier ones. Its placeholder can be sent at once, because the upload waits for the result.
+ *
+ * @param {File} file @param {number | undefined} maxMib @param {() => void} onStart
+ */
+export function enqueue(file, maxMib, onStart) {
+  const id = newId(Date.now());
+  const ready = Promise.allSettled(preparations.values()).then(onStart).then(() => prepared(file, maxMib, id));
+  preparations.set(id, ready);
+  return { placeholder: { id, name: file.name, type: file.type, size: file.size, pending: true }, ready };
 }
 
 /** @param {string} id @param {Blob} content */
@@ -118,12 +132,14 @@ const missing = ({ name }) => localOutcome(410, { detail: `This browser can’t 
 /**
  * Sends a file in slices, each to whichever node answers. A slice that was stored twice does no harm.
  *
- * @param {import('../api/nodes.js').Nodes} nodes @param {SharedFile} file
+ * @param {import('../api/nodes.js').Nodes} nodes @param {SharedFile} attached
  * @param {() => string | undefined} token   empty to stop
  * @param {(bytes: number) => void} report   how much the cluster has
  * @returns {Promise<import('../api/client.js').Outcome>}
  */
-export async function upload(nodes, file, token, report) {
+export async function upload(nodes, attached, token, report) {
+  const file = (await preparations.get(attached.id)) ?? attached;
+  if (typeof file === 'string') return localOutcome(400, { detail: file });
   const content = await contentOf(file.id);
   if (!content) return missing(file);
   for (let sent = 0, tries = 0, began = 0; sent < content.size;) {
