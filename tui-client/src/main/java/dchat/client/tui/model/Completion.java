@@ -122,7 +122,7 @@ public record Completion(String head, List<String> candidates, int at) {
         : Stream.empty();
   }
 
-  /** Finds accounts by their names, and by the words of display names. */
+  /** Finds accounts by their names, and then by the words of display names. */
   private static Stream<String> people(Chat chat, String sign, String word, String after) {
     String called = word.substring(sign.length());
     List<String> active = new ArrayList<>(chat.people());
@@ -131,9 +131,9 @@ public record Completion(String head, List<String> candidates, int at) {
             fitting(active.stream(), sign, word, after),
             active.stream()
                 .filter(name -> chat.displayNames().isCalled(name, called))
-                .map(name -> sign + name + after))
-        .distinct()
-        .sorted();
+                .map(name -> sign + name + after)
+                .sorted())
+        .distinct();
   }
 
   private static Stream<String> fitting(

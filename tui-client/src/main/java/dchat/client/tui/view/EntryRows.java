@@ -192,7 +192,9 @@ final class EntryRows {
         new Row(
             List.of(
                 new Row.Span(head, isChosen ? Tone.SELECTED : Tone.QUIET),
-                new Row.Span(line.user(), Tone.of(line.user())))));
+                new Row.Span(
+                    line.standing() == ChatEvent.Standing.MEMBER ? author(line) : line.user(),
+                    Tone.of(line.user())))));
     List<SharedFile> files = line.details().files();
     if (!SharedFile.isOnlyNames(line.text(), files)) {
       rows.addAll(

@@ -35,7 +35,9 @@ record WrappedInput(Editor editor, List<Integer> starts) {
         return at + 1;
       }
       word = " ".equals(cluster.text()) ? at + 1 : word;
-      used += shown(cluster).width();
+      // Every layout runs this, so it is too slow to sanitize here. An invisible cluster only
+      // shortens its row.
+      used += cluster.width();
       if (used > width) {
         return word > start ? word : Math.max(at, start + 1);
       }
@@ -45,11 +47,6 @@ record WrappedInput(Editor editor, List<Integer> starts) {
 
   /** Returns a cluster as the screen can show it. An invisible one takes no columns. */
   private static Grapheme shown(Grapheme typed) {
-    if (typed.text().length() == 1
-        && typed.text().charAt(0) >= ' '
-        && typed.text().charAt(0) <= '~') {
-      return typed;
-    }
     String text = "\t".equals(typed.text()) ? TAB : Sanitizer.line(typed.text());
     return new Grapheme(text, Grapheme.width(text));
   }

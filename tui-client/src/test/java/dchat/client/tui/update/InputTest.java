@@ -6,16 +6,19 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
+import dchat.client.api.accounts.DisplayName;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Msg;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -325,5 +328,14 @@ class InputTest {
     assertThat(frame.cursorRow()).isEqualTo(22);
     assertThat(frame.cells().get(22).get(frame.cursorColumn() - 1).text()).isEqualTo("X");
     assertThat(c.press(Key.Name.UP).model.pane().editor().text()).isEqualTo("earlier");
+  }
+
+  @Test
+  void tab_prefers_the_start_of_an_account_name_to_a_surname() {
+    c.said("leo", "general", "hi")
+        .said("maya", "general", "hi")
+        .people(new DisplayNames(Map.of("leo", new DisplayName("Leo Marino", false))));
+    assertThat(c.type("@ma").press(Key.Name.TAB).model.pane().editor().text()).isEqualTo("@maya ");
+    assertThat(c.press(Key.Name.TAB).model.pane().editor().text()).isEqualTo("@leo ");
   }
 }
