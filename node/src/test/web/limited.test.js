@@ -33,9 +33,10 @@ test('closing a conversation never leads to a missing #general', () => {
 
 test('a new limit keeps the draft, and empties the search and the offline copy', () => {
   const before = after(opened({ me: MEMBER }), typed('half'));
-  const [model] = receive({ ...before, search: { ...before.search, found: [line(1)] } }, only(OPS));
+  const [model] = receive({ ...before, search: { ...before.search, text: 'line', found: [line(1)] } }, only(OPS));
   assert.equal(model.drafts['#general'].text, 'half');
-  assert.equal(model.search.found, null);
+  // A new text would move the focus to the search field.
+  assert.deepEqual([model.search.text, model.search.found], ['line', null]);
   assert.deepEqual(
     copyOf(model, new Map(), 0).chats.map(({ key }) => key),
     ['#ops'],

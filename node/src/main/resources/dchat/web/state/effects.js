@@ -18,6 +18,7 @@ import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
+import { isLimited } from '../accounts/limited.js';
 /** @import { Key } from './conversation.js' */
 
 /** After some events, the pages of all people read the same, so they spread their requests: milliseconds for each person. */
@@ -152,7 +153,9 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
         if (!answer || askedAt !== namesAt) return;
         if ((answer.passing || (answer.applied || cursor) < cursor) && model().link.phase !== 'offline') setTimeout(commands.people, NAMES_PAUSE);
         const latest = answer.ok ? answer.data : model().data[PEOPLE] && { ...model().data[PEOPLE], outdated: answer.reason };
+        const wasFull = model().data[PEOPLE]?.people && !isLimited(model());
         if (latest) set({ data: { ...model().data, [PEOPLE]: latest } });
+        if (wasFull && isLimited(model())) set({ notice: 'Your account is now limited to the rooms in your list.' });
       }, pause);
     },
 

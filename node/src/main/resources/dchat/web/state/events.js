@@ -172,7 +172,7 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
   // The account may have been limited. Search results are dropped, and saved messages are read again.
   const hasLostRoom = model.started && Object.values(model.chats).some(({ kind, key, gone, archived }) => kind === 'room' && !gone && !archived && !chats[key]);
-  const lists = hasLostRoom && { search: NO_SEARCH, preferencesAt: cursor };
+  const lists = hasLostRoom && { search: { ...NO_SEARCH, text: model.search.text }, preferencesAt: cursor };
   const fresh = { ...withoutThreads(model), ...lists, chats, marks, cursor, quotes: new Map(), journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
   const [counted] = unread ? withCounts(fresh, { cursor, ...unread }) : [fresh];
   const next = followRenames({ ...counted, started: true });
