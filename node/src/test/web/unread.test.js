@@ -216,3 +216,9 @@ test('a room that a post joins amid other events is loaded again, because they m
   const [model] = receive(posting, ['chat', line(10, { user: 'ann' })], ['chat', line(11, { cause: 'reply' })], JOIN);
   assert.deepEqual(general(after(model, REJOINED)).lines, []);
 });
+
+test('a visited room gets no marker, because another device may have joined it', () => {
+  const [model] = receive(started({ joined: false }), ['chat', line(12, { cause: 'mention' })]);
+  const [read, commands] = update(model, shown(12, 12));
+  assert.deepEqual([general(read).unread, commands], [0, [{ do: 'read-items', chat: '#general', messages: [12] }]]);
+});

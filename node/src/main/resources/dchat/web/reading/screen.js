@@ -88,7 +88,12 @@ export function seen(model) {
     const isExpired = isAtEnd && chat.unreadIndexes[0] <= model.cursor;
     // A marker stands for all messages before it, so it can't pass one that wasn't shown.
     const moves = chat.unread > 0 && (to > chat.marker || isExpired) && !chat.added && !hasSkipped(next, chat, pane);
-    if (moves) {
+    if (moves && (chat.joined === false || chat.joining)) {
+      // Another device may have joined this room, and then a stored marker would pass messages that weren't counted.
+      const { marker, unreadIndexes } = readUpTo(chat, isExpired ? model.cursor : Math.min(to, model.cursor));
+      if (marker > chat.marker || unreadIndexes.length < chat.unread)
+        next = withChat(next, key, { marker, ...unreadSets(unreadIndexes, chat.mentionItems) });
+    } else if (moves) {
       next = withRead(isExpired ? withChat(next, key, unreadAfter(chat, model.cursor)) : next, key, to);
       commands.push({ do: 'mark-read', chat: key, index: to, ...(awaitsPaint && !chat.mentions && { calm: true }) });
     }
