@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Keeps the server on one account and, with {@code --rooms}, on the same rooms. */
@@ -42,10 +43,11 @@ final class Access {
     rooms.addAll(unwrap(client.library().rooms(true)));
     if (roomIds.isEmpty()) {
       // Keep ids, because another room can take over a name.
-      roomIds = roomNames.stream().map(new View(client, rooms, true)::roomId).toList();
+      roomIds = roomNames.stream().map(new View(client, rooms, true, Set.of())::roomId).toList();
     }
     boolean restricted = !roomNames.isEmpty();
     rooms.removeIf(room -> restricted && !roomIds.contains(room.conversationId().orElse(-1)));
-    return new View(client, rooms, restricted);
+    Set<String> external = unwrap(client.library().profiles()).limited().keySet();
+    return new View(client, rooms, restricted, external);
   }
 }

@@ -55,6 +55,10 @@ final class Results {
       json.put("text", text.substring(0, text.offsetByCodePoints(0, EXCERPT_CHARS)));
       json.put("truncated", true);
     }
+    if (message.standing() == ChatEvent.Standing.MEMBER
+        && view.external().contains(message.user())) {
+      json.put("external", true);
+    }
     var details = message.details();
     Stream.of("deleted", "edited", "pinned").filter(details::is).forEach(is -> json.put(is, true));
     details.answered().ifPresent(quote -> json.putObject("quotes").put(quote.user(), quote.text()));

@@ -11,12 +11,13 @@ import dchat.client.api.messages.MessageLink;
 import dchat.client.api.rooms.Room;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The part of the chat that one tool call may see. If restricted, that is only these rooms. */
-record View(ClusterClient client, List<Room> rooms, boolean restricted) {
+record View(ClusterClient client, List<Room> rooms, boolean restricted, Set<String> external) {
   private static final Pattern IN_FILTER = Pattern.compile("(?iU)(?<!\\S)in:\\s*(\\S*)");
 
   Library library() {

@@ -103,6 +103,7 @@ final class StubChat implements AutoCloseable {
     ObjectNode json = Results.object();
     switch (path[path.length - 1]) {
       case "cluster" -> json.put("node", "stub").put("role", "leader").putArray("members");
+      case "people" -> json.putArray("people").addObject().put("name", "Gus").put("limited", true);
       case "audience" ->
           json.put("notified", notified).put("confirm", false).set("misnamed", misnamed);
       case "rooms", "unread" -> conversations(json, uri.getQuery().contains("archived"));

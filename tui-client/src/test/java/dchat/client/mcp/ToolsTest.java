@@ -108,6 +108,15 @@ class ToolsTest {
   }
 
   @Test
+  void a_limited_author_is_marked_as_external() {
+    chat.say(1, "ops", "hello");
+    chat.say(2, "ops", "hello").put("user", "Gus");
+    assertThat(call("read", "conversation", "ops").get("items"))
+        .map(one -> one.has("external"))
+        .containsExactly(false, true);
+  }
+
+  @Test
   void pages_are_bounded_and_have_every_message_once() {
     Random random = new Random(1);
     List<Long> all = LongStream.rangeClosed(1, 130).boxed().toList();
