@@ -137,6 +137,10 @@ public record Presence(
         spoke, stillGuests, connected, skew, typing.without(user), names, mentionable);
   }
 
+  Presence withoutAuthors() {
+    return new Presence(Map.of(), Set.of(), connected, skew, typing, names, mentionable);
+  }
+
   public Presence typing(Typing next) {
     return new Presence(lastSpoke, guests, connected, skew, next, names, mentionable);
   }

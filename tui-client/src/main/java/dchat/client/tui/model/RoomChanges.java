@@ -3,9 +3,11 @@ package dchat.client.tui.model;
 import dchat.client.api.ConversationId;
 import dchat.client.api.rooms.Room;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -143,6 +145,21 @@ public final class RoomChanges {
     return before.pane().draft().isEmpty()
         ? PaneChanges.entering(chat, ConversationId.GENERAL)
         : chat;
+  }
+
+  /** Drops the messages of some conversations, and the recent authors. Drafts stay. */
+  public static Chat emptied(Chat chat, Predicate<Conversation> isLost) {
+    List<Conversation> all =
+        chat.conversations().all().stream()
+            .map(one -> isLost.test(one) ? one.latest(List.of()) : one)
+            .toList();
+    return chat.conversations(chat.conversations().only(all))
+        .presence(chat.presence().withoutAuthors());
+  }
+
+  /** Drops all messages and people. */
+  public static Chat emptied(Chat chat) {
+    return emptied(chat, any -> true).presence(Presence.NOBODY);
   }
 
   /** Removes or closes the direct conversations. */

@@ -15,6 +15,7 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.model.RoomChanges;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.view.InputHint;
 import java.util.ArrayList;
@@ -35,7 +36,9 @@ final class People {
     int number = model.chat().attention().people().number() + 1;
     return Step.of(
         model.attention(old -> old.people(new PeopleRead(number, false))),
-        new Cmd.Query<>(new Request.People(), (m, outcome) -> Step.of(onRead(m, number, outcome))));
+        new Cmd.Query<>(
+            new Request.People(),
+            (m, outcome) -> Step.of(followLimit(m, onRead(m, number, outcome)))));
   }
 
   private static Model onRead(Model model, int number, Outcome<Request.People.Answer> outcome) {
@@ -51,6 +54,15 @@ final class People {
       case Outcome.Failed<?> failed ->
           model.attention(old -> old.people(new PeopleRead(number, true)));
     };
+  }
+
+  /** Whenever a limited account loses a room, the list of people changes too. */
+  private static Model followLimit(Model before, Model after) {
+    if (!after.isLimited()) {
+      return after;
+    }
+    Model next = after.chat(RoomChanges.emptied(after.chat(), room -> room.gone().isPresent()));
+    return before.isLimited() ? next : next.note("your account is limited to the listed rooms");
   }
 
   static Step retry(Model model) {

@@ -202,7 +202,10 @@ final class Scrolling {
               case Outcome.Rejected(String code, String detail)
                   when "unknown-account".equals(code) && !place.isThread() ->
                   m.chat(RoomChanges.nobody(m.chat(), place.conversation()))
-                      .error(detail + " /whois finds people by their names");
+                      .error(
+                          m.isLimited()
+                              ? "you can only write to people in your rooms"
+                              : detail + " /whois finds people by their names");
               // The stream reports deleted rooms.
               case Outcome.Rejected<?> refusal
                   when place.isThread() || place.conversation().isDirect() ->

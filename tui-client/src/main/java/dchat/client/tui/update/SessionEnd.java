@@ -6,6 +6,7 @@ import dchat.client.api.rooms.QuietHours;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.RoomChanges;
 import dchat.client.tui.model.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +49,7 @@ final class SessionEnd {
     boolean isQuiet = quiet.include(model.now()) && quiet.rooms().isEmpty();
     Model locked =
         model
+            .chat(model.isLimited() ? RoomChanges.emptied(model.chat()) : model.chat())
             .identity(new Identity.Locked(why, asksForPassword(why)))
             .warning(words + kept + ". " + remedy(why));
     return model

@@ -67,6 +67,30 @@ class LimitedAccountsTest {
     assertThat(c.requests()).contains(new Request.People());
   }
 
+  private static TestClient withHistory() {
+    Account ann = new Account(100, 24, "ops");
+    ann.mention("general", "@ann the price");
+    TestClient c = ann.connect().c.type("half");
+    assertThat(c.screen()).contains("the price", "bob");
+    return c;
+  }
+
+  @Test
+  void a_new_limit_is_explained_and_clears_the_lost_room() {
+    TestClient c = withHistory().stream(new StreamEvent.Snapshot(99, List.of(), List.of()));
+    assertThat(limiting("ann", c).screen())
+        .contains("your account is limited", "> half")
+        .doesNotContain("the price", "bob");
+  }
+
+  @Test
+  void the_end_of_a_limited_session_clears_the_screen() {
+    TestClient c = limiting("ann", withHistory());
+    c.stream(new StreamEvent.SessionOver(c.model.identity().signedIn(), "session-ended", ""));
+    assertThat(c.screen()).doesNotContain("the price", "bob");
+    assertThat(c.model.pane().draft().editor().text()).isEqualTo("half");
+  }
+
   @Test
   void commands_that_would_be_refused_are_not_offered() {
     TestClient c = limiting("ann", startedWith(OPS));
