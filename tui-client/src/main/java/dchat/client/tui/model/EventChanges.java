@@ -56,6 +56,11 @@ public final class EventChanges {
     return event.type() == ChatEvent.Type.ROOM_ADD && event.id().startsWith(OF_CLUSTER);
   }
 
+  /** Returns whether an event takes the reader out of a room that still exists. */
+  public static boolean isRemoval(ChatEvent event) {
+    return event.type() == ChatEvent.Type.ROOM_DELETE && event.id().startsWith(OF_CLUSTER);
+  }
+
   /** Adds a message whose index is known before the stream reaches it. */
   public static Chat own(Chat chat, ConversationId conversation, Line line) {
     if (line.index() <= chat.lastIndex()) {

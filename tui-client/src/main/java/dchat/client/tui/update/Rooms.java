@@ -5,6 +5,7 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
+import dchat.client.tui.model.EventChanges;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -94,7 +95,12 @@ final class Rooms {
       return free;
     }
     String what = room.id().label() + " ";
-    boolean own = deletion.filter(d -> free.me().equals(Optional.of(d.user()))).isPresent();
+    // A limited account's departure may arrive after further keys, or from another device.
+    boolean own =
+        deletion
+            .filter(d -> room.isPrivate() || !EventChanges.isRemoval(d))
+            .filter(d -> free.me().equals(Optional.of(d.user())))
+            .isPresent();
     boolean starting = before.chat().lastIndex() == Line.LOCAL;
     Optional<ConversationId> meant = free.chat().roomNamed(room.id().key());
     if (starting && meant.isPresent() && free.pane().draft().isEmpty()) {
