@@ -15,6 +15,8 @@ public final class RealNodes {
   private static final int FIRST_BLOCK = 20;
 
   private static final int BLOCKS = 60;
+  private static final int FIRST_PORT = 9000;
+  private static final int PORTS_PER_BLOCK = 10;
 
   /**
    * On a busy machine, a node can stall for longer than the default election timeout. Followers
@@ -28,7 +30,7 @@ public final class RealNodes {
       List.of("-Ddchat.accounts.argon2id.memory-kib=64", "-Ddchat.accounts.argon2id.iterations=1");
 
   // checkstyle-ignore StaticMutableState: all tests of a process share the machine's ports
-  private static final AtomicInteger PREPARED = new AtomicInteger();
+  private static final AtomicInteger NEXT_BLOCK = new AtomicInteger();
 
   private RealNodes() {}
 
@@ -40,15 +42,19 @@ public final class RealNodes {
   }
 
   /** Does the same with further options for the nodes' JVMs, which override the usual ones. */
-  public static DemoCluster prepare(
+  public static synchronized DemoCluster prepare(
       int size, Path data, Optional<URI> control, List<String> options) throws IOException {
     System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
-    int block = FIRST_BLOCK + PREPARED.getAndIncrement() % BLOCKS;
+    int block = FIRST_BLOCK + NEXT_BLOCK.get() % BLOCKS;
     List<String> all = new ArrayList<>(CHEAP_PASSWORDS);
     if (size > 1) {
       all.addAll(NO_STRAY_ELECTIONS);
     }
     all.addAll(options);
-    return DemoCluster.prepare(block, size, Optional.of(data), control, all, words -> {});
+    var cluster = DemoCluster.prepare(block, size, Optional.of(data), control, all, words -> {});
+    // It may have skipped busy blocks, and its own ports look free until its nodes have started.
+    int taken = (cluster.urls().getFirst().getPort() - FIRST_PORT) / PORTS_PER_BLOCK;
+    NEXT_BLOCK.set(taken + 1 - FIRST_BLOCK);
+    return cluster;
   }
 }
