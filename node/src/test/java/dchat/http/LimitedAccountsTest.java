@@ -138,6 +138,11 @@ class LimitedAccountsTest extends HttpTest {
                 .at("/unreachable/0")
                 .asText())
         .isEqualTo("eve");
+    assertThat(
+            done("eve", "POST " + PROJECT + "/audience {'text':'@ann @bob @nobody.'}")
+                .path("unreachable"))
+        .map(JsonNode::asText)
+        .containsExactly("bob", "nobody");
     done("ann", "PUT /v1/rooms/general/messages/m1 {'text':'@eve'}");
     done("eve", "PUT " + PROJECT + "/messages/m2 {'text':'@bob @crew'}");
     done("olga", "DELETE " + LIMIT);

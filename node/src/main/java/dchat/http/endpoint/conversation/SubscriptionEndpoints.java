@@ -41,6 +41,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -189,6 +190,12 @@ public final class SubscriptionEndpoints extends ConversationResource {
             .sorted(String.CASE_INSENSITIVE_ORDER)
             .toList();
     List<Misnamed> misnamed = mentions.misnamed(text, found, member.id(), known);
+    if (services.moderation().isLimited(member.id()) && misnamed.isEmpty()) {
+      // Hidden and invented names get the same hint.
+      unreachable =
+          Stream.concat(unreachable.stream(), MentionResolver.unresolved(text, found).stream())
+              .toList();
+    }
     boolean confirm = notified > MAX_UNASKED || !unreachable.isEmpty() || !misnamed.isEmpty();
     return Json.response(new Preview(notified, unreachable, misnamed, confirm));
   }
