@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.http.leak.LeakModel.Place;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Random commands that limit accounts, and change their rooms. */
 final class LeakLimitCommands extends LeakCommands {
@@ -27,6 +28,8 @@ final class LeakLimitCommands extends LeakCommands {
         new Action("lift a limit", 3, false, () -> limited().ifPresent(this::lift)),
         new Action("add a limited account", 6, false, () -> limited().ifPresent(this::add)),
         new Action("remove a limited account", 6, false, () -> limited().ifPresent(this::remove)),
+        new Action("add a latecomer", 2, false, this::addLatecomer),
+        new Action("visit a private room", 2, false, () -> limited().ifPresent(this::visit)),
         new Action("explore", 6, false, () -> limited().ifPresent(this::explore)));
   }
 
@@ -79,6 +82,10 @@ final class LeakLimitCommands extends LeakCommands {
                         && !room.isDeleted
                         && dice().percent("general".equals(room.key) ? 10 : 40))
             .toList();
+    limit(person, chosen);
+  }
+
+  private void limit(String person, List<Place> chosen) {
     List<String> names = chosen.stream().map(room -> "'" + room.name + "'").toList();
     send(
         OWNER,
@@ -106,16 +113,57 @@ final class LeakLimitCommands extends LeakCommands {
 
   private void remove(String person) {
     place(room -> !room.isDirect && model.enters(person, room))
+        .ifPresent(room -> remove(person, room));
+  }
+
+  /** The read marker stays behind, and must not count as a membership. */
+  private void remove(String person, Place room) {
+    send(person, "PUT", room.path(person) + "/read-marker", "{'index':%d}".formatted(node.index()));
+    String sender = dice().of(person, moderatorOf(room));
+    send(
+        sender,
+        "DELETE",
+        room.path(sender) + "/members/" + (sender.equals(person) ? "me" : person),
+        "",
+        ok -> model.removeMember(room, person, node.now()));
+  }
+
+  private void visit(String person) {
+    place(room -> !room.isDirect && room.isPrivate)
         .ifPresent(
             room -> {
-              String sender = dice().of(person, moderatorOf(room));
-              send(
-                  sender,
-                  "DELETE",
-                  room.path(sender) + "/members/" + (sender.equals(person) ? "me" : person),
-                  "",
-                  ok -> model.removeMember(room, person, node.now()));
+              rooms.addMember(room, readerOf(room), person);
+              remove(person, room);
+              new LeakProbes(run, person).probe();
             });
+  }
+
+  /** Adds somebody to a public room who has missed its private period. */
+  private void addLatecomer() {
+    Predicate<Place> wasPrivate =
+        room ->
+            !room.isPrivate
+                && model
+                    .messagesOf(room)
+                    .anyMatch(it -> it.exists() && it.text().isFromPrivateTime);
+    Place room = place(wasPrivate).orElseGet(this::newRoomWithPrivatePeriod);
+    String person = somebody(one -> !room.members.contains(one) && !model.moderates(one));
+    limit(person, dice().percent(50) ? List.of(room) : List.of());
+    model.noteReaders();
+    rooms.addMember(room, OWNER, person);
+    if (model.limited.contains(person) && model.isLetIn(person)) {
+      explore(person);
+    }
+  }
+
+  private Place newRoomWithPrivatePeriod() {
+    rooms.create(id("late"), id("late"), OWNER, false);
+    Place room = model.places.getLast();
+    rooms.switchReaders(room, OWNER);
+    new LeakMessageCommands(run).post(OWNER, room, "", true);
+    rooms.switchReaders(room, OWNER);
+    model.noteReaders();
+    return room;
   }
 
   private void explore(String person) {

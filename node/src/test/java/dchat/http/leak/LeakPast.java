@@ -46,11 +46,13 @@ final class LeakPast {
 
   /** The same, but accounts are limited and moved between rooms on the way. */
   static List<String> planWithLimits(LeakDice dice) {
-    List<String> plan = new ArrayList<>(List.of("create", "post", "topic", "limit"));
+    List<String> plan =
+        new ArrayList<>(List.of("create", "post", "topic", "limit", "visit a private room"));
     for (String action : plan(dice)) {
       plan.add(action);
       if ("private or public".equals(action)) {
-        plan.addAll(List.of("add a limited account", "explore"));
+        boolean isSecond = Collections.frequency(plan, action) > 1;
+        plan.add(isSecond ? "add a latecomer" : "add a limited account");
       } else if (dice.percent(20)) {
         plan.add(dice.of("limit", "add a limited account", "remove a limited account", "explore"));
       }

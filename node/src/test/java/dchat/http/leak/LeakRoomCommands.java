@@ -71,12 +71,19 @@ final class LeakRoomCommands extends LeakCommands {
 
   private String governorOf(Place room) {
     return somebody(
-        person -> person.equals(OWNER) || room.key.equals(BUSY_ROOM) && person.equals("ann"));
+        person ->
+            person.equals(OWNER)
+                || room.key.equals(BUSY_ROOM)
+                    && person.equals("ann")
+                    && !model.limited.contains(person));
   }
 
   private void switchReaders() {
     Place room = room().orElseThrow();
-    String sender = governorOf(room);
+    switchReaders(room, governorOf(room));
+  }
+
+  void switchReaders(Place room, String sender) {
     boolean hides = !room.isPrivate;
     send(
         sender,

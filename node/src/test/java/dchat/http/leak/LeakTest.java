@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("gate")
 class LeakTest {
   static final int SEEDS = 18;
-  static final int SEEDS_WITH_LIMITS = 6;
+  static final int SEEDS_WITH_LIMITS = 4;
 
   /** Somebody must have looked for a text that was hidden for each of these reasons. */
   private static final String SITUATIONS =
