@@ -205,7 +205,10 @@ class BrowserFirstMinutesIT {
                 (async () => {
                   const opened = new Promise((resolve) => { clients.openWindow = async (url) => resolve(url); });
                   const [notification] = await registration.getNotifications();
-                  dispatchEvent(new NotificationEvent('notificationclick', { notification }));
+                  const click = new NotificationEvent('notificationclick', { notification });
+                  // The real method throws for an event that a script has made.
+                  click.waitUntil = () => {};
+                  dispatchEvent(click);
                   return opened;
                 })()
                 """)
