@@ -17,7 +17,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "mcp",
     description = "Let an AI assistant read the chat: an MCP server on standard input and output.",
-    footer = "%nTo set it up, see 'dchat manual mcp'.")
+    footer = {
+      "",
+      "Your assistant starts this command. To set that up, see 'dchat manual mcp'.",
+      "",
+      "Example:",
+      "  dchat mcp --name ann --rooms ops,sales"
+    })
 public final class McpCommand implements Callable<Integer> {
   @Mixin private NodesOption nodes;
   @Mixin private NameOption name;
