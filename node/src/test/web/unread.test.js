@@ -5,6 +5,7 @@ import { MEMBER, after, line, opened, receive, sent, shown, snapshot } from './s
 import { calls, isBold, withChat } from './state/model.js';
 import { update } from './state/update.js';
 import { IN_THREAD, markerIn } from './threads/replies.js';
+import { threadEffects } from './threads/thread-effects.js';
 import { isFollowing } from './threads/threads.js';
 
 const counts = (room, more) => ({
@@ -221,4 +222,15 @@ test('a visited room gets no marker, because another device may have joined it',
   const [model] = receive(started({ joined: false }), ['chat', line(12, { cause: 'mention' })]);
   const [read, commands] = update(model, shown(12, 12));
   assert.deepEqual([general(read).unread, commands], [0, [{ do: 'read-items', chat: '#general', messages: [12] }]]);
+});
+
+test('a thread is requested from a node that has its root, even if the stream is behind', async () => {
+  const model = after(withChat(started(), '#general', { lines: [line(20)] }), { type: 'thread', thread: 'm20' });
+  const minIndexes = [];
+  async function ask(method, path, options) {
+    minIndexes.push(options.after);
+    return { status: 200, data: { root: line(20), messages: [] } };
+  }
+  await threadEffects({ nodes: { ask }, model: () => model, dispatch() {} }).replies({});
+  assert.deepEqual(minIndexes, [20]);
 });

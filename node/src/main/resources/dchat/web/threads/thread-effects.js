@@ -28,13 +28,16 @@ export function threadEffects(world) {
       const isFirst = !newer && !older && !latest && around === undefined;
       if (!thread || (isFirst && (thread.root || thread.loading))) return;
       const { chat } = model().panes[MAIN];
+      // A page or a link may be ahead of the stream, and a lagging node would deny that the thread exists.
+      const known = thread.jump ?? thread.root ?? model().chats[chat]?.lines.find(({ id }) => id === thread.id);
       const mine = ++turn;
       /** @param {import('../state/update.js').Message} message */
       const tell = (message) => mine === turn && dispatch({ pane: threadPane(thread.id), ...message }, IN_THREAD);
 
       /** @param {{before?: number, after?: number}} range */
       async function page(range) {
-        const answer = await read(api.replies(chat, thread?.id, { limit: PAGE, ...range }), range.before);
+        const before = range.before ?? (known && known.index + 1);
+        const answer = await read(api.replies(chat, thread?.id, { limit: PAGE, ...range }), before);
         if (answer?.ok) {
           const { data, since } = answer;
           return { ...data, since, root: asLine(data.root), messages: inLines(data.messages) };
