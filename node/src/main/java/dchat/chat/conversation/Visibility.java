@@ -32,6 +32,14 @@ public final class Visibility {
    */
   public static final String READABLE = readableBy(":me");
 
+  /** The same for a message of a room that the reader sees, and faster for many rows. */
+  public static final String READABLE_IN_KNOWN_ROOM =
+      """
+      (chat_event.conversation NOT IN (SELECT id FROM chat_conversation
+        WHERE kind = 'public' AND private_until > 0) OR %s)
+      """
+          .formatted(READABLE);
+
   /** The same, but nothing of direct conversations. */
   public static final String READABLE_IN_ROOMS =
       "coalesce(chat_event.conversation, 0) >= 0 AND " + READABLE;

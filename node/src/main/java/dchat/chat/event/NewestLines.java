@@ -46,6 +46,7 @@ final class NewestLines {
   /**
    * Returns the messages since the rooms were created, newest last, and fewer if they are long.
    *
+   * @param rooms those that the reader sees in this transaction
    * @param reader an account; 0 for a guest
    */
   List<ChatEvent> in(List<Room> rooms, long reader) {
@@ -139,7 +140,7 @@ final class NewestLines {
                 .createQuery(
                     EventRows.MESSAGES
                         + " WHERE log_index IN (<messages>) AND "
-                        + Visibility.READABLE
+                        + Visibility.READABLE_IN_KNOWN_ROOM
                         + " ORDER BY log_index DESC LIMIT :max")
                 .bindList("messages", messages)
                 .bind("me", reader),
