@@ -123,6 +123,11 @@ public class RuleSet {
     return true;
   }
 
+  /** Returns whether the policy decides if an imported room is a default room. */
+  public boolean importsRoomsByPolicy() {
+    return true;
+  }
+
   /** Returns whether a clean-up begins with a batch of files, and takes more expired messages. */
   public boolean erasesInBulk() {
     return true;

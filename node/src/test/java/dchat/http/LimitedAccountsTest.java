@@ -240,6 +240,15 @@ class LimitedAccountsTest extends HttpTest {
   }
 
   @Test
+  void an_imported_room_follows_the_policy_and_shows_no_strangers() {
+    done("olga", "PUT /v1/imports/C1 {'room':'old'}");
+    done("olga", "POST /v1/imports/C1/end {}");
+    done("olga", "PUT /v1/rooms/old/members/eve");
+
+    assertProblem(ask("eve", "GET /v1/dms/bob/messages"), 404, "unknown-account");
+  }
+
+  @Test
   void a_half_filled_invitation_is_refused() {
     for (String body : List.of("{'limited':true}", "{'rooms':['project']}", "{'rooms':[]}")) {
       assertThat(ask("olga", "POST /v1/invitations " + body).status()).isEqualTo(400);

@@ -94,8 +94,11 @@ public final class ImportRules {
       Room general = batch.room(Room.GENERAL).orElseThrow();
       room = general.topic().isEmpty() ? general.about(command.topic()) : general;
     } else {
-      room = hidden(actor, command, now).excluding(batch.moderation().limited().ids());
+      room = hidden(actor, command, now);
       rooms.create(room);
+      if (batch.ruleSet().importsRoomsByPolicy()) {
+        room = batch.room(room.name()).orElseThrow();
+      }
     }
     tables.rooms().setTopic(room);
     if (command.retention().isPresent()) {

@@ -14,4 +14,9 @@ public class Rules060 extends RuleSet {
   public boolean erasesInBulk() {
     return false;
   }
+
+  @Override
+  public boolean importsRoomsByPolicy() {
+    return false;
+  }
 }

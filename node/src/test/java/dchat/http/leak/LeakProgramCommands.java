@@ -92,8 +92,6 @@ final class LeakProgramCommands extends LeakCommands {
     String members = isPrivate ? "{'members':['%s']}".formatted(member) : "{}";
     if (send(OWNER, "PUT", path, "{'room':'%s','topic':'%s'}".formatted(key, marker('t')))) {
       Place room = addRoom(key, key, OWNER, isPrivate);
-      // An imported room is a default room, whatever the policy says.
-      room.joined.addAll(LeakProbes.EVERYBODY);
       addTopic(room, IMPORTED, marker('t'));
       if (isPrivate) {
         room.admit(member);
