@@ -94,6 +94,7 @@ final class AccessModeration {
       List<String> rooms = run.percent(50) ? List.of("general") : List.of();
       request
           .unless(user.is(Rank.MODERATOR), "of " + user.rank)
+          .unless(!rooms.isEmpty() && model.has(user, Kind.BAN), "banned")
           .send("PUT" + path, "rooms", rooms)
           .ifPresent(ok -> model.setLimit(user, true, !rooms.isEmpty()));
     }
