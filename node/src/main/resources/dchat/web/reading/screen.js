@@ -13,19 +13,16 @@ import { panesOn, withPane } from '../state/panes.js';
 import { counts, covers, reaches, readUpTo, withMarkerBack } from './counts.js';
 import { isOriginal, unreadAfter, unreadSets } from './unread.js';
 
+/** The position of a pane or thread that opens at an unread message. @param {number} index */
+export const readingFrom = (index) => ({ start: { index }, atEnd: false, jump: null, screen: null, held: false });
+
 /** Turns a pane to the first mention, or to an earlier unread message. @param {Model} model @param {string} id @returns {Model} */
 export function withStart(model, id, onlyMentions = false) {
   const chat = chatOf(model, model.panes[id].chat);
   const unread = chat.unread && !onlyMentions ? chat.marker + 1 : Infinity;
   const index = Math.min(unread, chat.firstMention || Infinity);
   if (index === Infinity) return model;
-  return withPane(withNewLine(model, chat.key), id, {
-    start: { index },
-    atEnd: false,
-    jump: null,
-    screen: null,
-    held: false,
-  });
+  return withPane(withNewLine(model, chat.key), id, readingFrom(index));
 }
 
 /** Puts the line "New" above what is unread now. @param {Model} model @param {Key} key */

@@ -9,7 +9,7 @@
  */
 
 import { counts, covers } from '../reading/counts.js';
-import { READING, hasSkipped, scrolledTo, shownItems } from '../reading/screen.js';
+import { READING, hasSkipped, readingFrom, scrolledTo, shownItems } from '../reading/screen.js';
 import { unreadSets } from '../reading/unread.js';
 import { withoutKnown } from '../state/events.js';
 import { isInRoom, replayed } from '../state/lines.js';
@@ -60,15 +60,8 @@ function withRead(model, { id, root }, index, more = {}) {
 const isFollowed = (model, { following, replies, room, member, user }) =>
   Boolean(following || (!replies && model.personal && (!room || (member && user === model.me?.name))));
 
-/** @param {Thread} thread @returns {Partial<Thread>} */
-const atFirstUnread = ({ root, marker }) => ({
-  // The first reply needs its question above it.
-  start: { index: marker === root?.index ? marker : marker + 1 },
-  atEnd: false,
-  jump: null,
-  screen: null,
-  held: false,
-});
+/** The first reply needs its question above it. @param {Thread} thread */
+const atFirstUnread = ({ root, marker }) => readingFrom(marker === root?.index ? marker : marker + 1);
 
 /** @type {Record<string, (model: Model, thread: Thread, message: any) => Model | Result>} */
 const HANDLERS = {
