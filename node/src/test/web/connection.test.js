@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Connection } from './api/connection.js';
 import { Nodes } from './api/nodes.js';
+import { MEMBER, after, kept, line, snapshot } from './sample.js';
+import { firstModel } from './state/model.js';
 
 // No other tabs.
 Object.defineProperty(globalThis, 'navigator', { value: {} });
@@ -74,4 +76,20 @@ test('a complete replay spares the other requests, unless the page was offline',
   const headers = { 'X-DChat-Replay': 'complete' };
   assert.ok((await failOver(t, {}, { headers })).complete);
   assert.ok(!(await failOver(t, {}, { headers, link: { phase: 'offline' } })).complete);
+});
+
+test('a stream resumes from its snapshot if an unjoined room was opened before it arrived', async (t) => {
+  let model = firstModel({ ...kept, me: MEMBER });
+  const dispatch = (message) => {
+    model = after(model, message);
+    connection.widen();
+  };
+  const openRoom = () => dispatch({ type: 'open', chat: '#ops' });
+  const connection = new Connection({ nodes: new Nodes(first, []), model: () => model, dispatch }, openRoom);
+  const frames = [snapshot({ unread: { rooms: [{ room: 'ops', joined: false }], dms: [] } }), ['chat', line(9)]].map(
+    ([type, data]) => `id: ${data.cursor ?? data.index}\nevent: ${type}\ndata: ${JSON.stringify(data)}\n\n`,
+  );
+  t.mock.method(globalThis, 'fetch', async () => new Response(frames.join('')));
+  await connection.read(first);
+  assert.deepEqual([model.cursor, connection.stream.signal.aborted], [2, true]);
 });

@@ -31,6 +31,9 @@ function read(frame) {
   return event.data ? { ...event, data: JSON.parse(event.data) } : null;
 }
 
+/** @param {StreamEvent} event */
+const changesRooms = ({ type }) => type === 'snapshot' || type === 'room_add' || type === 'room_change';
+
 /**
  * Reads events until the stream ends or breaks.
  *
@@ -43,6 +46,9 @@ export async function readEvents(response, deliver) {
   for (;;) {
     const { value, done } = await pieces.read();
     if (done) return;
-    deliver(parse(value));
+    const events = parse(value);
+    // These may reveal that the stream leaves out an open room. The page then resumes from them, and drops the rest.
+    do deliver(events.splice(0, events.findIndex(changesRooms) + 1 || events.length));
+    while (events.length);
   }
 }
