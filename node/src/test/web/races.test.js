@@ -52,3 +52,20 @@ test('messages that a flood has pushed out of memory were not on the screen', ()
   const shown = { from: 200, to: 201 };
   assert.deepEqual(scrolledTo({ screen: { from: 1, to: 6 } }, { shown }, [line(200), line(201)]).screen, shown);
 });
+
+for (const command of [{ do: 'rooms' }, { do: 'find-room', chat: '#ops' }])
+  test(`a room's settings arrive after an outage: ${command.do}`, async (t) => {
+    const timers = [];
+    t.mock.method(globalThis, 'setTimeout', (task) => timers.push(task));
+    globalThis.navigator ??= {};
+    const room = { name: 'ops', topic: 'new' };
+    const failures = [{ status: 0 }, { status: 0 }];
+    const nodes = { ask: async () => failures.pop() ?? { status: 200, data: { ...room, rooms: [room] } } };
+    let model = opened();
+    effects({ nodes, model: () => model, dispatch: (message) => (model = after(model, message)) })(command);
+    for (let round = 0; round < 3; round++) {
+      timers.shift()?.();
+      await new Promise(setImmediate);
+    }
+    assert.equal(model.chats['#ops'].topic, 'new');
+  });

@@ -28,6 +28,9 @@ const LONGEST_SPREAD = 10_000;
 /** An import changes many names. */
 const NAMES_PAUSE = 5000;
 
+/** The stream reports a room's change only once, so a failed request for its settings is repeated after this time. */
+const RETRY = 5000;
+
 /**
  * @param {{
  *   nodes: import('../api/nodes.js').Nodes,
@@ -129,11 +132,13 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     async 'find-room'({ chat }) {
       const answer = await readPage(api.room(conversationOf(chat).name));
       if (answer) dispatch({ type: 'room-found', asked: chat, room: answer.ok ? answer.data : null, since: answer.since });
+      if (answer?.passing) setTimeout(() => model().chats[chat] && commands['find-room']({ chat }), RETRY + spread());
     },
 
     rooms: () => soon('rooms', async () => {
       const answer = await readPage(api.rooms(model().personal ? { unread: false } : {}));
       if (answer?.ok) dispatch({ type: 'rooms', rooms: answer.data.rooms, since: answer.since });
+      if (answer?.passing) setTimeout(() => model().started && commands.rooms({}), RETRY);
     }),
 
     policy: () => soon('policy', () => load(api.policy())),
