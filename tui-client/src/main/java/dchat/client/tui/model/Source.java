@@ -30,6 +30,6 @@ public sealed interface Source {
   /** All rooms that the reader may read. */
   record Directory() implements Source {}
 
-  /** The results of a search. */
-  record Search(String words) implements Source {}
+  /** The results of a search, or the pinned messages with {@code words} as their heading. */
+  record Search(String words, boolean isPins) implements Source {}
 }

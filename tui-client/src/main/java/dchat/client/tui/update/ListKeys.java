@@ -73,7 +73,7 @@ record ListKeys(Timeline timeline, Picker picker, Supplier<String> newId) {
       return Forwarding.forward(Prompts.back(model), what, to.id(), newId.get());
     }
     Model left =
-        list.source() instanceof Source.Search
+        list.source() instanceof Source.Search search && !search.isPins()
             ? model.ui(model.ui().search(Optional.of(list)))
             : model;
     Step there = go(Prompts.back(left), choices.chosen().get(), picker);

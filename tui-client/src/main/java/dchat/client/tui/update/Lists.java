@@ -81,7 +81,7 @@ final class Lists {
     return words.isEmpty()
         ? Step.of(
             model.error("add words to search for: /search red fish; " + ListPage.SEARCH_FILTERS))
-        : open(model, new Source.Search(words), "");
+        : open(model, new Source.Search(words, false), "");
   }
 
   /** Reads the pages of an earlier list again, because messages may have been deleted since. */
@@ -239,7 +239,7 @@ final class Lists {
                       all.stream().map(one -> new Entry.Saved(one.message(), one.remindAt()))));
       case Source.Directory() ->
           reading.of(new Request.Api<>(RoomCalls.directory()), all -> rooms(model, all));
-      case Source.Search(String words) -> reading.of(new Request.Search(words, cursor), Loaded::of);
+      case Source.Search one -> reading.of(new Request.Search(one.words(), cursor), Loaded::of);
     };
   }
 

@@ -263,7 +263,7 @@ final class RoomCommands {
           Lists.show(
               model,
               Mode.Choosing.of(
-                  new Source.Search("pinned in " + conversation.label()),
+                  new Source.Search("pinned in " + conversation.label(), true),
                   Loaded.of(new SearchResults(page.lines().reversed()))));
     };
   }

@@ -107,7 +107,7 @@ public final class ListPage {
       case Source.Forward any -> "FORWARD TO" + range + filter;
       case Source.Saved() -> "SAVED" + range + filter;
       case Source.Directory() -> "ROOMS" + range + filter;
-      case Source.Search(String words) ->
+      case Source.Search(String words, var isPins) ->
           "SEARCH " + words + (filter.isEmpty() ? "" : "," + range + filter);
     };
   }
@@ -171,6 +171,7 @@ public final class ListPage {
               Stream.of("Enter opens", tab(onlyUnread), "Delete unfollows");
           case Source.Saved() -> Stream.of("Enter opens", "Tab sets a reminder", "Delete removes");
           case Source.Directory() -> Stream.of("Enter opens", "Tab joins or leaves a public room");
+          case Source.Search search when search.isPins() -> Stream.of("Enter opens");
           case Source.Search any -> Stream.of("Enter opens", "Alt-/ returns here");
         };
     return Stream.concat(own, Stream.of("Esc closes"))

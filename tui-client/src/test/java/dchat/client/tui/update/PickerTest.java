@@ -176,6 +176,16 @@ class PickerTest {
   }
 
   @Test
+  void the_pins_are_not_remembered_as_a_search() {
+    var pins = new MessagePage(List.of(hit(11, "general", "bobs")), false, false);
+    c.enter("/pins").answerLast(Request.Page.class, new Outcome.Done<>(pins));
+    String list = c.screen();
+    c.press(Key.Name.ENTER).press(Key.alt("/"));
+    assertThat(c.requests()).noneMatch(Request.Search.class::isInstance);
+    assertThat(list).contains("Enter opens").doesNotContain("Alt-/");
+  }
+
+  @Test
   void a_guest_cannot_pin() {
     TestClient guest = TestClient.live(80, 24).said("bob", "general", "hi");
     guest.press(Key.control('x')).type("p");
