@@ -14,6 +14,7 @@ import dchat.client.text.RoomText;
 import dchat.client.text.Warnings;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Choices;
+import dchat.client.tui.model.CommandAccess;
 import dchat.client.tui.model.Entry;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Loaded;
@@ -58,7 +59,7 @@ final class RoomCommands {
 
   /** Asks whether to delete a room for everybody. */
   static Step askToDelete(Model model, String argument) {
-    if (model.isLimited()) {
+    if (!CommandAccess.allows(model, "/delete-room")) {
       return Step.of(model.error("limited accounts can't delete rooms"));
     }
     ConversationId room = argument.isEmpty() ? model.chat().current() : meant(model, argument);
@@ -130,7 +131,7 @@ final class RoomCommands {
         Mode.Choosing.of(new Source.Switcher(joins), Loaded.NONE).filter("#" + name);
     String missing = "there is no room #" + name + "; ";
     String create =
-        Names.isValid(name) && !model.isLimited()
+        Names.isValid(name) && CommandAccess.allows(model, "/create")
             ? "/create " + name + " makes it"
             : "/rooms lists them";
     return Choices.of(model, similar)

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.tui.input.Key;
+import dchat.client.tui.model.CommandAccess;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -41,7 +42,7 @@ final class RoomListKeys {
   }
 
   static Model askForRoom(Model model) {
-    if (model.isLimited()) {
+    if (!CommandAccess.allows(model, "/create")) {
       return model.error("limited accounts can't create rooms");
     }
     Pane pane = model.pane();

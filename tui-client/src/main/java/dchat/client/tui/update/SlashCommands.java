@@ -9,6 +9,7 @@ import dchat.client.api.cluster.Survey;
 import dchat.client.text.AccountText;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.CommandAccess;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -21,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,15 +30,6 @@ import java.util.stream.Stream;
 
 /** The table of slash commands. Parsing, completion and the help all come from it. */
 final class SlashCommands {
-  private static final String COMMANDS = "COMMANDS";
-  private static final String PEOPLE = "PEOPLE";
-
-  /** Limited accounts lack these, and all of the section PEOPLE except {@link #FOR_LIMITED}. */
-  private static final Set<String> NOT_FOR_LIMITED =
-      Set.of("/create", "/rename", "/archive", "/unarchive", "/delete-room");
-
-  private static final Set<String> FOR_LIMITED = Set.of("/report", "/group", "/policy");
-
   /** Runs a command with the text that follows its name. */
   private interface Handler {
     Step run(Model model, String argument);
@@ -262,30 +253,22 @@ final class SlashCommands {
   }
 
   private void add(String syntax, String help, Handler handler) {
-    add(COMMANDS, syntax, help, handler);
+    add("COMMANDS", syntax, help, handler);
   }
 
   private void people(String syntax, String help, Handler handler) {
-    add(PEOPLE, syntax, help, handler);
+    add("PEOPLE", syntax, help, handler);
   }
 
   private void add(String section, String syntax, String help, Handler handler) {
     String name = syntax.split(" ")[0];
-    Usage usage = new Usage(section, name, syntax, help);
-    usages.add(usage);
+    usages.add(new Usage(section, name, syntax, help));
     handlers.put(
         name,
         (m, a) ->
-            isOffered(m, usage)
+            CommandAccess.allows(m, name)
                 ? checked(syntax, help, handler).run(m, a)
                 : Step.of(m.error("limited accounts can't use " + name)));
-  }
-
-  private static boolean isOffered(Model model, Usage usage) {
-    return !model.isLimited()
-        || (PEOPLE.equals(usage.section())
-            ? FOR_LIMITED.contains(usage.name())
-            : !NOT_FOR_LIMITED.contains(usage.name()));
   }
 
   /** Refuses an argument for which the syntax has no place. */
@@ -307,7 +290,8 @@ final class SlashCommands {
     Stream<Usage> extras =
         model.extras().stream()
             .map(e -> new Usage("THIS CLUSTER", "/" + e.name(), e.usage(), e.help()));
-    return Stream.concat(extras, usages.stream().filter(usage -> isOffered(model, usage))).toList();
+    Stream<Usage> allowed = usages.stream().filter(one -> CommandAccess.allows(model, one.name()));
+    return Stream.concat(extras, allowed).toList();
   }
 
   Model help(Model model) {

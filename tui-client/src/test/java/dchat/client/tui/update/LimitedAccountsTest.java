@@ -97,6 +97,10 @@ class LimitedAccountsTest {
     assertThat(c.enter("/help /invite").lastNote()).startsWith("no command");
     assertThat(limiting("ann", startedWith(OPS)).enter("/create x").lastNote())
         .contains("can't use /create");
+    c.press(Key.alt("+"));
+    assertThat(c.lastNote()).contains("can't create rooms");
+    c.press(Key.alt("-"));
+    assertThat(c.lastNote()).contains("can't delete rooms");
   }
 
   @Test
