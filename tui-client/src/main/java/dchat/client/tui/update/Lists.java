@@ -107,8 +107,7 @@ final class Lists {
 
   /** Asks again for an open list that no node has answered. */
   static Step retry(Model model) {
-    return model.link().isConnected()
-            && model.pane().mode() instanceof Mode.Choosing list
+    return model.pane().mode() instanceof Mode.Choosing list
             && list.outcome()
                 .filter(one -> one instanceof Outcome.Unavailable || one instanceof Outcome.Unknown)
                 .isPresent()

@@ -66,9 +66,7 @@ final class People {
   }
 
   static Step retry(Model model) {
-    return model.chat().attention().people().hasFailed() && model.link().isConnected()
-        ? read(model)
-        : Step.of(model);
+    return model.chat().attention().people().hasFailed() ? read(model) : Step.of(model);
   }
 
   /** {@code /members}. */

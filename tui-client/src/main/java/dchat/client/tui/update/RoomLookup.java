@@ -96,9 +96,9 @@ final class RoomLookup {
   }
 
   /** Repeats the checks that got no usable answer. */
-  static Step checkAgain(Model model) {
+  static Step retry(Model model) {
     Set<ConversationId> rooms = model.chat().attention().unknown();
-    return rooms.isEmpty() || !model.link().isConnected()
+    return rooms.isEmpty()
         ? Step.of(model)
         : check(
             model.attention(old -> old.unknown(Set.of())),

@@ -46,7 +46,8 @@ import java.util.stream.Stream;
  * ids are passed in.
  */
 public final class Update {
-  private static final int LIST_RETRY_SECONDS = 3;
+  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration LIST_RETRY = Duration.ofSeconds(3);
 
   private final Keys keys;
   private final Timeline timeline;
@@ -167,13 +168,14 @@ public final class Update {
       later =
           later.warning("no leader for 3 s; your messages wait here and are sent automatically");
     }
-    Step step = Outgoing.pump(later).then(m -> Step.of(m, triesAgain(model, now)));
-    if (now.getEpochSecond() != model.now().getEpochSecond()) {
-      step = step.then(RoomLookup::checkAgain).then(People::retry);
+    Step step = Outgoing.pump(later);
+    if (isDue(model, now, SessionEnd.BAN_PAUSE)
+        && model.identity().locked().equals(Optional.of(Identity.Why.GUEST_BANNED))) {
+      step = step.then(m -> Step.of(m, new Cmd.Reconnect(Optional.empty())));
     }
-    if (now.getEpochSecond() / LIST_RETRY_SECONDS
-        != model.now().getEpochSecond() / LIST_RETRY_SECONDS) {
-      step = step.then(Lists::retry);
+    if (model.link().isConnected() && isDue(model, now, RETRY)) {
+      step = step.then(RoomLookup::retry).then(People::retry);
+      step = isDue(model, now, LIST_RETRY) ? step.then(Lists::retry) : step;
     }
     if (!later.link().isPollDue(now, !later.outbox().isStuck(now))) {
       return step;
@@ -181,13 +183,10 @@ public final class Update {
     return step.then(m -> Step.of(m.link(m.link().polled(now)), new Cmd.Poll()));
   }
 
-  /** Asks once a minute whether the ban of a guest is over. */
-  private static Cmd[] triesAgain(Model model, Instant now) {
-    long pause = SessionEnd.BAN_PAUSE.toSeconds();
-    boolean due = now.getEpochSecond() / pause != model.now().getEpochSecond() / pause;
-    return due && model.identity().locked().equals(Optional.of(Identity.Why.GUEST_BANNED))
-        ? new Cmd[] {new Cmd.Reconnect(Optional.empty())}
-        : new Cmd[0];
+  /** Returns whether a new period has begun since the last tick. */
+  private static boolean isDue(Model model, Instant now, Duration period) {
+    long seconds = period.toSeconds();
+    return now.getEpochSecond() / seconds != model.now().getEpochSecond() / seconds;
   }
 
   /**
