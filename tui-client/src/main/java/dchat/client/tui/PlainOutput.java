@@ -262,14 +262,9 @@ final class PlainOutput {
 
   /** Names the external people when their conversation is opened, and when they change. */
   void printExternals(Model model) {
-    String now =
-        model.externals().isEmpty()
-            ? ""
-            : "-- ["
-                + model.chat().current().label()
-                + "] external: "
-                + String.join(", ", model.externals());
-    if (!now.isEmpty() && !now.equals(externals)) {
+    String names = String.join(", ", model.externals());
+    String now = "-- [" + model.chat().current().label() + "] external: " + names;
+    if (!names.isEmpty() && !now.equals(externals)) {
       out.println(now);
     }
     externals = now;

@@ -62,6 +62,11 @@ public sealed interface Command {
       return new Say(id, user, conversation, text, replyTo, files, other, conversationId);
     }
 
+    /** Returns the same message with these files. */
+    public Say with(List<SharedFile> other) {
+      return new Say(id, user, conversation, text, replyTo, other, thread, conversationId);
+    }
+
     /** Returns the same message for this conversation. */
     public Say to(ConversationId name, OptionalLong permanentId) {
       return new Say(id, user, name, text, replyTo, files, thread, permanentId);

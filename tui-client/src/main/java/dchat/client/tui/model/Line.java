@@ -86,7 +86,7 @@ public record Line(
     return "~" + name;
   }
 
-  /** Returns the author's name as a quote shows it. */
+  /** Returns the author's name as it is shown. */
   public String author(DisplayNames names) {
     return switch (kind) {
       case CHAT_OF_GUEST -> guest(user);
@@ -224,8 +224,11 @@ public record Line(
   }
 
   private Line edited(ChatEvent edit) {
-    MessageDetails next = details.afterEdit(edit.details().mentions());
-    return new Line(index, at, kind, user, edit.text(), id, next);
+    return text(edit.text()).details(details.afterEdit(edit.details().mentions()));
+  }
+
+  public Line text(String next) {
+    return new Line(index, at, kind, user, next, id, details);
   }
 
   /** Returns why this message reaches the reader, if it does. */

@@ -88,18 +88,7 @@ public record Pending(
   }
 
   Pending withFiles(List<SharedFile> files) {
-    return command instanceof Command.Say say
-        ? command(
-            new Command.Say(
-                say.id(),
-                say.user(),
-                say.conversation(),
-                say.text(),
-                say.replyTo(),
-                files,
-                say.thread(),
-                say.conversationId()))
-        : this;
+    return command instanceof Command.Say say ? command(say.with(files)) : this;
   }
 
   private Pending command(Command next) {

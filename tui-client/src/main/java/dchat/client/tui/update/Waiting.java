@@ -216,14 +216,10 @@ final class Waiting {
       case Command.Say say ->
           say.files().isEmpty() ? Optional.of(Slash.escaped(say.text())) : Optional.empty();
       case Command.AddRoom add -> Optional.of(Editor.of("/create " + add.conversation().name()));
+      case Command.Change edit when edit.body().containsKey("text") ->
+          Optional.of(Slash.escaped(edit.body().get("text")));
       case Command.Change change ->
-          Optional.ofNullable(change.body().get("text"))
-              .map(Slash::escaped)
-              .or(
-                  () ->
-                      Optional.of(change.shown())
-                          .filter(shown -> shown.startsWith("/"))
-                          .map(Editor::of));
+          Optional.of(change.shown()).filter(shown -> shown.startsWith("/")).map(Editor::of);
     };
   }
 }

@@ -213,7 +213,7 @@ public final class InputLine {
       return prompt;
     }
     List<Grapheme> clusters = Grapheme.split(prompt);
-    int first = firstShown(clusters, clusters.size(), space - 1);
+    int first = firstShown(clusters, space - 1);
     return clusters.subList(first, clusters.size()).stream()
         .map(Grapheme::text)
         .collect(Collectors.joining("", "~", ""));
@@ -242,9 +242,9 @@ public final class InputLine {
     return mode instanceof Mode.Confirming ? Tone.WARNING : Tone.HEADING;
   }
 
-  /** Returns the first visible cluster, so that the cursor stays in sight. */
-  private static int firstShown(List<Grapheme> clusters, int cursor, int space) {
-    int first = cursor;
+  /** Returns the first visible cluster, so that the end stays in sight. */
+  private static int firstShown(List<Grapheme> clusters, int space) {
+    int first = clusters.size();
     int used = 0;
     while (first > 0 && used + clusters.get(first - 1).width() <= space) {
       first--;

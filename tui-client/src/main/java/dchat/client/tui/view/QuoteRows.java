@@ -25,16 +25,7 @@ final class QuoteRows {
             quote ->
                 quote.isRefused() ? "(forwarded a message that you can't read)" : "(forwarded)")
         .map(label -> line.text().substring(0, line.text().lastIndexOf('\n') + 1) + label)
-        .map(
-            text ->
-                new Line(
-                    line.index(),
-                    line.at(),
-                    line.kind(),
-                    line.user(),
-                    text,
-                    line.id(),
-                    line.details()))
+        .map(line::text)
         .orElse(line);
   }
 
@@ -58,7 +49,7 @@ final class QuoteRows {
         source.isDirect() || model.chat().has(source) && model.chat().room(source).isPrivate();
     String access =
         isPrivate && !model.chat().isOpen(source) ? " (visible only to its members)" : "";
-    String head = author + " in " + one.conversation().label() + ", " + when + edited + access;
+    String head = author + " in " + source.label() + ", " + when + edited + access;
     var layout = new TextRows(Timeline.known(model, line), Tone.QUIET, false, 0, width);
     List<SharedFile> files = line.details().files();
     List<Row> body =

@@ -12,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Draws the list of conversations. If it is too long, those that need the reader stay in sight. */
@@ -92,15 +91,14 @@ public final class RoomsPane {
     int space =
         Layout.of(model).height()
             - (int) all.stream().map(id -> section(listing, id)).distinct().count();
-    if (all.size() > space && space > 1 && model.ui().firstRoom().isPresent()) {
+    if (all.size() <= space) {
+      return all;
+    }
+    if (space > 1 && model.ui().firstRoom().isPresent()) {
       int end = Math.min(all.size(), model.ui().firstRoom().get() + space - 1);
       return all.subList(end - (space - 1), end);
     }
-    return all.size() <= space
-        ? all
-        : all.stream()
-            .filter(mostNeeded(listing, all, marked(model), browsing, space - 1)::contains)
-            .toList();
+    return mostNeeded(listing, all, marked(model), browsing, space - 1);
   }
 
   private static String section(Listing listing, ConversationId id) {
@@ -111,7 +109,7 @@ public final class RoomsPane {
    * Chooses the marked conversation, those with a badge, starred ones, unread ones, and then the
    * nearest. While the reader goes through the list, neighbours come right after the badges.
    */
-  private static Set<ConversationId> mostNeeded(
+  private static List<ConversationId> mostNeeded(
       Listing listing,
       List<ConversationId> all,
       ConversationId marked,
@@ -127,8 +125,9 @@ public final class RoomsPane {
                 .thenComparing(i -> browsing || !listing.isUnread(all.get(i)))
                 .thenComparing(i -> Math.abs(i - at)))
         .limit(Math.max(1, space))
+        .sorted()
         .map(all::get)
-        .collect(Collectors.toSet());
+        .toList();
   }
 
   private static void entry(

@@ -156,11 +156,10 @@ public final class Timeline {
     return switch (line.kind()) {
       case CHAT, CHAT_OF_GUEST, CHAT_OF_GONE -> {
         boolean gone = line.kind() == Line.Kind.CHAT_OF_GONE;
-        boolean guest = line.kind() == Line.Kind.CHAT_OF_GUEST;
         boolean own = !gone && model.me().filter(line.user()::equals).isPresent();
         DisplayNames names = model.chat().displayNames();
-        String user = guest ? Line.guest(line.user()) : gone ? line.user() : names.of(line.user());
-        String name = gone ? user + " (deleted)" : own ? "you" : user;
+        String user = gone ? line.user() : line.author(names);
+        String name = own ? "you" : line.author(names);
         boolean picked = model.pane().chosen().equals(OptionalLong.of(line.index()));
         Tone nick =
             picked ? Tone.SELECTED : gone ? Tone.QUIET : own ? Tone.OWN : Tone.of(line.user());
