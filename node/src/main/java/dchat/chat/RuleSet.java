@@ -2,6 +2,7 @@ package dchat.chat;
 
 import dchat.chat.account.AccountRules;
 import dchat.chat.account.Accounts;
+import dchat.chat.account.InvitationRules;
 import dchat.chat.account.SignInRules;
 import dchat.chat.attention.ActivityRules;
 import dchat.chat.command.LogCommand;
@@ -186,6 +187,10 @@ public class RuleSet {
 
   protected AccountRules accounts(CommandBatch batch, RoomMemberRules members) {
     return new AccountRules(batch, members);
+  }
+
+  protected InvitationRules invitations(CommandBatch batch) {
+    return new InvitationRules(batch);
   }
 
   protected SignInRules signIns(CommandBatch batch, AccountRules accounts) {

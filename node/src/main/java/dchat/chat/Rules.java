@@ -6,6 +6,7 @@ import dchat.chat.account.BotRules;
 import dchat.chat.account.DeactivationRules;
 import dchat.chat.account.DeviceRules;
 import dchat.chat.account.GroupRules;
+import dchat.chat.account.InvitationRules;
 import dchat.chat.account.LimitRules;
 import dchat.chat.account.ProfileRules;
 import dchat.chat.account.SignInRules;
@@ -85,6 +86,7 @@ final class Rules {
   private final RoomMemberRules roomMembers;
   private final RoomRules rooms;
   private final AccountRules accounts;
+  private final InvitationRules invitations;
   private final SignInRules signIns;
   private final ProfileRules profiles;
   private final GroupRules groups;
@@ -109,6 +111,7 @@ final class Rules {
     roomMembers = version.roomMembers(batch);
     rooms = version.rooms(batch, roomMembers, version.visibility(batch));
     accounts = version.accounts(batch, roomMembers);
+    invitations = version.invitations(batch);
     signIns = version.signIns(batch, accounts);
     profiles = new ProfileRules(batch);
     groups = new GroupRules(batch);
@@ -232,9 +235,10 @@ final class Rules {
           authorized(renew, now, new BotRules(batch, accounts)::renew);
       case AccountCommand.DeleteAccount(SessionRef session, long passwordIndex) ->
           accounts.delete(session, passwordIndex, now);
-      case AccountCommand.Invite invite -> authorized(invite, now, signIns::invite);
-      case AccountCommand.InviteLimited invite -> authorized(invite, now, signIns::inviteLimited);
-      case AccountCommand.RevokeInvitation revoke -> authorized(revoke, now, signIns::revoke);
+      case AccountCommand.Invite invite -> authorized(invite, now, invitations::invite);
+      case AccountCommand.InviteLimited invite ->
+          authorized(invite, now, invitations::inviteLimited);
+      case AccountCommand.RevokeInvitation revoke -> authorized(revoke, now, invitations::revoke);
       case AccountCommand.LogIn in -> signIns.logIn(in, now);
       case AccountCommand.SignIn signIn -> signIns.signIn(signIn, now);
       case AccountCommand.ApproveDevice approve ->

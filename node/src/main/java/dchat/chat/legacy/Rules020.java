@@ -7,6 +7,7 @@ import dchat.chat.Permissions;
 import dchat.chat.account.Account;
 import dchat.chat.account.AccountRules;
 import dchat.chat.account.Accounts;
+import dchat.chat.account.InvitationRules;
 import dchat.chat.account.Session;
 import dchat.chat.account.SignInRules;
 import dchat.chat.command.AccountCommand.LogIn;
@@ -201,15 +202,21 @@ public final class Rules020 extends Rules030 {
     };
   }
 
-  /** A deleted account can't return, and the audit log doesn't say who has invited somebody. */
+  /** Invitations can be created while registration is closed. */
   @Override
-  protected SignInRules signIns(CommandBatch batch, AccountRules accounts) {
-    return new SignInRules(batch, accounts) {
+  protected InvitationRules invitations(CommandBatch batch) {
+    return new InvitationRules(batch) {
       @Override
       protected boolean refusesInvitations() {
         return false;
       }
+    };
+  }
 
+  /** A deleted account can't return, and the audit log doesn't say who has invited somebody. */
+  @Override
+  protected SignInRules signIns(CommandBatch batch, AccountRules accounts) {
+    return new SignInRules(batch, accounts) {
       @Override
       protected String inviter(String invitation, Moment now) {
         return "";
