@@ -1,13 +1,7 @@
 package dchat.node;
 
 import com.typesafe.config.Config;
-import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
-import dchat.chat.event.EventFeed;
-import dchat.chat.event.PublicHistory;
-import dchat.chat.file.CheckedFiles;
-import dchat.chat.search.SearchIndex;
-import dchat.chat.snapshot.Backup;
 import dchat.http.HttpServer;
 import dchat.http.api.AdminToken;
 import dchat.lifecycle.JoinedCluster;
@@ -18,7 +12,6 @@ import dchat.node.config.Peer;
 import dchat.node.join.AddressAnnouncement;
 import dchat.node.join.JoinRequest;
 import dchat.node.join.NodeClient;
-import dchat.presence.ActiveUsers;
 import dchat.presence.Presence;
 import dchat.raft.AgreedClock;
 import dchat.raft.PeerConnections;
@@ -30,7 +23,6 @@ import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.log.Journal;
 import dchat.raft.log.JournalChecks;
-import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
 import dchat.service.ErasureBackpressure;
@@ -59,7 +51,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -69,16 +60,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.util.ByteString;
 import scala.concurrent.ExecutionContextExecutor;
 
 /** Builds and connects the parts of a node. Only the {@link NodeGuardian}'s actor may call it. */
 final class NodeParts {
   private static final Duration LOOK_FOR_DATA_EVERY = Duration.ofSeconds(1);
-
-  // Erased data must leave the disk within a day, even if some attempts fail.
-  private static final Duration EMPTY_LOGS_EVERY = Duration.ofMinutes(10);
-  private static final Duration PURGE_SEARCH_EVERY = Duration.ofHours(6);
 
   private final ActorContext<?> context;
   private final ActorSystem<?> system;
@@ -173,7 +159,16 @@ final class NodeParts {
     // The chat, its verification and consensus need each other.
     var verifying = new CompletableFuture<Verification>();
     var consensus = new CompletableFuture<Consensus>();
-    Chat chat = openChat(status, why -> verifying.thenAccept(it -> it.reportDamagedFiles(why)));
+    ChatParts chat =
+        ChatParts.open(
+            context,
+            settings,
+            data,
+            status,
+            connections,
+            jobs,
+            shutdownTasks,
+            why -> verifying.thenAccept(it -> it.reportDamagedFiles(why)));
     var journal =
         new JournalChecks(
             new JournalTables(data.journal().reader()),
@@ -272,46 +267,11 @@ final class NodeParts {
     metrics.ifPresent(NodeMetrics::close);
   }
 
-  /** The parts that hold the chat on this node. */
-  private record Chat(
-      PublicHistory history,
-      EventFeed<ByteString> feed,
-      ActiveUsers activeUsers,
-      SearchIndex search,
-      CheckedFiles files,
-      ChatStateMachine stateMachine) {}
-
-  private Chat openChat(StatusWatch status, Consumer<String> onDatabaseDamaged) {
-    PublicHistory history = new PublicHistory(data.chat().reader());
-    EventFeed<ByteString> feed = HttpServer.feed(system, settings.clients(), history);
-    ActiveUsers activeUsers = new ActiveUsers(history);
-    SearchIndex search = new SearchIndex(data, history, blocking());
-    shutdownTasks.finishIndexing(search);
-    repeat("WAL limit", LOOK_FOR_DATA_EVERY, data::limitLog);
-    repeat("WAL checkpoint", EMPTY_LOGS_EVERY, data::emptyLogs);
-    jobs.every("search purge", EMPTY_LOGS_EVERY, PURGE_SEARCH_EVERY, blocking(), search::purge);
-    AuditLines auditLines = new AuditLines(() -> status.get().isLeader());
-    PartExchange exchange =
-        new PartExchange(
-            settings.clusterName(),
-            status,
-            (address, message) -> connections.send(address, PartExchange.NAME, message),
-            PartExchange.TIMEOUT);
-    CheckedFiles files = new CheckedFiles(data.chat(), exchange, onDatabaseDamaged);
-    ChatStateMachine stateMachine =
-        new ChatStateMachine(
-            data.chat(), ChatListener.all(feed, activeUsers, search, auditLines, files), files);
-    context.spawn(
-        exchange.serve(stateMachine::historyId, files::ownCopy),
-        PartExchange.NAME,
-        DispatcherSelector.blocking());
-    system.getWhenTerminated().thenRun(files::close);
-    files.start();
-    return new Chat(history, feed, activeUsers, search, files, stateMachine);
-  }
-
   private Verification startVerification(
-      StatusWatch status, CompletionStage<Consensus> consensus, Chat chat, JournalChecks journal) {
+      StatusWatch status,
+      CompletionStage<Consensus> consensus,
+      ChatParts chat,
+      JournalChecks journal) {
     return new Verification(
         context,
         new Verification.Setup(
@@ -373,7 +333,7 @@ final class NodeParts {
   }
 
   private Services services(
-      Chat chat,
+      ChatParts chat,
       ActorRef<RaftActor.Command> raft,
       StatusWatch status,
       Presence presence,
@@ -416,7 +376,7 @@ final class NodeParts {
         chat.search(),
         presence,
         chat.activeUsers(),
-        () -> backup(stateMachine),
+        () -> chat.backup(settings, data),
         verification::status,
         verification::verify,
         verification::trust,
@@ -425,15 +385,6 @@ final class NodeParts {
         jobs,
         () -> crashes.warning(settings.id().value(), Instant.now()),
         clock);
-  }
-
-  private Backup backup(ChatStateMachine chat) {
-    return new Backup(
-        chat.openSnapshot(),
-        settings.clusterName(),
-        settings.id().value(),
-        data.chat().schemaVersion(),
-        System.currentTimeMillis());
   }
 
   private void askToBeLetIn(
