@@ -192,8 +192,12 @@ public final class BackupCommand implements Callable<Integer> {
         } catch (UnusableBackup e) {
           return Answers.fail(spec, "no backup: " + e.getMessage(), ExitCode.FAILED);
         } catch (DiskFull e) {
-          if (!rotation.makeRoom(isRetry ? Optional.empty() : healthyChat(client), retention)) {
-            long needed = neededBytes(client, rotation);
+          Survey survey = client.survey(LOOK);
+          Optional<String> chat = survey.best().flatMap(best -> client.chatAt(best.from()));
+          // Delete old backups only if a successful run would delete them too.
+          boolean mayDelete = !isRetry && !local && warnings(false, survey).isEmpty();
+          if (!rotation.makeRoom(mayDelete ? chat : Optional.empty(), retention)) {
+            long needed = rotation.neededBytes(chat.orElse(""), sharedFileBytes(client));
             throw new IOException(e.getMessage() + ". " + rotation.spaceAdvice(needed), e);
           }
         }
@@ -201,12 +205,9 @@ public final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private static long neededBytes(ClusterClient client, BackupRotation rotation)
-      throws IOException {
-    Optional<String> chat = client.survey(LOOK).best().flatMap(best -> client.chatAt(best.from()));
+  private static long sharedFileBytes(ClusterClient client) {
     Outcome<FileUsage> usage = client.call(FileUsage.call(), CONFIRM_WITHIN, progress -> {});
-    return rotation.neededBytes(
-        chat.orElse(""), usage instanceof Outcome.Done(FileUsage files) ? files.bytes() : 0);
+    return usage instanceof Outcome.Done(FileUsage files) ? files.bytes() : 0;
   }
 
   private boolean isIncremental(Path folder) throws IOException {
@@ -218,15 +219,6 @@ public final class BackupCommand implements Callable<Integer> {
           throw new ParameterException(
               spec.commandLine(), "--incremental must be true, false or auto, not " + incremental);
     };
-  }
-
-  /** Returns the chat's id, unless a successful run wouldn't delete old backups either. */
-  private Optional<String> healthyChat(ClusterClient client) {
-    Survey survey = client.survey(LOOK);
-    return survey
-        .best()
-        .filter(best -> !local && warnings(false, survey).isEmpty())
-        .flatMap(best -> client.chatAt(best.from()));
   }
 
   private int addBackup(ClusterClient client, BackupRotation rotation, BackupRetention retention)
