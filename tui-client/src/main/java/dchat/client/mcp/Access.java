@@ -33,8 +33,14 @@ final class Access {
     this.roomNames = rooms.map(names -> List.of(names.split(" *, *", -1))).orElse(List.of());
   }
 
-  /** Reads the session for each call, so that signing in again needs no restart. */
   synchronized View open() {
+    List<Room> rooms = allowedRooms();
+    Set<String> external = unwrap(client.library().profiles()).limited().keySet();
+    return new View(client, rooms, !roomNames.isEmpty(), external);
+  }
+
+  /** Reads the session for each call, so that signing in again needs no restart. */
+  synchronized List<Room> allowedRooms() {
     Optional<Session> session = sessions.apply(client.session().map(Session::name).or(() -> name));
     require(session.isPresent(), "Not signed in. " + ToolException.SIGN_IN);
     client.use(session);
@@ -47,7 +53,6 @@ final class Access {
     }
     boolean restricted = !roomNames.isEmpty();
     rooms.removeIf(room -> restricted && !roomIds.contains(room.conversationId().orElse(-1)));
-    Set<String> external = unwrap(client.library().profiles()).limited().keySet();
-    return new View(client, rooms, restricted, external);
+    return rooms;
   }
 }

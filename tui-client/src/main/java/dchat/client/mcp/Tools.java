@@ -101,7 +101,7 @@ final class Tools {
       ObjectNode result = Results.object().put("notice", NOTICE).put("user", view.account());
       result.put("now", Results.time(Instant.now())).setAll(run.apply(view, args));
       // Reads go by name, and the name may have passed to a forbidden room in the meantime.
-      boolean changed = reads && view.restricted() && !view.equals(access.open());
+      boolean changed = reads && view.restricted() && !view.rooms().equals(access.allowedRooms());
       ToolException.require(!changed, "A room has just changed. Repeat the same call.");
       return CallToolResult.builder().addTextContent(result.toString()).build();
     } catch (ToolException e) {
