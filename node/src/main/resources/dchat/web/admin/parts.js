@@ -20,6 +20,7 @@
 import { h } from '../preact.js';
 import { dayIn, timeOf } from '../messages/text.js';
 import { Pages, Remote } from '../page/forms.js';
+import { isEnter } from '../page/input.js';
 import { roleOf } from '../state/model.js';
 
 /** @param {Model} model */
@@ -80,6 +81,8 @@ export const searchField = (label, changed) =>
     autocomplete: 'off',
     maxLength: 64,
     onInput: (/** @type {any} */ event) => changed(event.target.value.trim()),
+    // Enter would submit the surrounding form.
+    onKeyDown: (/** @type {KeyboardEvent} */ event) => isEnter(event) && event.preventDefault(),
   });
 
 /** Returns for example "yesterday, 14:02". @param {string} at @param {number} now */
