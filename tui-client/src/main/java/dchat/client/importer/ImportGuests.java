@@ -6,8 +6,10 @@ import dchat.client.api.accounts.LimitCalls;
 import dchat.client.importer.exports.People;
 import dchat.client.importer.exports.Room;
 import java.io.PrintWriter;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Limits the accounts of the other chat's guests, so that public channels can stay public. */
@@ -18,6 +20,7 @@ final class ImportGuests {
   private final List<String> unlimited;
   private final List<String> alreadyLimited;
   private final List<String> limitable;
+  private final Set<String> warnings = new HashSet<>();
   private Optional<List<String>> toLimit = Optional.empty();
 
   /** Creates the step. The owner has exempted the {@code unlimited} accounts. */
@@ -79,6 +82,11 @@ final class ImportGuests {
             + " one, add --unlimited=ACCOUNT.",
         toLimit().stream());
     print(
+        "This node is too old to limit these guests: %s%nTo keep public channels public, upgrade"
+            + " all nodes before you import.",
+        people.guestAccounts().stream()
+            .filter(name -> limitable.contains(name) && !toLimit().contains(name)));
+    print(
         "These guests registered after the first import: %s%nUnless they are limited, they can read"
             + " every public room. Name them with --confirm to limit them and give them their"
             + " channels.",
@@ -105,8 +113,7 @@ final class ImportGuests {
 
   /** Has to succeed before any room appears, and before the confirmations are stored. */
   void limit(List<ImportTarget> targets) {
-    toLimit()
-        .forEach(name -> requests.done(requests.send(LimitCalls.limit(name, Optional.empty()))));
+    toLimit().forEach(name -> done(requests.send(LimitCalls.limit(name, Optional.empty()))));
     for (ImportTarget target : targets) {
       guestsOf(target)
           .filter(name -> exists(target) && isNew(name))
@@ -153,12 +160,16 @@ final class ImportGuests {
 
   private void add(String name, String room) {
     List<String> rooms = Stream.concat(roomsOf(name).stream(), Stream.of(room)).distinct().toList();
-    Outcome<?> outcome = requests.send(LimitCalls.limit(name, Optional.of(rooms)));
+    Outcome<LimitCalls.Limited> outcome = requests.send(LimitCalls.limit(name, Optional.of(rooms)));
     // The room may be private by now, or the guest banned from it.
     if (outcome instanceof Outcome.Rejected<?> refusal) {
       out.printf("%nCouldn't add %s to #%s: %s%n", name, room, refusal.detail());
     } else {
-      requests.done(outcome);
+      done(outcome);
     }
+  }
+
+  private void done(Outcome<LimitCalls.Limited> outcome) {
+    print("Warning: %s", requests.done(outcome).warning().filter(warnings::add).stream());
   }
 }
