@@ -15,6 +15,7 @@ import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand;
 import dchat.http.HttpFixture.Reply;
+import dchat.raft.RaftActor;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -335,6 +336,26 @@ class LimitedAccountsTest extends HttpTest {
     assertThat(done("olga", "GET " + LIMIT).at("/rooms/0").asText()).isEqualTo("project");
     assertThat(done("olga", "PUT " + LIMIT + " {'rooms':['general']}").path("warning").asText())
         .contains("default room");
+  }
+
+  @Test
+  void nobody_is_limited_or_invited_with_a_limit_during_an_upgrade() {
+    var commit = node.raft;
+    node.raft =
+        proposal ->
+            LogCommand.formatOf(proposal.command()) < LogCommand.RULES_OF_0_7_0
+                ? commit.apply(proposal)
+                : Optional.of(new RaftActor.UpgradeUnderWay("node1 is older"));
+
+    for (String request :
+        List.of(
+            "PUT /v1/accounts/bob/limited",
+            "POST /v1/invitations {'limited':true,'rooms':['project']}")) {
+      Reply reply = ask("olga", request);
+      assertThat(reply.status()).as(request).isEqualTo(503);
+      assertThat(reply.body()).contains("upgrade-under-way");
+    }
+    done("olga", "POST /v1/invitations {}");
   }
 
   /** A leader proposes a command only if every node can read its format. */
