@@ -4134,7 +4134,6 @@ components:
       type: object
       required: [sessions, bots, hooks, hiddenHooks, invitations, resetCodes]
       properties:
-        joinedRooms: {type: array, items: {type: string}, description: "the public rooms that the account has joined; missing in the response to a deactivation"}
         sessions:
           type: array
           items:

@@ -12,7 +12,6 @@ import dchat.chat.account.HoldingQueries;
 import dchat.chat.account.Holdings;
 import dchat.chat.account.PersonHistory;
 import dchat.chat.account.Session;
-import dchat.chat.attention.ActivityHistory;
 import dchat.chat.command.AccountCommand.EndSessionOf;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
@@ -94,14 +93,7 @@ public final class OffboardingEndpoints extends Endpoint {
     require(Role.OWNER, by);
     Valid.name("name", name);
     long account = await(lookups.inDatabase(() -> find(name), Reason.UNKNOWN_ACCOUNT, name));
-    List<String> joined =
-        query(() -> new ActivityHistory(services.history()).joinedRooms(account)).stream()
-            .flatMap(id -> services.chat().get().room(id).stream())
-            .filter(room -> !room.isPrivate())
-            .map(Room::name)
-            .sorted()
-            .toList();
-    return Json.response(holdings(account, by).putPOJO("joinedRooms", joined));
+    return Json.response(holdings(account, by));
   }
 
   /** Finds a deleted account, too. */
