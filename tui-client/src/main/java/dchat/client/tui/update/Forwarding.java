@@ -16,17 +16,21 @@ import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.text.KnownNames;
 import dchat.client.tui.text.Paragraph;
+import java.util.ArrayList;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Forwards a message as a link or as a quoted copy, in the same formats as the browser client. */
 final class Forwarding {
   private static final String COPY = "> Forwarded from ";
-  private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9])@\u2060?");
+  private static final Pattern MENTION =
+      Pattern.compile("(?<![A-Za-z0-9])@\u2060?((?:[\\w.-]*\\p{Alnum})?)");
 
   /** A word joiner after the sign keeps a mention from notifying anybody again. */
-  private static final String SILENT_MENTION = "@\u2060";
+  private static final String SILENT_MENTION = "@\u2060$1";
 
   private static final Set<Paragraph.Kind> PREFORMATTED =
       Set.of(Paragraph.Kind.BLOCK, Paragraph.Kind.OUTPUT, Paragraph.Kind.TABLE);
@@ -103,13 +107,22 @@ final class Forwarding {
     return post(model, comment, MENTION.matcher(copy).replaceAll(SILENT_MENTION));
   }
 
-  /** Silences the mentions in an edited copy again, because the input lacks their word joiners. */
+  /**
+   * Silences the mentions that were silent before an edit, because the input lacks word joiners.
+   */
   static String edited(Line line, String text) {
-    int start = Math.max(0, text.indexOf(COPY));
-    return line.text().contains(COPY)
-        ? text.substring(0, start)
-            + MENTION.matcher(text.substring(start)).replaceAll(SILENT_MENTION)
-        : text;
+    String old = line.text();
+    String copy = old.contains(COPY) ? old.substring(old.indexOf(COPY)) : "";
+    var silent = new ArrayList<>(MENTION.matcher(copy).results().map(Forwarding::name).toList());
+    silent.removeAll(line.details().mentions().names());
+    int start = text.indexOf(COPY);
+    return MENTION
+        .matcher(text)
+        .replaceAll(one -> one.start() > start && silent.remove(name(one)) ? SILENT_MENTION : "$0");
+  }
+
+  private static String name(MatchResult mention) {
+    return mention.group(1).toLowerCase(Locale.ROOT);
   }
 
   private static Step post(Model model, Command.Say comment, String forwarded) {

@@ -10,11 +10,13 @@ import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.Mentions;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import java.time.Duration;
@@ -200,5 +202,22 @@ class QuotesTest {
         .enter("!");
     assertThat(((Command.Change) c.model.outbox().pending().getLast().command()).body())
         .containsEntry("text", "@dana\n> Forwarded from bob:\n> ask @\u2060carl!");
+  }
+
+  @Test
+  void mentions_that_are_added_below_a_copy_notify() {
+    c.said("ann", "general", "> Forwarded from bob:\n> ask @carl").press(Key.control('x'));
+    c.type("e").send(new Msg.Pasted(".\n@bob @carl please check")).press(Key.Name.ENTER);
+    assertThat(((Command.Change) c.model.outbox().pending().getLast().command()).body())
+        .containsEntry(
+            "text", "> Forwarded from bob:\n> ask @\u2060carl.\n@bob @carl please check");
+  }
+
+  @Test
+  void a_mention_below_a_copy_survives_the_next_edit() {
+    String text = "> Forwarded from bob:\n> hi\n@Dana look";
+    var details = MessageDetails.NONE.afterEdit(new Mentions(List.of("dana"), Optional.empty()));
+    Line line = new Line(1, TestClient.START, Line.Kind.CHAT, "ann", text, "m1", details);
+    assertThat(Forwarding.edited(line, text + "!")).isEqualTo(text + "!");
   }
 }
