@@ -141,15 +141,18 @@ public final class TargetClient {
                 .limitWeighted(MAX_RECEIVED_BYTES, bytes -> (long) bytes.size());
         return server.isEmpty()
             ? socket
-            : Flow.completionStageFlow(
-                    proxyTarget(url, host)
-                        .thenApply(
-                            to ->
-                                tunnel(server.get(), to, port, settings)
-                                    .join(socket, Keep.right())))
-                .mapMaterializedValue(connected -> connected.thenCompose(Function.identity()));
+            : tunneled(
+                socket,
+                proxyTarget(url, host).thenApply(to -> tunnel(server.get(), to, port, settings)));
       }
     };
+  }
+
+  private static Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> tunneled(
+      Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> socket,
+      CompletionStage<BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed>> tunnel) {
+    return Flow.completionStageFlow(tunnel.thenApply(stage -> stage.join(socket, Keep.right())))
+        .mapMaterializedValue(connected -> connected.thenCompose(Function.identity()));
   }
 
   /** Given a name, the proxy would look it up again, and might get a private address. */
