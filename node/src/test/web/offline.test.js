@@ -382,3 +382,10 @@ test("a lagging node's snapshot keeps the stored messages that are newer than it
     [1, 2, 5],
   );
 });
+
+test('a room that a node has refused stays out of the copy until it has messages again', () => {
+  const chat = { kind: 'room', name: 'ops', conversationId: 1 };
+  const isRefused = (lines) =>
+    carried(chat, { lines: [], at: 0, isRefused: true }, { ...START[1], lines }, 0).isRefused;
+  assert.deepEqual([isRefused([]), isRefused(START[1].lines)], [true, false]);
+});

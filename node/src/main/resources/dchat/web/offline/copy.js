@@ -102,7 +102,8 @@ export function carried({ kind, name, conversationId }, old, { cursor, rooms, li
   // A lagging node's snapshot may be older than some of the stored messages.
   const kept = old && now - old.at < MAX_AGE ? old.lines.filter(({ index }) => index < first || index > cursor) : [];
   const times = { at: old && kept.length ? old.at : now, readAt: old?.readAt ?? 0 };
-  return { lines: bounded([...kept, ...own]), conversationId, since: cursor, isStale: true, ...times };
+  const isRefused = old?.isRefused && !own.length;
+  return { lines: bounded([...kept, ...own]), conversationId, since: cursor, isStale: true, isRefused, ...times };
 }
 
 /** @param {Copy} copy @returns {Map<string, Part>} */
