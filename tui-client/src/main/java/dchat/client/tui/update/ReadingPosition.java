@@ -82,6 +82,14 @@ final class ReadingPosition {
         && !(isReported && room.main().reading().cursor() == Line.LOCAL);
   }
 
+  /** The mentions in a lost or archived room are unknown, and count again if it comes back. */
+  private static boolean isClosedRoom(Model model) {
+    Conversation room = model.chat().currentRoom();
+    return !model.chat().place().isThread()
+        && !room.id().isDirect()
+        && (room.isArchived() || room.gone().isPresent());
+  }
+
   /** Returns the edits that may have added a mention, which only the next report will tell. */
   private static LongStream unreportedEdits(Model model) {
     Chat chat = model.chat();
@@ -166,6 +174,7 @@ final class ReadingPosition {
     Step step = readMentions(model, shown, upTo);
     // Another device may have joined a visited room, and then it has uncounted messages.
     if (shown.isEmpty()
+        || isClosedRoom(model)
         || room.hasUnreadBefore(shown.getFirst().index(), model.reader())
         || !model.chat().place().isThread() && model.chat().currentRoom().isVisited()) {
       return step;
@@ -183,7 +192,9 @@ final class ReadingPosition {
 
   /** Gives up the unread messages of the pane, up to the first mention. */
   static Model skip(Model model) {
-    if (model.chat().shown().unread() == 0 || !isCounted(model, model.chat().place())) {
+    if (model.chat().shown().unread() == 0
+        || isClosedRoom(model)
+        || !isCounted(model, model.chat().place())) {
       return model;
     }
     long end = Math.min(Seen.upTo(model, model.chat().place()), limit(model, Long.MAX_VALUE));

@@ -113,4 +113,15 @@ class LimitedAccountsTest {
     assertThat(ann.c.screen()).contains("you lose access to #ops");
     assertThat(ann.changes).isEmpty();
   }
+
+  @Test
+  void losing_a_room_for_a_while_does_not_read_a_mention_above_the_screen() {
+    Account ann = new Account(100, 24, "ops").chatter("general", 40);
+    ann.mention("general", "@ann the price");
+    ann.chatter("general", 40).connect().press(Key.Name.END);
+    assertThat(ann.badge("general")).isOne();
+    ann.c.stream(new StreamEvent.Snapshot(ann.c.model.chat().lastIndex(), List.of(OPS), List.of()));
+    ann.c.send(new Msg.Focused(false, true));
+    assertThat(ann.connect().badge("general")).isOne();
+  }
 }
