@@ -143,7 +143,13 @@ public record Viewport(
     boolean fits = end.window.placed().stream().anyMatch(one -> one.at() == at && one.start() >= 0);
     return fits || lines().stream().noneMatch(line -> line.index() >= index)
         ? end
-        : around(at, line -> line.from(Math.min(CONTEXT, height / 4)));
+        : around(at, line -> line.from(contextAbove(line)));
+  }
+
+  /** Earlier rows must not push the end of a line off the screen, or under the hint. */
+  private int contextAbove(Window.Placed line) {
+    int spare = height - 1 - (line.end() - line.start());
+    return Math.max(0, Math.min(spare, Math.min(CONTEXT, height / 4)));
   }
 
   /** Returns whether the last loaded line is less than a screen away. */

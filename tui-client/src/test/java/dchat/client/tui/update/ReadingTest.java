@@ -470,4 +470,14 @@ class ReadingTest {
     (isPageFirst ? answers : answers.reversed()).forEach(Runnable::run);
     assertThat(c.screen()).contains("line 1.", "agreed");
   }
+
+  @Test
+  void read_messages_give_way_to_a_tall_first_unread_one() {
+    Account reader = new Account(80, 14, "ops").chatter("ops", 3).connect();
+    reader.enter("/join ops").enter("/join general");
+    reader.mention("ops", "@ann\n2\n3\n4\n5\n6\n7\nlast row");
+    assertThat(reader.chatter("ops", 20).enter("/join ops").c.screen())
+        .contains("@ann", "last row");
+    assertThat(reader.badge("ops")).isZero();
+  }
 }
