@@ -234,3 +234,10 @@ test('a thread is requested from a node that has its root, even if the stream is
   await threadEffects({ nodes: { ask }, model: () => model, dispatch() {} }).replies({});
   assert.deepEqual(minIndexes, [20]);
 });
+
+test('a room that this page has joined is loaded again only if another device has left and joined it since', () => {
+  const joining = after(started({ joined: false }), { type: 'join', chat: '#general' });
+  const answered = (index) => receive(after(joining, { type: 'preferred', chat: '#general', index }), JOIN)[0];
+  assert.deepEqual(general(after(answered(10), REJOINED)).lines, []);
+  assert.deepEqual(general(after(answered(12), REJOINED)).lines, lines);
+});

@@ -134,8 +134,8 @@ export function withCounts(model, answer) {
       if (isNew) commands.push(...notification(next, counted, chat.edit, true));
       counted.edit = undefined;
     }
-    const isStale = model.started && hasGap(model, chat, counted);
-    if (isStale) counted = withoutLines(counted);
+    const isStale = model.started && (hasGap(model, chat, counted) || entry.joinIndex > Number(chat.ownJoin));
+    if (isStale) counted = { ...withoutLines(counted), ownJoin: undefined };
     for (const event of own) {
       const [after, more] = applied(next, counted, event);
       counted = after;

@@ -54,7 +54,7 @@ export function joined(before, key) {
   const chat = chatOf(model, key);
   if (chat.joined !== false) return [model, []];
   const current = isFollowed(model, chat) ? model : withChat(model, key, withoutLines(chat));
-  return saved([current, []], key, { joined: true, joining: true }, api.setJoined(chat.name, true));
+  return saved([current, []], key, { joined: true, joining: true, ownJoin: undefined }, api.setJoined(chat.name, true));
 }
 
 /** @param {Model} model @param {Key} key @param {string} level */
@@ -88,6 +88,7 @@ export const PREFERENCES = {
     const done = withChat(next, chat, {
       saving: Math.max(0, known.saving - 1),
       joining: known.joining && known.saving > 1,
+      ...(known.joining && { ownJoin: index }),
     });
     // Something may have waited for this answer.
     return index ? withLocalSaved([done, []]) : done;

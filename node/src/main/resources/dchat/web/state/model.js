@@ -51,6 +51,7 @@
  * @prop {string} [level]         of notifications
  * @prop {number} saving          how many changes of these three are on their way
  * @prop {boolean} [joining]      no node has confirmed the join yet
+ * @prop {number} [ownJoin]       the index of this page's join. A later one means that another device had left the room
  * @prop {boolean} [default]      people start in this room
  * @prop {number} [visit]         the main pane's last visit here
  * @prop {number | null} newAfter the index after which lines were new when the reader came
