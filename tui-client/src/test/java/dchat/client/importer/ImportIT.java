@@ -296,8 +296,7 @@ class ImportIT {
     assertThat(runAsAdministrator("--dry-run", List.of("--unlimited=gil", export.toString())))
         .doesNotContain("private", "limited accounts");
 
-    assertThat(runAsAdministrator("--yes", options))
-        .contains("limited accounts: gil", "Warning: ");
+    assertThat(runAsAdministrator("--yes", options)).contains("limited accounts: gil", "Warning: ");
     assertThat(get(GUEST, "/v1/rooms").findValuesAsText("name")).contains("inner", "outer");
     assertThat(get("gil", "/v1/rooms").findValuesAsText("name")).containsExactly("outer");
 
