@@ -59,11 +59,12 @@ test('a preview that gets no response delays its message by one timeout', async 
   assert.deepEqual([outcome.ok, now], [true, 20_000]);
 });
 
-test('a file above the limit is refused when it is attached', async () => {
-  const { prepared } = await import('./files/files.js');
-  const attach = (size) => prepared(new File([new Uint8Array(size)], 'talk.wav'), 1);
-  assert.equal((await attach(2 ** 20)).size, 2 ** 20);
-  assert.equal(await attach(2 ** 20 + 1), 'talk.wav is too large. The limit is 1 MiB per file.');
+test('a file above the limit is refused at once, so that no message waits for it', async () => {
+  const { enqueue } = await import('./files/files.js');
+  const attach = (size) => enqueue(new File([new Uint8Array(size)], 'talk.wav'), 1, () => {});
+  const { ready } = attach(2 ** 20);
+  assert.equal(attach(2 ** 20 + 1), 'talk.wav is too large. The limit is 1 MiB per file.');
+  assert.equal((await ready).size, 2 ** 20);
 });
 
 test('a file can be sent while it is being prepared, and a refusal reaches its draft or upload', async () => {

@@ -167,7 +167,12 @@ function attach(pane, chat, files) {
   for (const file of files) {
     if (attachedTo(model, chat, pane).length >= MOST_FILES) return actions.set({ problem: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
     const onStart = () => who === whoOf(model.me) && actions.set({ preparing: { pane, chat, name: file.name } });
-    const { placeholder, ready } = enqueue(file, model.data[POLICY]?.['files.max-mib'], onStart);
+    const queued = enqueue(file, model.data[POLICY]?.['files.max-mib'], onStart);
+    if (typeof queued === 'string') {
+      actions.set({ problem: queued });
+      continue;
+    }
+    const { placeholder, ready } = queued;
     dispatch({ type: 'attach', pane, chat, files: [placeholder] });
     ready.then((result) => dispatch({ type: 'prepared', id: placeholder.id, result }));
   }

@@ -60,17 +60,16 @@ export function remember(id, content) {
 /**
  * Prepares a file that the reader has chosen. It is stored until it was sent.
  *
- * @param {File} file @param {number} [maxMib] the chat's limit
+ * @param {File} file
  * @returns {Promise<SharedFile | string>} or why it can't be sent
  */
-export async function prepared(file, maxMib = Infinity, id = newId(Date.now())) {
+export async function prepared(file, id = newId(Date.now())) {
   try {
     await file.slice(0, 1).arrayBuffer();
   } catch {
     return `${file.name} can’t be read. To send a folder, pack it into an archive first.`;
   }
   if (!file.size) return `${file.name} is empty.`;
-  if (file.size > maxMib * 2 ** 20) return `${file.name} is too large. The limit is ${maxMib} MiB per file.`;
   const ready = await drawn(file).catch(() => null);
   if (!ready) return `${file.name} can’t be checked for location data. To send it as it is, pack it into an archive.`;
   const { content, name, width, height, preview } = ready;
@@ -83,12 +82,14 @@ export async function prepared(file, maxMib = Infinity, id = newId(Date.now())) 
 
 /**
  * Prepares a file after the earlier ones. Its placeholder can be sent at once, because the upload waits for the result.
+ * A file that is too large gets no placeholder, only the reason, because it would make its whole message fail.
  *
  * @param {File} file @param {number | undefined} maxMib @param {() => void} onStart
  */
 export function enqueue(file, maxMib, onStart) {
+  if (file.size > (maxMib ?? Infinity) * 2 ** 20) return `${file.name} is too large. The limit is ${maxMib} MiB per file.`;
   const id = newId(Date.now());
-  const ready = Promise.allSettled(preparations.values()).then(onStart).then(() => prepared(file, maxMib, id));
+  const ready = Promise.allSettled(preparations.values()).then(onStart).then(() => prepared(file, id));
   preparations.set(id, ready);
   return { placeholder: { id, name: file.name, type: file.type, size: file.size, pending: true }, ready };
 }
