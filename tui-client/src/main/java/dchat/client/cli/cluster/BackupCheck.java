@@ -56,9 +56,10 @@ final class BackupCheck {
     boolean isRequested = !unusable.isEmpty() && FileStore.requestCheck(content);
     content.requireNone(
         unusable,
-        isRequested
-            ? "The next backup into this folder fetches those that the chat still has"
-            : BackupContent.ADVICE);
+        BackupContent.ADVICE
+            + (isRequested
+                ? ". A new backup into this folder fetches those that the chat still has"
+                : ""));
     content.requirePresent();
     BackupHeader header = content.header();
     if (header.isEmpty()) {
