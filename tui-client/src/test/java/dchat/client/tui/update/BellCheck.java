@@ -68,6 +68,16 @@ final class BellCheck {
                     && before.ui().settings().ringing() != Settings.Ringing.NONE);
         simulation.count(Situation.BELL_FOR_REMINDER, rings);
       }
+      case Msg.Replied counts when !c.requested(Cmd.Notify.class).isEmpty() -> {
+        // Only a real node's counts reveal that the reader was added to a private room.
+        assertThat(c.requested(Cmd.Notify.class))
+            .as("6: counts notify only of being added to a room")
+            .allMatch(note -> note.toString().contains("added you"));
+        assertThat(rings)
+            .as("6: the bell for being added")
+            .isEqualTo(!before.now().isBefore(rang.plusSeconds(1)));
+        rang = rings ? before.now() : rang;
+      }
       case Msg.Streamed(StreamEvent.Happened(ChatEvent event)) -> {
         boolean notifies = concernsReader(before, event) && !isSilenced(before, event);
         assertThat(rings)
