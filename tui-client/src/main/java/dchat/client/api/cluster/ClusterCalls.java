@@ -26,9 +26,4 @@ public final class ClusterCalls {
   public static Call<Reply> backupStored() {
     return Call.of("POST", "/v1/cluster/backup/stored");
   }
-
-  /** Makes all nodes compare their tables at the index of the reply. */
-  public static Call<Reply> verify() {
-    return Call.of("POST", "/v1/cluster/verification");
-  }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** A change of the cluster's members or leader. Safe to repeat. */
+/** A request about the cluster that only the admin token permits. Safe to repeat. */
 public final class ClusterChange {
   /** A change waits for a majority, so its answer takes longer than a message's. */
   private static final Duration PATIENCE = Duration.ofSeconds(8);
@@ -55,6 +55,11 @@ public final class ClusterChange {
             ? request.json(Map.of("to", to.get()))
             // Without a target, a repeated request could move leadership twice.
             : request.json(Map.of()).with(Request.Trait.ONCE));
+  }
+
+  /** Makes all nodes compare their tables at the index of the reply. */
+  public static ClusterChange verify() {
+    return new ClusterChange(new Request("POST", "/v1/cluster/verification"));
   }
 
   /** Ends a dispute: this node's tables are right, and those that differ from it are repaired. */

@@ -3,7 +3,7 @@ package dchat.client.cli.cluster;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
-import dchat.client.api.cluster.ClusterCalls;
+import dchat.client.api.cluster.ClusterChange;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.cluster.VerificationStatus;
@@ -52,7 +52,7 @@ final class ClusterVerify implements Callable<Integer> {
   public Integer call() {
     try (ClusterClient client = options.connect()) {
       Outcome<Reply> outcome =
-          client.call(ClusterCalls.verify(), options.left(), new ProgressNotes(spec));
+          client.change(ClusterChange.verify(), options.left(), new ProgressNotes(spec));
       return Answers.print(spec, outcome, reply -> awaitResult(client, reply.index()));
     }
   }
