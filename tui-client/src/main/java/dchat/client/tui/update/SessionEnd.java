@@ -31,8 +31,13 @@ final class SessionEnd {
     // confuse.
     boolean known =
         model.identity().locked().filter(w -> w == why || why == Identity.Why.REQUIRED).isPresent();
-    String words =
-        code == Identity.Why.BANNED ? over.detail().replaceFirst("\\.$", "") : why.words();
+    // Only the detail tells a deactivation or a reset password from an ordinary end.
+    boolean hasReason =
+        code == Identity.Why.BANNED
+            || code == Identity.Why.ENDED
+                && !over.detail().isEmpty()
+                && !over.detail().contains("has ended");
+    String words = hasReason ? over.detail().replaceFirst("\\.$", "") : why.words();
     return current && !known ? lock(model, why, words) : Step.of(model);
   }
 

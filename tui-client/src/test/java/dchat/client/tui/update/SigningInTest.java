@@ -172,6 +172,14 @@ class SigningInTest {
   }
 
   @Test
+  void the_reason_for_the_end_of_a_session_is_shown() {
+    String reason = "Your account is deactivated.";
+    c.signedIn(SESSION).stream(
+        new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", reason));
+    assertThat(c.screen()).contains(reason);
+  }
+
+  @Test
   void the_password_prompt_waits_for_the_end_of_the_line_and_opens_once() {
     c.signedIn(SESSION).type("half a line");
     superseded();
