@@ -34,6 +34,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -188,7 +189,7 @@ class EffectsTest {
   void what_was_read_offline_is_marked_at_the_next_start() throws Exception {
     client.join(client.chats().ask(cluster.urls().getFirst()));
     Session ann = new Session("ann", "token", client.chat());
-    TestClient c = TestClient.live(80, 24).signedIn(ann).connect();
+    TestClient c = TestClient.live(80, 24).signedIn(ann).connect().snapshot(Map.of());
     c.press(Key.Name.END).said("bob", "general", "read me");
     c.stream(new StreamEvent.Offline(List.of(), Duration.ofSeconds(1)));
     List<Request.Marker> unsent = Marks.unsent(c.model);
@@ -209,7 +210,7 @@ class EffectsTest {
   void stored_markers_are_sent_when_their_reader_signs_in() throws Exception {
     client.join(client.chats().ask(cluster.urls().getFirst()));
     Session ann = new Session("ann", "token", client.chat());
-    TestClient c = TestClient.live(80, 24).signedIn(ann).connect();
+    TestClient c = TestClient.live(80, 24).signedIn(ann).connect().snapshot(Map.of());
     c.press(Key.Name.END).said("bob", "general", "read me");
     c.stream(new StreamEvent.Offline(List.of(), Duration.ofSeconds(1)));
     try (Effects effects = session().start(Optional.of(ann), posted::add)) {

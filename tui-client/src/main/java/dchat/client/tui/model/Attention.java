@@ -59,6 +59,11 @@ public record Attention(
     return pausedUntil.filter(now::isBefore);
   }
 
+  /** Returns whether the last snapshot had an account's counts. A guest's has none. */
+  boolean isCounted() {
+    return threads.cursor() != Line.LOCAL;
+  }
+
   Attention told(Optional<Unread> unread) {
     return new Attention(
         unread.filter(Unread::hasLevels).isPresent(),

@@ -135,8 +135,9 @@ public record Marks(
       Place place = chat.identified(old.conversationId()).map(old.place()::in).orElse(old.place());
       all.add(new Request.Marker(place, old.index(), old.conversationId()));
     }
+    boolean isOwn = model.identity() instanceof Identity.Member && chat.attention().isCounted();
     for (Conversation room : chat.conversations().all()) {
-      if (model.identity() instanceof Identity.Member && room.gone().isEmpty()) {
+      if (isOwn && room.gone().isEmpty()) {
         room.places()
             .forEach(
                 (place, state) -> {

@@ -110,6 +110,11 @@ public record Reading(
     return marker(new Marker(Math.max(marker.stored, index), marker.own, ownAt));
   }
 
+  /** Drops this client's move of the marker. */
+  Reading unmoved() {
+    return marker(new Marker(marker.stored, 0, 0));
+  }
+
   /** Moves the marker back, and drops this client's earlier move. */
   Reading back(long index) {
     return new Reading(unread, index, cursor, new Marker(index, 0, 0), since, phase);

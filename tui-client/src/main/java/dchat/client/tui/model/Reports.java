@@ -45,6 +45,10 @@ public final class Reports {
     Reader reader = new Reader(me, attention.kept());
     Map<ConversationId, Conversation> all = conversations(chat, snapshot, seesAll);
     if (unread.isPresent()) {
+      if (!before.attention().isCounted()) {
+        // A guest reads without knowing what is unread above the screen.
+        all.replaceAll((id, known) -> known.each(old -> old.reading(old.reading().unmoved())));
+      }
       tell(all, unread.get(), snapshot.cursor(), true, reader);
     } else {
       all.replaceAll((id, conversation) -> conversation.subscription(Subscription.USUAL));

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  * @param isKept whether the nodes keep that; for guests, these are the mentions since the start
  * @param all the latest reply first
  * @param activity the unread items of Activity that no conversation counts
- * @param cursor the log index of the node's report
+ * @param cursor the log index of the node's report, or {@link Line#LOCAL} without one
  * @param isComplete whether the report lists all of them, outside archived rooms
  */
 public record UnreadThreads(
     boolean isKept, List<UnreadThread> all, int activity, long cursor, boolean isComplete) {
-  static final UnreadThreads NONE = new UnreadThreads(false, List.of(), 0, 0, false);
+  static final UnreadThreads NONE = new UnreadThreads(false, List.of(), 0, Line.LOCAL, false);
 
   /** A node lists at most this many threads with unread replies. */
   private static final int MAX_THREADS = 100;

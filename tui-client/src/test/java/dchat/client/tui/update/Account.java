@@ -144,12 +144,22 @@ final class Account {
 
   /** Connects the client. The snapshot has no messages, as if many had come since. */
   Account connect() {
+    return connect(Optional.of(Unread.of(unread())));
+  }
+
+  private Account connect(Optional<Unread> counts) {
     online = true;
     c.stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9000")));
     List<Room> all = rooms.stream().map(name -> new Room(name, TestClient.START)).toList();
-    c.stream(new StreamEvent.Snapshot(index, all, List.of(), Optional.of(Unread.of(unread()))));
+    c.stream(new StreamEvent.Snapshot(index, all, List.of(), counts));
     c.stream(new StreamEvent.Heartbeat("node0", Optional.of("node1"), 7, index, index));
     return settle();
+  }
+
+  /** Connects before ann has signed in, so the snapshot has no counts. */
+  Account connectAsGuest() {
+    c.model = c.model.identity(new Identity.Guest());
+    return connect(Optional.empty());
   }
 
   Account enter(String text) {

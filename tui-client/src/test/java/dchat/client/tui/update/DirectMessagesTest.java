@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 class DirectMessagesTest {
   private static final Part NEWEST = new Part.Newest();
 
-  private final TestClient c = TestClient.live(80, 24, "ops").signedIn(new Session("ann", "token"));
+  private final TestClient c =
+      TestClient.live(80, 24, "ops")
+          .signedIn(new Session("ann", "token"))
+          .snapshot(Map.of(), "ops");
 
   private List<String> texts(String talk) {
     return c.model.chat().room(ConversationId.parse(talk)).main().lines().stream()

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
+import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
@@ -18,6 +19,7 @@ import dchat.client.api.rooms.Unread;
 import dchat.client.api.transport.Json;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
+import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Mode;
@@ -55,6 +57,25 @@ class ReadingTest {
         .doesNotContain("line 118.");
     assertThat(ann.marker(OPS)).isEqualTo(118);
     assertThat(c.statusLine()).contains("act: #ops");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 40})
+  void what_a_guest_has_seen_moves_no_marker_of_the_account(int secondsUntilSnapshot) {
+    awayAfterLine(10, 60);
+    long mention = ann.mention("ops", "@ann help");
+    ann.chatter("ops", 60).connectAsGuest().enter("/room ops").press(Key.Name.END);
+    assertThat(c.screen()).contains("line 60.").doesNotContain("@ann help");
+
+    c.send(new Msg.SignInEnded("ann", Secret.EMPTY, new Outcome.Done<>(new Session("ann", "t"))));
+    for (int i = 0; i < secondsUntilSnapshot; i += 4) {
+      ann.press(Key.Name.END);
+    }
+    ann.connect().c.pass(Duration.ofSeconds(30));
+
+    assertThat(ann.settle().marker(OPS)).isLessThan(mention);
+    assertThat(c.screen()).containsSubsequence("line 10.", "new since", "line 11.");
+    assertThat(ann.badge("ops")).isOne();
   }
 
   @Test

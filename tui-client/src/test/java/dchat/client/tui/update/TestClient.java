@@ -133,7 +133,7 @@ public final class TestClient {
   }
 
   /** Receives a snapshot with unread counts. */
-  TestClient snapshot(Map<String, Integer> unread, String... rooms) {
+  public TestClient snapshot(Map<String, Integer> unread, String... rooms) {
     List<Room> all = new ArrayList<>(List.of(new Room(Room.GENERAL, START)));
     List.of(rooms).forEach(room -> all.add(new Room(room, START)));
     Map<ConversationId, Integer> counts = new HashMap<>();
