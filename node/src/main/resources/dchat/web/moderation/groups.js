@@ -34,10 +34,11 @@ export function Groups({ model, actions, only }) {
           'Edit',
         ),
     );
-  const show = (/** @type {{groups: Group[]}} */ { groups }) =>
-    groups.length
-      ? h('ul', { class: 'rows' }, groups.filter(({ name }) => !only || name.toLowerCase() === only).map(row))
-      : h('p', { class: 'faint' }, 'There are no groups yet, such as @oncall.');
+  const none = only ? 'You can’t see a person or group with this name.' : 'There are no groups yet, such as @oncall.';
+  const show = (/** @type {{groups: Group[]}} */ { groups }) => {
+    const shown = groups.filter(({ name }) => !only || name.toLowerCase() === only);
+    return shown.length ? h('ul', { class: 'rows' }, shown.map(row)) : h('p', { class: 'faint' }, none);
+  };
   return [
     h(Remote, { model, actions, call: api.groups(), show }),
     isModerator(model) &&
