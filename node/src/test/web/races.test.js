@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Nodes } from './api/nodes.js';
 import { scrolledTo } from './reading/screen.js';
-import { MEMBER, after, line, opened } from './sample.js';
+import { MEMBER, after, line, opened, receive, snapshot } from './sample.js';
 import { effects } from './state/effects.js';
 import { visitedRooms, withChat } from './state/model.js';
 import { withThread } from './state/panes.js';
@@ -27,6 +27,12 @@ test('a late answer about a room does not undo a new topic', () => {
   const model = opened({}, ['room_topic', { index: 3, room: 'ops', topic: 'new' }]);
   const found = { type: 'room-found', asked: '#ops', room: { name: 'ops', topic: 'old' }, since: 2 };
   assert.equal(after(model, found).chats['#ops'].topic, 'new');
+});
+
+test('people are read again after a snapshot, because it skips the events about them', () => {
+  const model = { ...opened({ me: MEMBER }), data: { '/v1/people': { people: [] } } };
+  const [, commands] = receive(model, snapshot({ cursor: 9 }));
+  assert.ok(commands.some((command) => command.do === 'people'));
 });
 
 test('a new stream includes a room until a node has stored that the reader joins it', () => {

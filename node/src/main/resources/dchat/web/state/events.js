@@ -16,6 +16,7 @@ import { api } from '../api/calls.js';
 import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js';
 import { findMissing, withArchived } from '../rooms/archiving.js';
 import { withEditedReply, withReply, withSummary } from '../threads/threads.js';
+import { PEOPLE } from '../accounts/directory.js';
 import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from './conversation.js' */
 /** @import { StreamEvent } from '../api/stream.js' */
@@ -183,9 +184,11 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   }, listed);
   const opening = Object.values(whole.panes).map(({ chat }) => ({ do: whole.chats[chat] ? 'open' : 'find-room', chat }));
   const linked = model.linked ? [{ do: 'find-message', index: model.linked }] : [];
+  // The list may be older than the snapshot, and no event reports what has changed in between.
+  const people = model.data[PEOPLE] ? [{ do: 'people' }] : [];
   return withLocalSaved([
     withoutKnown(whole, lines),
-    [...opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked],
+    [...opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked, ...people],
   ]);
 }
 
