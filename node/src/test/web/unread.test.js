@@ -241,3 +241,11 @@ test('a room that this page has joined is loaded again only if another device ha
   assert.deepEqual(general(after(answered(10), REJOINED)).lines, []);
   assert.deepEqual(general(after(answered(12), REJOINED)).lines, lines);
 });
+
+test('a shown mention is reported again after a snapshot, because the reader may have lost the room meanwhile', () => {
+  const first = started(EDITED);
+  const reported = after(first, shown(2, 7, { started: first.panes.main.start }));
+  const [regained] = receive(reported, snapshot({ cursor: 9, lines, unread: counts(EDITED) }));
+  const [, commands] = update(regained, shown(2, 7, { started: regained.panes.main.start }));
+  assert.deepEqual(commands, [{ do: 'read-items', chat: '#general', messages: [2] }]);
+});

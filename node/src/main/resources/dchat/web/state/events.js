@@ -179,7 +179,7 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   const next = followRenames({ ...counted, started: true });
   const listed = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));
   const whole = Object.values(listed.panes).reduce((rest, { id, chat, start, atEnd }) => {
-    const reset = withPane(rest, id, { screen: null, called: numberOf(rest, chatOf(rest, chat)) > 0 });
+    const reset = withPane(rest, id, { screen: null, noted: null, called: numberOf(rest, chatOf(rest, chat)) > 0 });
     return start?.exact ? reset : withStart(withPane(reset, id, { start: null, atEnd: atEnd || Boolean(start) }), id);
   }, listed);
   const opening = Object.values(whole.panes).map(({ chat }) => ({ do: whole.chats[chat] ? 'open' : 'find-room', chat }));
