@@ -64,6 +64,16 @@ test('a room in slow mode doesn’t hold up another one', async () => {
   assert.equal(page.outbox[0].reason, 'Slow mode: this is sent in 60 s.');
 });
 
+test('messages keep their order while the page knows a renamed room by both names', () => {
+  const model = after(firstModel(kept), sent('first', { id: 'x0', chat: '#old' }), sent('second', { chat: '#new' }));
+  const lines = model.outbox.map((one) => ({ ...one, conversationId: 3 }));
+  const outbox = new Outbox(null, () => ({ ...model, outbox: lines }));
+  const started = [];
+  outbox.run = ({ text }) => started.push(text);
+  outbox.deliver();
+  assert.deepEqual(started, ['first']);
+});
+
 test('edits, reactions and deletions are repeated with the same key until a node answers', async () => {
   const at = { chat: '#general', at: AT };
   const mine = line(3, { id: 'a/b#c', user: 'ann', member: true });

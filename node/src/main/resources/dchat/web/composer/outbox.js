@@ -60,15 +60,24 @@ function requestFor({ id, kind, target = '', emoji = '', chat, conversationId, w
 const patienceFor = ({ files = [] }) =>
   files.reduce((sum, { size }) => sum + (size > MOST_STORED ? Infinity : size / SLOW), FOREIGN_AFTER);
 
-/** Messages of a conversation or a thread keep their order, and so do changes of one message. @param {Outgoing} line */
-const laneOf = (line) => `${line.who} ${line.target ?? `${line.chat}/${line.thread ?? ''}`}`;
+/**
+ * Messages of a conversation or a thread keep their order, and so do changes of one message. A room's id counts too,
+ * because the page may know it by two names after a rename.
+ *
+ * @param {Outgoing} line
+ */
+function lanesOf({ who, target, chat, conversationId, thread }) {
+  if (target) return [`${who} ${target}`];
+  const hasId = conversationId !== undefined && conversationOf(chat).kind === 'room';
+  return (hasId ? [chat, conversationId] : [chat]).map((place) => `${who} ${place}/${thread ?? ''}`);
+}
 
 /** A refused upload keeps its place, because later messages may refer to it. @param {Outgoing} line */
 const isPending = ({ state, files }) => state !== 'sent' && (state !== 'rejected' || Boolean(files));
 
 /** Returns the messages that are queued before this one. @param {Outgoing[]} outbox @param {Outgoing} line */
 export const aheadOf = (outbox, line) =>
-  outbox.slice(0, outbox.indexOf(line)).filter((other) => isPending(other) && laneOf(other) === laneOf(line));
+  outbox.slice(0, outbox.indexOf(line)).filter((other) => isPending(other) && lanesOf(other).some((lane) => lanesOf(line).includes(lane)));
 
 export class Outbox {
   /**
@@ -94,11 +103,14 @@ export class Outbox {
   deliver() {
     const [held, heldByText] = [new Set(), new Set()];
     for (const line of this.model().outbox.filter(isPending)) {
-      const lane = laneOf(line);
+      const lanes = lanesOf(line);
       if (line.files && (!line.foreign || Date.now() - Date.parse(line.at) > CLAIM_DELAY)) this.claim(line.id);
-      if (!(line.skipsUploads ? heldByText : held).has(lane) && !this.busy.has(line.id) && this.isDue(line)) this.run(line);
-      held.add(lane);
-      if (!line.files) heldByText.add(lane);
+      const isHeld = lanes.some((lane) => (line.skipsUploads ? heldByText : held).has(lane));
+      if (!isHeld && !this.busy.has(line.id) && this.isDue(line)) this.run(line);
+      for (const lane of lanes) {
+        held.add(lane);
+        if (!line.files) heldByText.add(lane);
+      }
     }
   }
 
