@@ -50,10 +50,13 @@ public record UnreadThreads(
     return with(Stream.concat(Stream.of(first), others).limit(MAX_THREADS));
   }
 
-  /** Returns what is unread in a thread, if the report tells. */
+  /**
+   * Returns what is unread in a thread, if the report tells. Only the root's id is compared,
+   * because the report may have a new name for the room before the stream does.
+   */
   Optional<UnreadSet> in(Place thread) {
     return all.stream()
-        .filter(one -> ThreadTarget.of(one).place().equals(thread))
+        .filter(one -> thread.thread().equals(Optional.of(one.id())))
         .map(UnreadThread::unread)
         .findFirst()
         .or(() -> Optional.of(UnreadSet.EMPTY).filter(none -> isComplete));
