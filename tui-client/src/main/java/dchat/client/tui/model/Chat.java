@@ -3,6 +3,7 @@ package dchat.client.tui.model;
 import dchat.client.api.ConversationId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,12 +58,15 @@ public record Chat(
     return conversations.get(name).map(Conversation::permanentId).orElse(OptionalLong.empty());
   }
 
-  /** Returns the present name of the conversation with a permanent id. */
+  /**
+   * Returns the present name of the conversation with a permanent id. A room that the reader has
+   * lost and regained may also be there, closed, under a former name.
+   */
   public Optional<ConversationId> identified(OptionalLong permanentId) {
     return conversations.all().stream()
         .filter(room -> permanentId.isPresent() && room.permanentId().equals(permanentId))
-        .map(Conversation::id)
-        .findFirst();
+        .min(Comparator.comparing(room -> room.gone().isPresent()))
+        .map(Conversation::id);
   }
 
   /** Returns the conversations by their numbers, rooms before people. */

@@ -12,10 +12,13 @@ import dchat.client.api.rooms.RoomCalls;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.model.RoomChanges;
 import dchat.client.tui.outbox.Pending;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Everything that belongs to a room follows it to a new name. */
@@ -78,6 +81,16 @@ class RenamedRoomsTest {
     c.roomChanged("lunch", "ops", Map.of());
     assertThat(c.drafts()).isEqualTo(Map.of("lunch (closed)", "private"));
     assertThat(c.listed()).containsExactly("general", "lunch (closed)", "lunch");
+  }
+
+  @Test
+  void a_room_that_was_lost_and_renamed_is_known_by_its_new_name_when_it_returns() {
+    OptionalLong id = OptionalLong.of(5);
+    Function<String, Room> named =
+        name -> new Room(name, TestClient.START, "", List.of(), false, Optional.empty(), id, true);
+    c.snapshotOf(named.apply("plans")).enter("/join plans").type("half").snapshotOf();
+    assertThat(c.model.chat().currentRoom().gone()).isPresent();
+    assertThat(RoomChanges.told(c.model.chat(), named.apply("sre")).identified(id)).contains(SRE);
   }
 
   @Test
