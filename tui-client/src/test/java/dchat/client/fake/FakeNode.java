@@ -205,6 +205,17 @@ public final class FakeNode implements AutoCloseable {
         });
   }
 
+  /** Requires the admin token for requests below this path, and then refuses them with 409. */
+  public void conflictForAdministrator(String path, String detail) {
+    server.createContext(
+        path,
+        exchange -> {
+          if (!refusesAdministrator(exchange)) {
+            problem(exchange, 409, "conflict", detail);
+          }
+        });
+  }
+
   /** Closes the connection of requests below this path, as if they had ended the node. */
   public void dieAt(String path) {
     server.createContext(

@@ -151,7 +151,8 @@ final class Deactivation {
 
     @Override
     public Integer call() {
-      return api.run(OffboardingCalls.recover(name, removeSecondFactor), AccountText::resetCode);
+      return api.asAdministrator()
+          .run(OffboardingCalls.recover(name, removeSecondFactor), AccountText::resetCode);
     }
   }
 }

@@ -35,6 +35,7 @@ public final class ApiOptions {
   @Mixin private OutputOption output;
 
   private boolean sendsAdminToken = true;
+  private boolean sendsSession = true;
 
   /**
    * Leaves out the admin token, for routes that accept only sessions. Root on a server has that
@@ -42,6 +43,15 @@ public final class ApiOptions {
    */
   public ApiOptions asUser() {
     sendsAdminToken = false;
+    return this;
+  }
+
+  /**
+   * Leaves out the session, for routes that accept only the admin token. With a session, the client
+   * wouldn't look for the token of a node on this machine.
+   */
+  public ApiOptions asAdministrator() {
+    sendsSession = false;
     return this;
   }
 
@@ -135,8 +145,12 @@ public final class ApiOptions {
 
   /** Connects as the user given by {@code --name}, or as the default user. */
   private ClusterClient connect() {
-    return nodes.connectAsUser(
-        name.given(), sendsAdminToken ? adminToken.token() : Optional.empty());
+    ClusterClient client =
+        nodes.connectAsUser(name.given(), sendsAdminToken ? adminToken.token() : Optional.empty());
+    if (!sendsSession) {
+      client.use(Optional.empty());
+    }
+    return client;
   }
 
   /** Prints a reply as JSON, or as these lines for people, and returns the exit code. */

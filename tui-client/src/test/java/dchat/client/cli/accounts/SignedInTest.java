@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands for scripts that use the name and session saved by the chat. */
 @Tag("gate")
@@ -73,6 +75,21 @@ class SignedInTest {
     cluster.say("bob", "hello");
     assertThat(dchat("cluster", "status")).startsWith("leader node0, term 3");
     assertThat(dchat("tail", "--all", "--no-follow")).contains("#general bob: hello");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cluster verify, /v1/cluster/verification",
+    "account recover olga, /v1/accounts/olga/recovery"
+  })
+  void a_command_that_needs_the_admin_token_finds_it_despite_the_session(String line, String path)
+      throws Exception {
+    String adminToken = "a".repeat(43);
+    FakeNode node = cluster.node(0);
+    node.requireAdminToken(Files.writeString(state.resolve("admin-token"), adminToken));
+    node.conflictForAdministrator(path, "The token was accepted.");
+    assertThat(dchat(line.split(" "))).contains("The token was accepted.");
+    assertThat(node.authorizations()).containsExactly("", "Bearer " + adminToken);
   }
 
   @Test
