@@ -25,14 +25,14 @@ public final class PageChanges {
       Part part,
       Outcome<MessagePage> outcome,
       List<ChatEvent> later,
-      Model model) {
-    UnreadThreads threads = model.chat().attention().threads();
+      Reader reader,
+      UnreadThreads threads) {
     Place place = Place.of(room.id());
     Outcome<Lines> page =
         outcome
             .map(
                 answer ->
-                    replayed(place, Lines.of(part, answer), Optional.empty(), later, model.reader())
+                    replayed(place, Lines.of(part, answer), Optional.empty(), later, reader)
                         .loaded())
             .map(lines -> ThreadChanges.told(lines, room.id(), threads));
     return room.main(state -> state.loaded(all -> all.answered(part, page)));

@@ -122,17 +122,17 @@ final class Picker {
     if (room.loaded().has(index)) {
       return Viewport.of(timeline, model).showing(index).anchored();
     }
-    if (room.loaded().covers(index) && index > model.chat().lastIndex()) {
-      // The stream is about to bring it, so follow the newest messages.
-      return model.pane(model.pane().anchor(Optional.empty()));
+    Model unanchored = model.pane(model.pane().anchor(Optional.empty()));
+    if (!room.loaded().covers(index)) {
+      return unanchored.changeShown(r -> r.loaded(all -> all.at(index)));
     }
-    return room.loaded().covers(index)
-        ? model
-            .pane(model.pane().highlight(OptionalLong.empty()))
-            .error("this message doesn't exist any more")
-        : model
-            .pane(model.pane().anchor(Optional.empty()))
-            .changeShown(r -> r.loaded(all -> all.at(index)));
+    if (index > model.chat().lastIndex()) {
+      // The stream is about to bring it, so follow the newest messages.
+      return unanchored;
+    }
+    return model
+        .pane(model.pane().highlight(OptionalLong.empty()))
+        .error("this message doesn't exist any more");
   }
 
   Step press(Model model, long index, Key key) {

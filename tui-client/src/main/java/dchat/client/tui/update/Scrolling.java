@@ -143,7 +143,14 @@ final class Scrolling {
                           asking,
                           part,
                           outcome,
-                          room -> PageChanges.messages(room, part, outcome, later, m)))));
+                          room ->
+                              PageChanges.messages(
+                                  room,
+                                  part,
+                                  outcome,
+                                  later,
+                                  m.reader(),
+                                  m.chat().attention().threads())))));
     }
     // A page or a link can be ahead of the stream, and so of the node that answers this request.
     // Until the root is loaded, the conversation's pane has its index.
