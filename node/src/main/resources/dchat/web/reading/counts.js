@@ -134,7 +134,7 @@ export function withCounts(model, answer) {
       if (isNew) commands.push(...notification(next, counted, chat.edit, true));
       counted.edit = undefined;
     }
-    const isStale = model.started && (hasGap(model, chat, counted) || entry.joinIndex > Number(chat.ownJoin));
+    const isStale = model.started && hasGap(model, chat, counted, entry.joinIndex);
     if (isStale) counted = { ...withoutLines(counted), ownJoin: undefined };
     for (const event of own) {
       const [after, more] = applied(next, counted, event);
@@ -153,8 +153,14 @@ export function withCounts(model, answer) {
   return [next, commands];
 }
 
-/** Whether the stream may have left out a room between two counts. @param {Model} model @param {Chat} old @param {Chat} now */
-const hasGap = (model, old, now) =>
+/**
+ * Whether the stream may have left out a room between two counts.
+ *
+ * @param {Model} model @param {Chat} old @param {Chat} now
+ * @param {number} lastJoin as the node reports it, which may be ahead of the stream
+ */
+const hasGap = (model, old, now, lastJoin) =>
+  lastJoin > Number(old.ownJoin) ||
   Number(now.joinIndex) > Number(old.joinIndex) ||
   (now.joined === false ? old.joined !== false : !isFollowed(model, old));
 
