@@ -64,7 +64,7 @@ function roomPage(props, room) {
 const defaultSetting = (props, room) =>
   setting(props, {
     label: 'Who is in this room',
-    hint: 'Everybody, including new accounts, is in a default room until they leave it.',
+    hint: 'Everybody, including new accounts, is in a default room until they leave it. Limited accounts must be added.',
     choices: { true: 'everybody: a default room', false: 'those who join it' },
     value: String(room.default !== false),
     call: (value) => api.changeRoom(room.name, { default: value === 'true' }),
