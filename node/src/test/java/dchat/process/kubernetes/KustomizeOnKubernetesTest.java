@@ -29,7 +29,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("kubernetes")
 class KustomizeOnKubernetesTest {
   private static final String NAMESPACE = "dchat";
-  private static final String PREVIOUS_RELEASE = "3b85a65e";
 
   private static final String OVERLAY =
       """
@@ -87,15 +86,15 @@ class KustomizeOnKubernetesTest {
   private void installOldVersion() throws IOException {
     cluster.run(
         """
-        git archive %s k8s conf/tls | tar -x -C %s
-        cd %2$s
+        git archive "$(cat .ci/previous-release)" k8s conf/tls | tar -x -C %s
+        cd %1$s
         mkdir mine
         conf/tls/make-test-ca keys \
         dchat='dchat.dchat.svc,*.dchat-nodes.dchat.svc,*.dchat-observers.dchat.svc,dchat-readers.dchat.svc'
         kubectl create secret generic dchat-tls --from-file=tls.crt=keys/dchat.pem \
         --from-file=tls.key=keys/dchat-key.pem --from-file=ca.crt=keys/ca.pem
         """
-            .formatted(PREVIOUS_RELEASE, temp));
+            .formatted(temp));
     apply("", "previous", 3);
     people = People.register(chat);
     people.awaitMore();
