@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,11 +64,11 @@ class SearchIndexTest {
   }
 
   private SearchIndex complete() {
-    return complete(SOON);
+    return complete(SOON, ForkJoinPool.commonPool());
   }
 
-  private SearchIndex complete(Duration within) {
-    SearchIndex index = index(ForkJoinPool.commonPool());
+  private SearchIndex complete(Duration within, Executor executor) {
+    SearchIndex index = index(executor);
     long last = node.chat.lastAppliedIndex();
     Await.until("everything is indexed", within, () -> index.indexedIndex() >= last);
     return index;
@@ -212,7 +213,7 @@ class SearchIndexTest {
   /** Prints how long it takes. {@code -Ddchat.many.messages=1000000} sets the size. */
   @Tag("benchmark")
   @Test
-  void a_word_from_the_middle_of_a_sentence_is_found_in_nine_languages() {
+  void a_word_from_the_middle_of_a_sentence_is_found_in_nine_languages() throws Exception {
     record Sample(String sentence, String word) {}
     List<Sample> samples =
         List.of(
@@ -236,7 +237,10 @@ class SearchIndexTest {
               .toArray(LogCommand[]::new));
     }
     long begun = System.nanoTime();
-    try (SearchIndex index = complete(SOON.plusMillis(messages))) {
+    try (var indexer = Executors.newSingleThreadExecutor();
+        SearchIndex index = complete(SOON.plusMillis(messages), indexer)) {
+      // The last step goes on to update PostgreSQL's statistics, which the query plans depend on.
+      indexer.submit(() -> {}).get();
       System.out.printf(
           "search: %d messages indexed in %d ms%n",
           messages, (System.nanoTime() - begun) / 1_000_000);
