@@ -34,7 +34,7 @@ public final class PageChanges {
                 answer ->
                     replayed(place, Lines.of(part, answer), Optional.empty(), later, reader)
                         .loaded())
-            .map(lines -> ThreadChanges.told(lines, room.id(), threads));
+            .map(lines -> ThreadChanges.told(lines, threads));
     return room.main(state -> state.loaded(all -> all.answered(part, page)));
   }
 

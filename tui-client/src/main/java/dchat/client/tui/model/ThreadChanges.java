@@ -1,6 +1,5 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
@@ -85,7 +84,7 @@ public final class ThreadChanges {
 
   /** Applies a node's report to the threads that have a state, and to all roots. */
   static Conversation reported(Conversation room, UnreadThreads threads, Reader reader) {
-    Conversation next = room.main(state -> state.loaded(lines -> told(lines, room.id(), threads)));
+    Conversation next = room.main(state -> state.loaded(lines -> told(lines, threads)));
     for (Place place : room.places().keySet().stream().filter(Place::isThread).toList()) {
       next = next.change(place, thread -> thread.reading(reported(thread, place, threads), reader));
     }
@@ -107,16 +106,15 @@ public final class ThreadChanges {
   }
 
   /** Applies a node's list of threads with unread replies to the roots that it is true for. */
-  static Lines told(Lines lines, ConversationId room, UnreadThreads threads) {
-    Set<String> ids =
+  static Lines told(Lines lines, UnreadThreads threads) {
+    Set<Long> roots =
         threads.all().stream()
-            .filter(
-                thread -> thread.conversation().equals(room) && thread.unread().messageCount() > 0)
-            .map(UnreadThread::id)
+            .filter(thread -> thread.unread().messageCount() > 0)
+            .map(UnreadThread::root)
             .collect(Collectors.toSet());
     return lines.each(
         line -> {
-          if (ids.contains(line.id())) {
+          if (roots.contains(line.index())) {
             return line.flagged(MessageDetails.NEW_REPLIES, true);
           }
           boolean isRead =

@@ -50,13 +50,10 @@ public record UnreadThreads(
     return with(Stream.concat(Stream.of(first), others).limit(MAX_THREADS));
   }
 
-  /**
-   * Returns what is unread in a thread, if the report tells. Only the root's id is compared,
-   * because the report may have a new name for the room before the stream does.
-   */
+  /** Returns what is unread in a thread, if the report tells. */
   Optional<UnreadSet> in(Place thread) {
     return all.stream()
-        .filter(one -> thread.thread().equals(Optional.of(one.id())))
+        .filter(one -> isAt(one, thread))
         .map(UnreadThread::unread)
         .findFirst()
         .or(() -> Optional.of(UnreadSet.EMPTY).filter(none -> isComplete));
@@ -72,7 +69,12 @@ public record UnreadThreads(
   }
 
   UnreadThreads without(Place read) {
-    return with(all.stream().filter(one -> !ThreadTarget.of(one).place().equals(read)));
+    return with(all.stream().filter(one -> !isAt(one, read)));
+  }
+
+  /** Ignores the room, because the report may have a new name for it before the stream does. */
+  private static boolean isAt(UnreadThread thread, Place place) {
+    return place.thread().equals(Optional.of(thread.id()));
   }
 
   private UnreadThreads with(Stream<UnreadThread> next) {

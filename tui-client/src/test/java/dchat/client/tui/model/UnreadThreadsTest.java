@@ -16,4 +16,12 @@ class UnreadThreadsTest {
     var report = new UnreadThreads(true, List.of(thread), 0, 9, true);
     assertThat(report.in(Place.of(ConversationId.room("ops"), "m5"))).contains(replies);
   }
+
+  @Test
+  void a_thread_can_be_read_under_the_former_name_of_its_room() {
+    var thread = new UnreadThread(5, "m5", ConversationId.room("renamed"), UnreadSet.EMPTY);
+    var report = new UnreadThreads(true, List.of(thread), 0, 9, true);
+    assertThat(report.without(Place.of(ConversationId.room("ops"), "m6")).all()).hasSize(1);
+    assertThat(report.without(Place.of(ConversationId.room("ops"), "m5")).all()).isEmpty();
+  }
 }
