@@ -308,7 +308,7 @@ public final class Outgoing {
     Model kept = back(model, command, p -> p.delayed("", model.now()));
     return outdated || !model.identity().maySend()
         ? Step.of(kept)
-        : SessionEnd.lock(kept, why.get());
+        : SessionEnd.lock(kept, why.get(), detail);
   }
 
   /**

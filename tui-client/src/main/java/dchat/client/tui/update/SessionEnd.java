@@ -31,22 +31,22 @@ final class SessionEnd {
     // confuse.
     boolean known =
         model.identity().locked().filter(w -> w == why || why == Identity.Why.REQUIRED).isPresent();
+    return current && !known ? lock(model, why, over.detail()) : Step.of(model);
+  }
+
+  /**
+   * Stops sending until the reader signs in or chooses another name.
+   *
+   * @param detail the node's explanation
+   */
+  static Step lock(Model model, Identity.Why why, String detail) {
     // Only the detail tells a deactivation or a reset password from an ordinary end.
-    boolean hasReason =
-        code == Identity.Why.BANNED
-            || code == Identity.Why.ENDED
-                && !over.detail().isEmpty()
-                && !over.detail().contains("has ended");
-    String words = hasReason ? over.detail().replaceFirst("\\.$", "") : why.words();
-    return current && !known ? lock(model, why, words) : Step.of(model);
-  }
-
-  /** Stops sending until the reader signs in or chooses another name. */
-  static Step lock(Model model, Identity.Why why) {
-    return lock(model, why, why.words());
-  }
-
-  private static Step lock(Model model, Identity.Why why, String words) {
+    boolean isRevoked =
+        why == Identity.Why.ENDED && !detail.isEmpty() && !detail.contains("has ended");
+    boolean isBan = why == Identity.Why.BANNED || why == Identity.Why.GUEST_BANNED;
+    String words = isRevoked || isBan ? detail.replaceFirst("\\.$", "") : why.words();
+    // The old password may not work, and the detail says what to do.
+    String advice = isRevoked ? "Esc closes the prompt" : remedy(why);
     int waiting = model.outbox().waiting();
     String kept = waiting == 0 ? "" : "; your unsent messages are kept";
     QuietHours quiet = model.chat().attention().quietHours();
@@ -56,7 +56,7 @@ final class SessionEnd {
         model
             .chat(model.isLimited() ? RoomChanges.emptied(model.chat()) : model.chat())
             .identity(new Identity.Locked(why, asksForPassword(why)))
-            .warning(words + kept + ". " + remedy(why));
+            .warning(words + kept + ". " + advice);
     return model
         .identity()
         .signedIn()

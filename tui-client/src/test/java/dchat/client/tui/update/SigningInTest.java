@@ -176,7 +176,15 @@ class SigningInTest {
     String reason = "Your account is deactivated.";
     c.signedIn(SESSION).stream(
         new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", reason));
-    assertThat(c.screen()).contains(reason);
+    assertThat(c.screen()).contains(reason).doesNotContain("Your password");
+  }
+
+  @Test
+  void the_reason_is_also_shown_if_a_message_is_refused_before_the_stream_ends() {
+    String reason = "Your account is deactivated.";
+    c.signedIn(SESSION).enter("under way");
+    c.answered("id-1", new Outcome.Rejected<>("session-ended", reason));
+    assertThat(c.screen()).contains("Your account is deactivated");
   }
 
   @Test
