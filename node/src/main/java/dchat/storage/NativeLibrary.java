@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Optional;
+import org.sqlite.NativeLibraryNotFoundException;
 
 /**
  * Chooses where SQLite's driver unpacks its native library. By default, each killed process leaves
@@ -37,5 +40,22 @@ final class NativeLibrary {
       throw new StorageException("can't write to " + folder + ": " + DataFolder.reason(e), e);
     }
     System.setProperty(PROPERTY, folder.toString());
+  }
+
+  /**
+   * Returns advice if the library couldn't be loaded, which the driver reports as a missing one.
+   */
+  static Optional<String> explain(SQLException failure) {
+    if (!(failure.getCause() instanceof NativeLibraryNotFoundException)) {
+      return Optional.empty();
+    }
+    String folder = System.getProperty(PROPERTY, System.getProperty("java.io.tmpdir"));
+    return Optional.of(
+        """
+        SQLite's native library can't be loaded from %s. That folder must be writable, have free \
+        space, and not be mounted noexec. To use another, set DCHAT_JAVA_OPTS=-D%s=FOLDER, \
+        or give the demo --data FOLDER\
+        """
+            .formatted(folder, PROPERTY));
   }
 }

@@ -328,6 +328,11 @@ public final class SqliteDatabase implements Database {
   }
 
   private StorageException unusable(SQLException e) {
-    return new StorageException("can't use " + file + ": " + RootCause.describe(e), e);
+    return new StorageException(
+        "can't use "
+            + file
+            + ": "
+            + NativeLibrary.explain(e).orElseGet(() -> RootCause.describe(e)),
+        e);
   }
 }

@@ -73,6 +73,17 @@ class ExitCodesTest {
     assertThat(node.log(1)).endsWith(line);
   }
 
+  /** The driver fails in the same way in a folder that is mounted noexec. */
+  @Test
+  void a_folder_that_cannot_hold_the_sqlite_library_is_named_in_the_last_line() {
+    Path missing = temp.resolve("missing");
+    node.setJvmOptions("-Dorg.sqlite.tmpdir=" + missing);
+    node.start(node.raftAddress());
+
+    assertThat(node.awaitExit()).isEqualTo(1);
+    assertThat(node.log(1)).contains("can't be loaded from " + missing, "noexec");
+  }
+
   @Test
   void a_fatal_error_on_a_pekko_thread_exits_with_1_and_is_named_in_the_last_line()
       throws Exception {
