@@ -3,6 +3,7 @@ package dchat.client.cli.accounts;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.OffboardingCalls;
 import dchat.client.cli.common.Agreement;
+import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.text.AccountText;
@@ -138,6 +139,7 @@ final class Deactivation {
       },
       footer = {"", "Example:", "  dchat account recover ann"})
   static final class Recover implements Callable<Integer> {
+    @Spec private CommandSpec spec;
     @Mixin private ApiOptions api;
 
     @Parameters(paramLabel = "NAME", description = "The name of the account.")
@@ -152,7 +154,13 @@ final class Deactivation {
     @Override
     public Integer call() {
       return api.asAdministrator()
-          .run(OffboardingCalls.recover(name, removeSecondFactor), AccountText::resetCode);
+          .run(
+              OffboardingCalls.recover(name, removeSecondFactor),
+              AccountText::resetCode,
+              code -> {
+                Answers.note(spec, name + " is now an owner");
+                return ExitCode.OK;
+              });
     }
   }
 }
