@@ -78,6 +78,7 @@ class ManualTest {
     assertThat(script.waitFor()).isZero();
     assertThat(pages(copy.resolve("node/docs"))).hasSameSizeAs(pages(MANUAL));
     assertThat(brokenLinks(pages(copy))).isEmpty();
+    assertThat(copy.resolve("conf/local/node0.conf")).as("the README starts it").exists();
   }
 
   @Test
