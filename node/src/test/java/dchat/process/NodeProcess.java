@@ -205,6 +205,10 @@ final class NodeProcess {
 
   /** Sends SIGTERM. */
   void terminate() {
+    if (inThisJvm) {
+      // Parts that start during the shutdown keep their ports until the process exits.
+      Await.until(id + " has started", ProcessCluster.TIMEOUT, () -> !isStarting());
+    }
     process.orElseThrow().destroy();
   }
 
