@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,16 @@ public final class Addresses {
   private final AtomicReference<Optional<URI>> leader = new AtomicReference<>(Optional.empty());
   private final Map<URI, Long> reachedNanos = new ConcurrentHashMap<>();
   private final Set<URI> unreachable = ConcurrentHashMap.newKeySet();
+  private volatile List<URI> unconfirmed = List.of();
+  private volatile Optional<Store> store = Optional.empty();
+
+  /** Keeps the members from one run of the client to the next. */
+  public interface Store {
+    void save(List<URI> members);
+
+    /** Passes the saved members to {@link Addresses#admit} if they are needed. */
+    void recall();
+  }
 
   public Addresses(List<URI> seeds, Optional<URI> publicAddress) {
     if (seeds.isEmpty()) {
@@ -102,10 +113,35 @@ public final class Addresses {
 
   /** Replaces the reported addresses. */
   public void learn(List<URI> told) {
+    setMembers(told);
+    store.filter(any -> !told.isEmpty()).ifPresent(saved -> saved.save(told));
+  }
+
+  public void keepIn(Store next) {
+    store = Optional.of(next);
+  }
+
+  /** Falls back on an earlier run's members, and returns whether that added any. May block. */
+  public boolean recall() {
+    List<URI> before = all();
+    if (members.get().isEmpty() || !unconfirmed.isEmpty()) {
+      store.ifPresent(Store::recall);
+    }
+    return !before.containsAll(all());
+  }
+
+  /** Uses the confirmed nodes. The rest stay excluded, even if a member lists them later. */
+  public void admit(List<URI> saved, Predicate<URI> isConfirmed) {
+    unconfirmed = saved.stream().filter(isConfirmed.negate()).toList();
+    setMembers(saved);
+  }
+
+  private void setMembers(List<URI> told) {
     members.set(
         told.stream()
             .map(Addresses::origin)
             .filter(member -> !encrypted || member.getScheme().equals("https"))
+            .filter(member -> !unconfirmed.contains(member))
             .distinct()
             .toList());
   }
