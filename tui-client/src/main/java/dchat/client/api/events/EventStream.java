@@ -145,7 +145,7 @@ public final class EventStream implements AutoCloseable {
         if (round.isEmpty()) {
           if (otherChat.isPresent()) {
             moveToOtherChat();
-          } else {
+          } else if (!addresses.recall()) {
             pause(failures);
           }
           failures.clear();
