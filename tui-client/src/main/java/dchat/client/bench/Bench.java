@@ -1,5 +1,6 @@
 package dchat.client.bench;
 
+import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.DurationConverter;
@@ -114,13 +115,28 @@ public final class Bench implements Callable<Integer> {
         .forEach(jvm::add);
     try (DemoCluster cluster =
             DemoCluster.prepare(spawn.get(), data, nodeJar, people, jvm, this::onDeath);
-        ClusterClient client = new ClusterClient(cluster.clientSettings())) {
+        ClusterClient client = new ClusterClient(patient(cluster.clientSettings()))) {
       warnOfMemory(cluster.data());
       say("starting " + spawn.get() + " nodes, data in " + cluster.data() + " ...");
       BenchNodes spawned = new BenchNodes(cluster, client);
       spawned.start();
       return measure(plan, client, Optional.of(spawned));
     }
+  }
+
+  /** An overloaded node makes new connections wait, which must not end the run. */
+  private static ClientSettings patient(ClientSettings usual) {
+    Duration timeout = Duration.ofSeconds(60);
+    return new ClientSettings(
+        usual.seeds(),
+        usual.publicAddress(),
+        timeout,
+        timeout,
+        usual.maxHops(),
+        usual.firstPause(),
+        usual.longestPause(),
+        usual.trust(),
+        usual.adminToken());
   }
 
   private void check(LoadPlan plan) {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Nodes started for a measurement, which may kill them. */
 final class BenchNodes implements Victims {
   private static final long START_NANOS = 120_000_000_000L;
+  private static final long STOP_SECONDS = 120;
   private static final long LOOK_EVERY_MILLIS = 50;
 
   private final DemoCluster cluster;
@@ -92,9 +93,24 @@ final class BenchNodes implements Victims {
     }
 
     @Override
+    public String id() {
+      return node.id();
+    }
+
+    @Override
     public void kill() throws InterruptedException {
       Duration used = cpu(node);
       node.kill();
+      cpuUntilKill.put(node, used);
+    }
+
+    @Override
+    public void stop() throws IOException, InterruptedException {
+      Duration used = cpu(node);
+      if (!node.stop(STOP_SECONDS)) {
+        cluster.keepData();
+        throw new IOException(node.id() + " did not stop, see " + node.log());
+      }
       cpuUntilKill.put(node, used);
     }
 

@@ -28,12 +28,17 @@ final class BenchProgress implements Consumer<Progress> {
     switch (progress) {
       case Progress.WarmingUp w -> draw("warming up ...");
       case Progress.Second second -> draw(words(second));
-      case Progress.Gap(Duration gap) -> {
-        clear();
-        out.printf(Locale.ROOT, "kill %d: no writes for %d ms%n", ++kills, gap.toMillis());
-        out.flush();
-      }
+      case Progress.Stopping(String node, boolean graceful) ->
+          print((graceful ? "stopping " : "killing ") + node);
+      case Progress.Gap(Duration gap) ->
+          print("kill " + ++kills + ": no writes for " + gap.toMillis() + " ms");
     }
+  }
+
+  private void print(String line) {
+    clear();
+    out.println(line);
+    out.flush();
   }
 
   private static String words(Progress.Second second) {

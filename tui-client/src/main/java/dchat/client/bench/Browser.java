@@ -1,17 +1,18 @@
 package dchat.client.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.client.bench.Connection.Response;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.time.Duration;
-import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Sends one person's requests like the browser client's {@code nodes.js}: to the node of the event
@@ -25,28 +26,24 @@ final class Browser implements AutoCloseable {
    */
   record Answer(String body, long begunNanos) {}
 
-  private static final Duration LONGEST_CHANGE = Duration.ofSeconds(8);
-  private static final Duration LONGEST_READ = Duration.ofSeconds(20);
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
-  private static final int TOO_MANY_REQUESTS = 429;
+  private record Request(String call, String headers, String body, boolean isMessage) {}
 
-  /** Browsers open six connections to a server, and the event stream is one of them. */
-  private final Semaphore connections = new Semaphore(5, true);
+  private static final long CHANGE_TIMEOUT = 8_000;
+  private static final long READ_TIMEOUT = 20_000;
+  private static final long PATIENCE = 8_000;
+  private static final long HEDGE_DELAY = 700;
+  private static final long HEDGE_COOLDOWN = 15_000;
+  private static final Set<Integer> PASSING = Set.of(0, 302, 408, 429);
 
-  private final List<Target> nodes;
+  private final Route route;
+  private final List<Lanes> lanes;
   private final Measurements measurements;
-  private final Map<Target, Deque<Connection>> idle = new ConcurrentHashMap<>();
-  private volatile String headers;
-  private volatile int node;
+  private volatile String headers = "";
+  private volatile long hedgeAt;
 
-  /**
-   * @param node the first one to use, counted round the list
-   * @param headers lines for every request
-   */
-  Browser(int node, String headers, List<Target> nodes, Measurements measurements) {
-    this.node = node;
-    this.headers = headers;
-    this.nodes = nodes;
+  Browser(Route route, Measurements measurements) {
+    this.route = route;
+    lanes = Stream.generate(Lanes::new).limit(route.size()).toList();
     this.measurements = measurements;
   }
 
@@ -55,8 +52,8 @@ final class Browser implements AutoCloseable {
     return headers;
   }
 
-  void moveTo(int next) {
-    node = next;
+  Route route() {
+    return route;
   }
 
   /** Registers an account, and uses its session from now on. */
@@ -73,92 +70,121 @@ final class Browser implements AutoCloseable {
   Optional<Answer> measure(Kind kind, long dueNanos, String call, String body)
       throws InterruptedException {
     try {
-      Answer answer = ask(call, body);
+      // A page never gives up on a message.
+      boolean isMessage = kind == Kind.WRITE;
+      Answer answer = ask(request(call, body, isMessage), isMessage ? Long.MAX_VALUE : PATIENCE);
       measurements.done(kind, dueNanos, System.nanoTime(), 1);
       return Optional.of(answer);
     } catch (IOException e) {
-      measurements.failed(e.getMessage(), dueNanos, 1);
+      measurements.failed(kind, e.getMessage(), dueNanos, 1);
       return Optional.empty();
     } catch (InterruptedException e) {
-      measurements.failed("no outcome by the end", dueNanos, kind == Kind.WRITE ? 1 : 0);
+      measurements.failed(kind, "no outcome by the end", dueNanos, kind == Kind.WRITE ? 1 : 0);
       throw e;
     }
   }
 
+  /** Whether the page would skip optional requests. */
+  boolean isBusy() {
+    return route.isSettling() || lanes.get(route.current()).isLate();
+  }
+
+  /** Sends an optional request once, or skips it. */
+  void offer(String call) throws InterruptedException {
+    long due = System.nanoTime();
+    if (!isBusy()
+        && send(route.current(), request(call, "", false), new Retry(route), () -> true).isOk()) {
+      measurements.done(Kind.OTHER, due, System.nanoTime(), 1);
+    } else {
+      measurements.dropped(due);
+    }
+  }
+
   /**
+   * Sends a request that prepares the run.
+   *
    * @param call the method and the path
    * @throws IOException if a node refuses the request, or none answers in time
    */
   Answer ask(String call, String body) throws IOException, InterruptedException {
-    boolean reads = call.startsWith("GET");
+    return ask(request(call, body, false), Retry.MAX_TIMEOUT);
+  }
+
+  private Request request(String call, String body, boolean isMessage) {
     String ofChange =
-        reads
-            ? ""
-            : "Prefer: dchat-not-leader=forward\r\nIdempotency-Key: " + UUID.randomUUID() + "\r\n";
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    int first = node;
-    for (int tries = 0, steps = 0; ; tries++, steps++) {
-      // A retry follows the stream if that has moved meanwhile.
-      if (first != node) {
-        first = node;
-        steps = 0;
-      }
-      Target target = nodes.get((first + steps) % nodes.size());
+        "Prefer: dchat-not-leader=forward\r\nIdempotency-Key: " + UUID.randomUUID() + "\r\n";
+    return new Request(call, headers + (call.startsWith("GET") ? "" : ofChange), body, isMessage);
+  }
+
+  private Answer ask(Request request, long patience) throws IOException, InterruptedException {
+    long began = System.currentTimeMillis();
+    var retry = new Retry(route);
+    while (true) {
+      int node = retry.node();
       long begun = System.nanoTime();
-      String reason;
-      boolean passing = true;
-      connections.acquire();
-      try {
-        String request = target.request(call, headers + ofChange, body);
-        Connection.Response response = send(target, request, reads ? LONGEST_READ : LONGEST_CHANGE);
-        int status = response.status();
-        if (status < HttpURLConnection.HTTP_MULT_CHOICE) {
-          return new Answer(response.body(), begun);
-        }
-        passing = status == TOO_MANY_REQUESTS || status >= HttpURLConnection.HTTP_INTERNAL_ERROR;
-        reason = ("http " + status + " " + response.code()).strip();
-      } catch (IOException e) {
-        reason = Connection.describe(e);
-      } finally {
-        connections.release();
+      Response response =
+          request.isMessage() && node == route.current() && route.size() > 1
+              ? hedged(node, request, retry)
+              : send(node, request, retry, () -> true);
+      if (response.isOk()) {
+        return new Answer(response.body(), begun);
       }
-      Thread.sleep(passing ? pauseMillis(tries) : 0);
-      if (!passing || System.nanoTime() - deadline > 0) {
-        throw new IOException(reason);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
       }
-      measurements.retried(reason, System.nanoTime());
+      long pause = retry.failed(node, response);
+      long next = System.currentTimeMillis() + Math.max(pause, retry.blockedFor(retry.node()));
+      boolean isPassing = response.status() >= 500 || PASSING.contains(response.status());
+      if (!isPassing || next - began > patience) {
+        throw new IOException(response.reason());
+      }
+      measurements.retried(response.reason(), System.nanoTime());
+      retry.pause(pause);
     }
   }
 
-  /** The first round goes through all nodes at once. */
-  private long pauseMillis(int tries) {
-    return tries < nodes.size() - 1
-        ? 20
-        : (long) Math.min(1000, 100 * Math.pow(1.4, tries - nodes.size()));
+  /** Returns the first node's answer, or a second one's success, like {@code hedge.js}. */
+  private Response hedged(int node, Request request, Retry retry) throws InterruptedException {
+    var result = new CompletableFuture<Response>();
+    var done = new CountDownLatch(1);
+    result.thenRun(done::countDown);
+    BooleanSupplier isNeeded = () -> !result.isDone();
+    Load.start(
+        Thread::startVirtualThread, () -> result.complete(send(node, request, retry, isNeeded)));
+    if (!done.await(HEDGE_DELAY, TimeUnit.MILLISECONDS) && System.currentTimeMillis() >= hedgeAt) {
+      int other = route.others(node).getFirst();
+      if (route.isStandby(other) || route.silence() > HEDGE_DELAY / 2) {
+        hedgeAt = System.currentTimeMillis() + HEDGE_COOLDOWN;
+        Load.start(
+            Thread::startVirtualThread,
+            () -> {
+              Response copy = send(other, request, retry, isNeeded);
+              hedgeAt = copy.isOk() && result.complete(copy) ? 0 : hedgeAt;
+            });
+      }
+    }
+    done.await();
+    return result.join();
   }
 
-  /** Opens another connection if those to that node are in use. */
-  private Connection.Response send(Target target, String request, Duration longest)
-      throws IOException {
-    Deque<Connection> pool = idle.computeIfAbsent(target, any -> new ConcurrentLinkedDeque<>());
-    Connection kept = pool.pollFirst();
-    Connection connection = kept == null ? new Connection(target) : kept;
-    try {
-      Connection.Response response = connection.ask(request, longest);
-      pool.addFirst(connection);
-      return response;
-    } catch (IOException e) {
-      connection.close();
-      if (kept == null || connection.isOld()) {
-        throw e;
-      }
-      // It has failed at once, so the node may have closed it while it was idle.
-      return send(target, request, longest);
+  private Response send(int node, Request request, Retry retry, BooleanSupplier isNeeded)
+      throws InterruptedException {
+    long timeout = retry.timeout(request.call().startsWith("GET") ? READ_TIMEOUT : CHANGE_TIMEOUT);
+    boolean wasCurrent = node == route.current();
+    Supplier<Response> send =
+        () ->
+            !isNeeded.getAsBoolean() || wasCurrent && node != route.current()
+                ? Response.none("the page has moved")
+                : route.pool(node).ask(request.call(), request.headers(), request.body(), timeout);
+    Response response = lanes.get(node).run(request.isMessage(), route.isSettling(), send);
+    if (response.status() > 0) {
+      route.answered(node);
     }
+    return response;
   }
 
   @Override
   public void close() {
-    idle.values().forEach(pool -> pool.forEach(Connection::close));
+    route.close();
   }
 }

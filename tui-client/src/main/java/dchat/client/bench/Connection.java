@@ -4,29 +4,47 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.Socket;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
 
 /**
  * A blocking connection to one node, for one request after the other. It reads only as much of HTTP
  * as a load generator needs, because general clients take several times as much CPU time.
  */
 final class Connection implements AutoCloseable {
-  /** A response. Its body has one char per byte. */
-  record Response(int status, String body) {
+  /** A response. Its head is in lower case, and its body has one char per byte. */
+  record Response(int status, String head, String body) {
+    /** Stands for a request that got no answer. */
+    static Response none(String reason) {
+      return new Response(0, "", reason);
+    }
+
+    boolean isOk() {
+      return status / 100 == 2;
+    }
+
+    String reason() {
+      return status == 0 ? body : ("http " + status + " " + code()).strip();
+    }
+
+    /** Returns a header's value, or an empty string. */
+    String header(String name) {
+      int at = head.indexOf("\n" + name + ": ");
+      return at < 0 ? "" : head.substring(at + name.length() + 3, head.indexOf('\r', at));
+    }
+
     /** Returns the API's name for a refusal, or an empty string. */
     String code() {
       return CODE.matcher(body).results().map(found -> found.group(1)).findFirst().orElse("");
     }
   }
 
+  static final String TIMED_OUT = "no answer in time";
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private static final Duration SOON = Duration.ofSeconds(1);
@@ -35,33 +53,26 @@ final class Connection implements AutoCloseable {
   private static final String CHUNKED = "\r\ntransfer-encoding: chunked";
   private static final String LAST_CHUNK = "\r\n0\r\n\r\n";
   private static final Pattern CODE = Pattern.compile("\"code\": ?\"([\\w-]+)\"");
-  private static final int BUFFER_BYTES = 8 * 1024;
+  private static final String EVENTS = "\r\ncontent-type: text/event-stream";
 
-  private final Socket socket = new Socket();
-  private final Socket layered;
-  private final byte[] buffer = new byte[BUFFER_BYTES];
+  private final Wire wire;
+  private final ByteBuffer buffer = ByteBuffer.allocate(Wire.MIN_BUFFER_BYTES);
   private volatile boolean waiting;
   private volatile long usedNanos = System.nanoTime();
 
-  Connection(Target node) throws IOException {
+  Connection(Target node, int ticketKey) throws IOException {
+    wire = new Wire(SocketChannel.open(), node, ticketKey);
     try {
-      socket.setTcpNoDelay(true);
-      socket.connect(node.address(), (int) PATIENCE.toMillis());
-      layered = node.tls().isPresent() ? encrypted(node.tls().get(), node) : socket;
+      wire.channel().socket().setTcpNoDelay(true);
+      wire.channel().socket().connect(node.address(), (int) PATIENCE.toMillis());
     } catch (IOException e) {
       close();
       throw e;
     }
   }
 
-  private Socket encrypted(SSLContext context, Target node) throws IOException {
-    var tls =
-        (SSLSocket)
-            context
-                .getSocketFactory()
-                .createSocket(socket, node.url().getHost(), node.address().getPort(), true);
-    tls.setSSLParameters(Target.tlsParameters());
-    return tls;
+  Wire wire() {
+    return wire;
   }
 
   /** Returns whether the node may have closed the connection, because it wasn't used. */
@@ -79,17 +90,11 @@ final class Connection implements AutoCloseable {
     }
   }
 
-  /** Does the same as the other method with a timeout, for clients with few requests. */
-  Response ask(String request, Duration longestSilence) throws IOException {
-    socket.setSoTimeout((int) longestSilence.toMillis());
-    return ask(request);
-  }
-
-  /** Sends a request and waits for the whole response. A chunked body isn't decoded. */
+  /** Returns the whole response, or an event stream's beginning. Chunks aren't decoded. */
   Response ask(String request) throws IOException {
     usedNanos = System.nanoTime();
     waiting = true;
-    layered.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+    wire.send(request, buffer);
     var received = new StringBuilder(receive());
     int headEnd = received.indexOf(HEAD_END);
     while (headEnd < 0) {
@@ -104,27 +109,22 @@ final class Connection implements AutoCloseable {
       while (received.indexOf(LAST_CHUNK, received.length() - LAST_CHUNK.length()) < 0) {
         received.append(receive());
       }
-    } else if (status != HttpURLConnection.HTTP_NO_CONTENT) {
+    } else if (status != HttpURLConnection.HTTP_NO_CONTENT && !headers.contains(EVENTS)) {
       int end = bodyAt + bodyLength(headers);
       while (received.length() < end) {
         received.append(receive());
       }
     }
     waiting = false;
-    return new Response(status, received.substring(bodyAt));
+    return new Response(status, headers, received.substring(bodyAt));
   }
 
   private String receive() throws IOException {
-    int length = layered.getInputStream().read(buffer);
-    if (length < 0) {
-      throw new EOFException();
-    }
-    // Latin-1 makes a char of each byte, so that lengths in bytes are right.
-    return new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
+    return wire.read(buffer);
   }
 
   /** Returns the status of a response that begins with {@code text}. */
-  static int status(String text) throws IOException {
+  private static int status(String text) throws IOException {
     if (!text.startsWith("HTTP/1.") || text.length() < 12) {
       throw new IOException("not an HTTP/1 response");
     }
@@ -141,20 +141,15 @@ final class Connection implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // The connection is unusable anyway.
-    }
+    wire.close();
   }
 
   static String describe(IOException e) {
     return switch (e) {
       case ConnectException refused -> "connection refused";
-      case SocketTimeoutException late -> "no answer in time";
+      case SocketTimeoutException late -> TIMED_OUT;
       case EOFException ended -> "connection closed";
-      case SocketException closed when "Socket closed".equals(closed.getMessage()) ->
-          "no answer in " + PATIENCE.toSeconds() + " s";
+      case ClosedChannelException closed -> "no answer in " + PATIENCE.toSeconds() + " s";
       default ->
           e.getMessage() == null || e.getMessage().startsWith("Connection reset")
               ? "connection reset"

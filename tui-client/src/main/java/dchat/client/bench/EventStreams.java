@@ -1,6 +1,6 @@
 package dchat.client.bench;
 
-import dchat.client.api.events.ReconnectPause;
+import dchat.client.bench.Connection.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,24 +29,17 @@ final class EventStreams implements AutoCloseable {
     /** Returns header lines with a session, to follow only joined rooms. Empty for a guest. */
     String headers();
 
-    default boolean keepsStandby() {
-      return false;
+    /** Returns the browser whose connections the stream shares, if the reader is a person. */
+    default Optional<Browser> page() {
+      return Optional.empty();
     }
-
-    /**
-     * The stream will use this node next.
-     *
-     * @param node counted round the list
-     */
-    default void movesTo(int node) {}
 
     /**
      * The stream is open, for the first time or again.
      *
      * @param isComplete whether it replays every missed event
-     * @param hangUp breaks the connection, as a change of networks does
      */
-    default void connected(boolean isComplete, Runnable hangUp) {}
+    default void connected(boolean isComplete) {}
 
     /** A message has arrived, with this line of JSON. */
     void received(long index, String data, long nowNanos);
@@ -56,13 +48,16 @@ final class EventStreams implements AutoCloseable {
   /** Only for the first connections. After a failure, streams come back like browsers. */
   private static final int OPENING_AT_ONCE = 64;
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final long WATCH_MILLIS = 500;
+  private static final long OPEN_TIMEOUT = 10_000;
+  private static final long LASTING_MILLIS = 5_000;
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final String ID = "id: ";
   private static final String CHAT = "event: chat\n";
   private static final String DATA = "data: ";
   private static final String CLUSTER = "event: cluster\n";
   private static final Pattern SPREAD = Pattern.compile("\"reconnectSpreadMillis\": ?(\\d+)");
+  private static final Pattern LEADER = Pattern.compile("\"leader\": ?\"([^\"]+)");
   private static final long NONE = -1;
 
   private final List<Target> nodes;
@@ -95,7 +90,7 @@ final class EventStreams implements AutoCloseable {
         return false;
       }
       if (i < streams.size()) {
-        Thread.startVirtualThread(streams.get(i)::open);
+        Load.start(Thread::startVirtualThread, streams.get(i)::open);
       }
     }
     return true;
@@ -108,8 +103,15 @@ final class EventStreams implements AutoCloseable {
 
   private void read() {
     try {
-      while (true) {
-        selector.select(key -> ((Runnable) key.attachment()).run());
+      for (long watchAt = 0; ; ) {
+        selector.select(key -> ((Runnable) key.attachment()).run(), WATCH_MILLIS);
+        long now = System.currentTimeMillis();
+        if (now >= watchAt) {
+          watchAt = now + WATCH_MILLIS;
+          for (Stream stream : streams) {
+            stream.reader.page().ifPresent(page -> stream.route.watch(now, page.isBusy()));
+          }
+        }
       }
     } catch (ClosedSelectorException e) {
       // The measurement has ended.
@@ -124,22 +126,18 @@ final class EventStreams implements AutoCloseable {
       key.channel().close();
     }
     selector.close();
-    streams.forEach(stream -> stream.standby.take().ifPresent(idle -> idle.wire().close()));
+    streams.forEach(stream -> stream.route.close());
   }
 
   /** One stream. If its connection is lost, it resumes on another node. */
   private final class Stream {
     private final Reader reader;
-    private final StandbyWire standby = new StandbyWire(nodes);
+    private final Route route;
+    private Retry retry;
+    private long openedAt;
     private boolean isNew = true;
     private int node;
     private volatile long last;
-
-    /** The data of the last {@code cluster} event. */
-    private String state = "";
-
-    private long waitedMillis;
-    private int step = 1;
 
     /** The beginning of a line whose end hasn't arrived. */
     private String rest = "";
@@ -154,90 +152,64 @@ final class EventStreams implements AutoCloseable {
 
     Stream(Reader reader, int node, long after) {
       this.reader = reader;
-      this.node = node;
+      route = reader.page().map(Browser::route).orElseGet(() -> new Route(node, nodes, ""));
+      retry = new Retry(route);
       last = after;
     }
 
-    void open() {
-      try {
-        Thread.sleep(waitedMillis);
-        while (selector.isOpen() && !tryToOpen(nodes.get(node % nodes.size()), Optional.empty())) {
-          moveOn();
-          Thread.sleep(PAUSE);
+    void open() throws InterruptedException {
+      String call = "GET " + (reader.headers().isEmpty() ? "/v1/events" : Pool.EVENTS);
+      String position = last == NONE ? "" : "Last-Event-ID: " + last + "\r\n";
+      String headers = reader.headers() + "Accept: text/event-stream\r\n" + position;
+      while (selector.isOpen()) {
+        node = route.current();
+        boolean isStandby = route.isStandby(node);
+        if (isStandby) {
+          route.dropStandby();
         }
-      } catch (InterruptedException e) {
-        // The measurement has ended.
-      }
-    }
-
-    private void resume() {
-      Optional<StandbyWire.Idle> warm = standby.take();
-      if (warm.isPresent()) {
-        standby.suspect(node);
-        standby.postpone();
-        node = warm.get().node();
-        reader.movesTo(node);
-      }
-      if (warm.isEmpty() || !tryToOpen(nodes.get(node), warm.map(StandbyWire.Idle::wire))) {
-        moveOn();
-        open();
-      }
-    }
-
-    private void moveOn() {
-      node = standby.after(node, step);
-      reader.movesTo(node);
-    }
-
-    /** Chooses a pause and a direction like the browser client's {@code connection.js}. */
-    private void drawTurn() {
-      Matcher spread = SPREAD.matcher(state);
-      var random = ThreadLocalRandom.current();
-      boolean isCrowded = !standby.hasWorked() && spread.find();
-      waitedMillis =
-          ReconnectPause.draw(isCrowded ? Long.parseLong(spread.group(1)) : 0, random).toMillis();
-      step = isCrowded && random.nextBoolean() ? nodes.size() - 1 : 1;
-    }
-
-    private boolean tryToOpen(Target target, Optional<Wire> warm) {
-      try {
-        Wire wire =
-            warm.isPresent() ? warm.get() : new Wire(SocketChannel.open(target.address()), target);
-        try {
-          begin(wire, target);
-          return true;
-        } catch (IOException | ClosedSelectorException e) {
-          wire.close();
-          throw e;
+        Pool.Exchange exchange =
+            route.pool(node).exchange(call, headers, "", isStandby, retry.timeout(OPEN_TIMEOUT));
+        if (exchange.stream().isPresent()) {
+          begin(exchange.stream().get(), exchange.response());
+          return;
         }
-      } catch (IOException e) {
-        lost(e);
-        return false;
-      } catch (ClosedSelectorException e) {
-        return false;
+        moveOn(exchange.response());
       }
     }
 
-    private void begin(Wire wire, Target target) throws IOException {
-      String headers = reader.headers();
-      // With HTTP/1.0, the response isn't divided into chunks.
-      String request =
-          "GET /v1/events%s HTTP/1.0\r\nHost: %s\r\n%sAccept: text/event-stream\r\n%s\r\n"
-              .formatted(
-                  headers.isEmpty() ? "" : "?scope=joined",
-                  target.host(),
-                  headers,
-                  last == NONE ? "" : "Last-Event-ID: " + last + "\r\n");
-      String text = wire.ask(request);
+    /** Chooses the next node and waits, like the browser client's {@code connection.js}. */
+    private void moveOn(Response failure) throws InterruptedException {
+      measurements.retried("stream: " + failure.reason(), System.nanoTime());
+      Thread.sleep(route.lost(node));
+      long pause = retry.failed(node, failure);
+      long turn = retry.failures() > nodes.size() + 1 ? route.stagger() : 0;
+      Thread.sleep(
+          Math.max(isOutage() ? Math.max(pause, turn) : 0, retry.blockedFor(route.current())));
+    }
+
+    private boolean isOutage() {
+      return retry.failures() >= Math.max(2, nodes.size());
+    }
+
+    private void begin(Wire wire, Response response) {
       SocketChannel channel = wire.channel();
       rest = "";
       index = NONE;
       chat = false;
-      reader.connected(text.contains("X-DChat-Replay:"), () -> hangUp(channel));
-      take(text);
-      channel.configureBlocking(false);
-      channel.register(selector, SelectionKey.OP_READ, (Runnable) () -> read(wire));
-      selector.wakeup();
+      cluster = false;
+      openedAt = System.currentTimeMillis();
+      reader.connected(
+          response.head().contains("x-dchat-replay:") && !isOutage() && !route.isOffline());
+      route.connected(() -> hangUp(channel));
+      take(response.body());
+      try {
+        channel.configureBlocking(false);
+        channel.register(selector, SelectionKey.OP_READ, (Runnable) () -> read(wire));
+        selector.wakeup();
+      } catch (IOException | ClosedSelectorException e) {
+        // The measurement has ended.
+        wire.close();
+      }
     }
 
     private static void hangUp(SocketChannel channel) {
@@ -249,18 +221,20 @@ final class EventStreams implements AutoCloseable {
       }
     }
 
-    private void lost(IOException why) {
-      measurements.retried("stream: " + Connection.describe(why), System.nanoTime());
-    }
-
     private void read(Wire wire) {
       try {
         take(wire.read(buffer));
       } catch (IOException e) {
-        lost(e);
         wire.close();
-        drawTurn();
-        Thread.startVirtualThread(this::resume);
+        if (System.currentTimeMillis() - route.silence() - openedAt >= LASTING_MILLIS) {
+          retry = new Retry(route);
+        }
+        Load.start(
+            Thread::startVirtualThread,
+            () -> {
+              moveOn(Response.none(Connection.describe(e)));
+              open();
+            });
       }
     }
 
@@ -268,9 +242,7 @@ final class EventStreams implements AutoCloseable {
     private void take(String text) {
       long now = System.nanoTime();
       measurements.streamed(text.length(), now);
-      if (reader.keepsStandby() && !state.contains("\"leader\":null")) {
-        standby.refresh(node, now);
-      }
+      route.heard();
       String lines = rest + text;
       int begin = 0;
       for (int end = lines.indexOf('\n'); end >= 0; end = lines.indexOf('\n', begin)) {
@@ -283,7 +255,7 @@ final class EventStreams implements AutoCloseable {
         } else if (lines.startsWith(CLUSTER, begin)) {
           cluster = true;
         } else if (cluster && lines.startsWith(DATA, begin)) {
-          state = lines.substring(begin, end);
+          learn(lines.substring(begin, end));
           cluster = false;
         } else if (begin == end) {
           endEvent(now);
@@ -296,6 +268,15 @@ final class EventStreams implements AutoCloseable {
         isNew = false;
         opened.release();
       }
+    }
+
+    private void learn(String state) {
+      Matcher leader = LEADER.matcher(state);
+      Matcher spread = SPREAD.matcher(state);
+      route.learn(
+          leader.find() ? leader.group(1) : "",
+          state.contains("\"behind\""),
+          spread.find() ? Long.parseLong(spread.group(1)) : 0);
     }
 
     private void endEvent(long now) {

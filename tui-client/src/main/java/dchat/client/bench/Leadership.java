@@ -64,7 +64,7 @@ final class Leadership {
 
   /** Asks the nodes for the highest term. Empty if none answers. */
   Optional<Long> term() {
-    return cluster.survey(cluster.settings().attemptTimeout()).replies().stream()
+    return cluster.survey(Connection.PATIENCE).replies().stream()
         .map(reply -> reply.status().term())
         .max(Long::compare);
   }

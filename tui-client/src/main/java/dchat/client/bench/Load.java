@@ -150,12 +150,14 @@ final class Load implements AutoCloseable {
     if (!threads.awaitTermination(LAST_ANSWERS.toMillis(), TimeUnit.MILLISECONDS)) {
       close();
     }
+    Kind kind = plan.localReadPercent() + plan.linearizablePercent() == 0 ? Kind.WRITE : Kind.OTHER;
     long end = measurements.endNanos();
     schedule
         .filter(s -> s.missedBefore(end - HARMLESS_DELAY.toNanos()) > 0)
         .ifPresent(
             s ->
-                measurements.failed("never begun", measurements.beginNanos(), s.missedBefore(end)));
+                measurements.failed(
+                    kind, "never begun", measurements.beginNanos(), s.missedBefore(end)));
   }
 
   /** Ends the load at once. */

@@ -125,7 +125,7 @@ final class LoadClient implements Load.Client {
     boolean old = connection != null && connection.isOld();
     try {
       if (connection == null) {
-        connection = new Connection(target);
+        connection = new Connection(target, target.address().getPort());
         connections.put(target, connection);
       }
       if (Thread.interrupted()) {
@@ -158,7 +158,8 @@ final class LoadClient implements Load.Client {
     List<Long> indexes = indexes(body);
     listener.acknowledged(leader.get(), indexes, now);
     measurements.done(kind, dueNanos, now, indexes.size());
-    measurements.failed("line not accepted", dueNanos, plan.linesPerRequest() - indexes.size());
+    measurements.failed(
+        Kind.WRITE, "line not accepted", dueNanos, plan.linesPerRequest() - indexes.size());
   }
 
   /** Returns the log indexes in the answer to a write. */
@@ -168,7 +169,7 @@ final class LoadClient implements Load.Client {
 
   private void fail(Kind kind, String reason, long dueNanos) {
     // Count every message of a failed array.
-    measurements.failed(reason, dueNanos, kind == Kind.WRITE ? plan.linesPerRequest() : 1);
+    measurements.failed(kind, reason, dueNanos, kind == Kind.WRITE ? plan.linesPerRequest() : 1);
   }
 
   @Override

@@ -53,10 +53,13 @@ final class LoadOptions {
   @Option(
       names = "--duration",
       paramLabel = "TIME",
-      defaultValue = "10s",
       converter = DurationConverter.class,
-      description = "How long to measure: 30s, 2m. Default: ${DEFAULT-VALUE}.")
-  private Duration duration;
+      description = {
+        "How long to measure: 30s, 2m. Default: 10s.",
+        "With --failover or --rolling-restart: how long to continue after the last restart."
+            + " Default: 15s."
+      })
+  private Optional<Duration> duration = Optional.empty();
 
   @Option(
       names = "--warmup",
@@ -124,11 +127,23 @@ final class LoadOptions {
       names = "--failover",
       paramLabel = "N",
       defaultValue = "0",
-      description = {
-        "Kill the leader N times and measure how long writing fails. Needs --spawn.",
-        "Ignores --duration."
-      })
+      description = "Kill the leader N times and measure how long writing fails. Needs --spawn.")
   private int failovers;
+
+  @Option(
+      names = "--rolling-restart",
+      description = "Restart each node gracefully, one at a time. Needs --spawn.")
+  private boolean rolling;
+
+  @Option(
+      names = "--restart-pause",
+      paramLabel = "TIME",
+      defaultValue = "1s",
+      converter = DurationConverter.class,
+      description =
+          "Time from a restarted node being ready to the next kill or stop. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private Duration restartPause;
 
   /**
    * Returns the plan.
@@ -152,7 +167,8 @@ final class LoadOptions {
         command,
         rate.isEmpty() || rate.get() > 0 && rate.get() <= MAX_RATE,
         "--rate must be more than 0 and at most 1000000 per second");
-    require(command, duration.isPositive(), "--duration must be more than 0");
+    Duration length = duration.orElse(Duration.ofSeconds(failovers > 0 || rolling ? 15 : 10));
+    require(command, length.isPositive(), "--duration must be more than 0");
     require(command, size >= 1 && size <= MAX_TEXT_BYTES, "--size must be 1 to " + MAX_TEXT_BYTES);
     require(
         command,
@@ -181,11 +197,13 @@ final class LoadOptions {
         command,
         failovers == 0 || reads + linearizable < 100,
         "--failover needs writes to measure");
+    require(command, !rolling || spawned, "--rolling-restart needs --spawn");
+    require(command, !rolling || failovers == 0, "use --failover or --rolling-restart, not both");
     return new LoadPlan(
         most,
         pace.map(OptionalDouble::of).orElseGet(OptionalDouble::empty),
         warmup,
-        duration,
+        length,
         size,
         rooms,
         lines,
@@ -194,7 +212,9 @@ final class LoadOptions {
         subscribers,
         joined,
         people,
-        failovers);
+        failovers,
+        rolling,
+        restartPause);
   }
 
   /** Describes the plan in words. */
@@ -225,10 +245,10 @@ final class LoadOptions {
     if (plan.joinedRooms() > 0) {
       words.append(" of ").append(plan.joinedRooms()).append(" rooms each");
     }
+    String restarts =
+        plan.rollingRestart() ? "a rolling restart" : plan.failovers() + " kills of the leader";
     String length =
-        plan.failovers() > 0
-            ? plan.failovers() + " kills of the leader"
-            : seconds(plan.duration()) + " s";
+        (plan.restartsNodes() ? restarts + " and " : "") + seconds(plan.duration()) + " s";
     return words
         .append("; ")
         .append(length)

@@ -13,7 +13,7 @@ import java.util.Set;
  * @param ratePerSecond requests per second, however slow the cluster is (open loop); empty for a
  *     closed loop
  * @param warmup time before the measurement begins
- * @param duration length of the measurement; with failovers it lasts as long as they take
+ * @param duration length of the measurement; with restarts, of the part after the last one
  * @param textBytes length of a message's text
  * @param rooms number of rooms the messages are spread over, 1 to {@value #MAX_ROOMS}
  * @param linesPerRequest more than 1 sends an array of commands
@@ -23,6 +23,8 @@ import java.util.Set;
  * @param joinedRooms how many rooms each stream follows; 0 for streams of guests, with all rooms
  * @param people number of accounts that behave like browsers; 0 for guests and subscribers
  * @param failovers how many times the leader is killed
+ * @param rollingRestart whether each node is restarted gracefully
+ * @param restartPause from a restarted node being ready to the next kill or stop
  */
 public record LoadPlan(
     int clients,
@@ -37,10 +39,16 @@ public record LoadPlan(
     int subscribers,
     int joinedRooms,
     int people,
-    int failovers) {
+    int failovers,
+    boolean rollingRestart,
+    Duration restartPause) {
 
   /** The names of rooms have three digits. */
   public static final int MAX_ROOMS = 999;
+
+  boolean restartsNodes() {
+    return failovers > 0 || rollingRestart;
+  }
 
   /** Returns what the plan measures. */
   Set<Kind> kinds() {

@@ -45,6 +45,9 @@ public final class LoadRun {
         double linesPerSecond, double readsPerSecond, long p99Micros, long errors, Duration left)
         implements Progress {}
 
+    /** A node is about to be stopped or killed. */
+    record Stopping(String node, boolean graceful) implements Progress {}
+
     /** A leader was killed, and writing has resumed. */
     record Gap(Duration gap) implements Progress {}
   }

@@ -60,7 +60,7 @@ final class Measurement {
     this.progress = progress;
     this.aborted = aborted;
     this.victims = victims;
-    failovers = new Failovers(leadership, victims, this::onGap);
+    failovers = new Failovers(leadership, victims, this::onStop, this::onGap);
     for (Kind kind : plan.kinds()) {
       totals.put(kind, Measurements.histogram());
     }
@@ -92,7 +92,7 @@ final class Measurement {
             "not all %d event streams could be opened".formatted(crowd.readers().size()));
       }
       long begin = System.nanoTime() + plan.warmup().toNanos();
-      Duration duration = plan.failovers() > 0 ? UNTIL_TOLD : plan.duration();
+      Duration duration = plan.restartsNodes() ? UNTIL_TOLD : plan.duration();
       measurements.open(begin, begin + duration.toNanos());
       if (logFile.isPresent()) {
         long beginMillis = System.currentTimeMillis() + plan.warmup().toMillis();
@@ -125,7 +125,8 @@ final class Measurement {
     FutureTask<Void> killing =
         new FutureTask<>(
             () -> {
-              failovers.run(plan.failovers());
+              failovers.run(plan, nodes);
+              Thread.sleep(plan.duration());
               return null;
             });
     boolean measuring = false;
@@ -137,7 +138,7 @@ final class Measurement {
         measuring = true;
         cpuBeforeNanos = cpuNanos();
         usageBefore = victims.usage();
-        if (plan.failovers() > 0) {
+        if (plan.restartsNodes()) {
           Thread.startVirtualThread(killing);
         }
       }
@@ -152,6 +153,11 @@ final class Measurement {
     }
     killing.cancel(true);
     measurements.endNow();
+  }
+
+  private void onStop(String node) {
+    measurements.stopping(node, System.nanoTime());
+    progress.accept(new LoadRun.Progress.Stopping(node, plan.rollingRestart()));
   }
 
   private void onGap(Duration gap) {
@@ -226,6 +232,8 @@ final class Measurement {
         completed,
         new TreeMap<>(measurements.errors()),
         new TreeMap<>(measurements.retries()),
+        measurements.failures(),
+        measurements.restarts(),
         List.copyOf(gaps),
         measurements.longestPause(),
         ownCpu,

@@ -2,8 +2,10 @@ package dchat.client.bench;
 
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
@@ -14,6 +16,12 @@ import org.HdrHistogram.Recorder;
  * outside the measurement window don't count.
  */
 final class Measurements {
+  /** Requests that failed for good. Optional ones, skipped or failed, don't count as errors. */
+  record Failures(long messages, long otherRequests, long optionalRequests) {}
+
+  /** A kill or stop, with the slowest delivery that arrived before the next one, or 0. */
+  record Restart(String node, Duration at, AtomicLong slowestMicros) {}
+
   /** Histograms are in microseconds and reach up to an hour. */
   private static final long LONGEST_MICROS = 3_600_000_000L;
 
@@ -24,6 +32,10 @@ final class Measurements {
   private final Map<Kind, LongAdder> completed = new EnumMap<>(Kind.class);
   private final Map<String, Long> errors = new ConcurrentSkipListMap<>();
   private final Map<String, Long> retries = new ConcurrentSkipListMap<>();
+  private final List<Restart> restarts = new CopyOnWriteArrayList<>();
+  private final LongAdder failedMessages = new LongAdder();
+  private final LongAdder failedOthers = new LongAdder();
+  private final LongAdder dropped = new LongAdder();
   private final LongAdder streamedBytes = new LongAdder();
   private final AtomicLong lastWriteNanos = new AtomicLong(System.nanoTime());
   private final AtomicLong longestPauseNanos = new AtomicLong();
@@ -81,6 +93,9 @@ final class Measurements {
     if (isInside(dueNanos)) {
       long micros = (nowNanos - dueNanos) / 1000;
       recorders.get(kind).recordValue(Math.clamp(micros, 0, LONGEST_MICROS));
+      if (kind == Kind.DELIVERY && !restarts.isEmpty()) {
+        restarts.getLast().slowestMicros().accumulateAndGet(micros, Math::max);
+      }
     }
     if (isInside(nowNanos)) {
       completed.get(kind).add(amount);
@@ -95,6 +110,27 @@ final class Measurements {
     if (times > 0 && isInside(dueNanos)) {
       errors.merge(reason, times, Long::sum);
     }
+  }
+
+  void failed(Kind kind, String reason, long dueNanos, long times) {
+    failed(reason, dueNanos, times);
+    (kind == Kind.WRITE ? failedMessages : failedOthers).add(isInside(dueNanos) ? times : 0);
+  }
+
+  void dropped(long nowNanos) {
+    dropped.add(isInside(nowNanos) ? 1 : 0);
+  }
+
+  Failures failures() {
+    return new Failures(failedMessages.sum(), failedOthers.sum(), dropped.sum());
+  }
+
+  void stopping(String node, long nowNanos) {
+    restarts.add(new Restart(node, Duration.ofNanos(nowNanos - beginNanos), new AtomicLong()));
+  }
+
+  List<Restart> restarts() {
+    return List.copyOf(restarts);
   }
 
   void retried(String reason, long nowNanos) {

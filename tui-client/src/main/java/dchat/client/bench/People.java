@@ -72,7 +72,7 @@ final class People implements Crowd {
     for (int i = 0; i < plan.people(); i++) {
       // Nodes limit registrations and streams per address.
       String address = "X-Forwarded-For: 127.1.%d.%d\r\n".formatted(i / 256, i % 256);
-      var browser = new Browser(i, address, nodes, measurements);
+      var browser = new Browser(new Route(i, nodes, address), measurements);
       people.add(new Person(i, rooms.get(i).getFirst(), browser, world));
       for (int room : rooms.get(i)) {
         members.computeIfAbsent(room, any -> new ArrayList<>()).add(i);
@@ -149,7 +149,11 @@ final class People implements Crowd {
       call = "PUT " + Person.path(room) + "/messages/" + id;
       fields = "\"thread\":\"" + root.get() + "\"";
     }
-    String body = "{" + fields + ",\"text\":\"" + text(number, draft.mentioned()) + "\"}";
+    String text = "\"text\":\"" + text(number, draft.mentioned()) + "\"}";
+    if (draft.mentioned() != Ledger.NOBODY) {
+      author.ask("POST " + Person.path(room) + "/audience", "{" + text);
+    }
+    String body = "{" + fields + "," + text;
     Optional<Browser.Answer> answer = author.browser().measure(Kind.WRITE, dueNanos, call, body);
     if (answer.isEmpty()) {
       return;

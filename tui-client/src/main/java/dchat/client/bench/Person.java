@@ -7,12 +7,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Somebody with an open page: makes the requests that the browser client makes for a reader, at the
- * same times. They come from {@code app.js}, {@code connection.js}, {@code markers.js} and {@code
- * reach.js}.
+ * same times. They come from {@code app.js}, {@code effects.js} and {@code markers.js}.
  */
 final class Person implements EventStreams.Reader {
   /**
@@ -45,8 +43,7 @@ final class Person implements EventStreams.Reader {
   private final Browser browser;
   private final World world;
   private final String textStart;
-  private final AtomicReference<Optional<Runnable>> disconnect =
-      new AtomicReference<>(Optional.empty());
+  private boolean isNew = true;
 
   /** The index up to which the open room is read, while its marker waits. Otherwise 0. */
   private final AtomicLong unreported = new AtomicLong();
@@ -73,25 +70,21 @@ final class Person implements EventStreams.Reader {
   }
 
   @Override
-  public void movesTo(int node) {
-    browser.moveTo(node);
+  public Optional<Browser> page() {
+    return Optional.of(browser);
   }
 
   @Override
-  public boolean keepsStandby() {
-    return true;
-  }
-
-  @Override
-  public void connected(boolean isComplete, Runnable hangUp) {
-    if (disconnect.getAndSet(Optional.of(hangUp)).isEmpty()) {
+  public void connected(boolean isComplete) {
+    if (isNew) {
+      isNew = false;
       after(random(activeUsersMillis()), this::stay);
     }
     if (isComplete) {
       return;
     }
     after(
-        0,
+        browser.route().stagger(),
         () -> {
           for (String path : List.of("/v1/accounts/me", "/v1/saved", "/v1/policy")) {
             ask("GET " + path, "");
@@ -107,7 +100,7 @@ final class Person implements EventStreams.Reader {
       lookWhoIsActive();
       Thread.sleep(activeUsersMillis());
       if (random(MEAN_CONNECTION.toMillis()) < activeUsersMillis()) {
-        disconnect.get().ifPresent(Runnable::run);
+        browser.route().hangUp();
       }
     }
   }
@@ -126,7 +119,7 @@ final class Person implements EventStreams.Reader {
 
   private void lookWhoIsActive() throws InterruptedException {
     if (isWatching()) {
-      ask("GET /v1/users/active", "");
+      browser.offer("GET /v1/users/active");
     }
   }
 
@@ -162,12 +155,12 @@ final class Person implements EventStreams.Reader {
     ask("PUT " + path + "/read-marker", "{\"index\":" + index + "}");
   }
 
-  /** Types for six seconds. Meanwhile, the page checks that its node answers. */
+  /** Types for six seconds. Meanwhile, the page reports that its user is active. */
   void type(int room) {
     for (long millis : List.of(0L, TYPING_MILLIS)) {
-      after(millis, () -> ask("PUT " + path(room) + "/typing", ""));
-      after(millis + TYPING_MILLIS / 2, () -> ask("GET /health", ""));
+      after(millis, () -> browser.offer("PUT " + path(room) + "/typing"));
     }
+    after(TYPING_MILLIS / 2, () -> browser.offer("POST /v1/users/active"));
   }
 
   /** Opens a thread, and has read it up to an index. */
@@ -177,7 +170,7 @@ final class Person implements EventStreams.Reader {
     after(MARKER_SOON_MILLIS, () -> markRead(thread, index));
   }
 
-  private void ask(String call, String body) throws InterruptedException {
+  void ask(String call, String body) throws InterruptedException {
     browser.measure(Kind.OTHER, System.nanoTime(), call, body);
   }
 

@@ -37,6 +37,8 @@ public record Report(
     Map<Kind, Long> completed,
     Map<String, Long> errors,
     Map<String, Long> retries,
+    Measurements.Failures failures,
+    List<Measurements.Restart> restarts,
     List<Duration> gaps,
     Duration longestPause,
     Duration ownCpu,
@@ -91,6 +93,14 @@ public record Report(
     elections.ifPresent(count -> root.put("elections", count));
     root.put("errors", errorCount());
     root.set("errors_by_kind", counts(errors));
+    root.put("failed_messages", failures.messages());
+    root.put("failed_other_requests", failures.otherRequests());
+    root.put("dropped_optional_requests", failures.optionalRequests());
+    for (Measurements.Restart restart : restarts) {
+      ObjectNode entry = root.withArrayProperty("restarts").addObject();
+      entry.put("node", restart.node()).put("at_ms", restart.at().toMillis());
+      slowest(restart).ifPresent(micros -> entry.put("delivery_max_us", micros));
+    }
     root.set("retries_by_reason", counts(retries));
     root.put("clients", plan.clients());
     plan.ratePerSecond().ifPresent(rate -> root.put("rate", rate));
@@ -128,6 +138,10 @@ public record Report(
       root.put("gap_max_ms", gapMillis.getMaxValue());
     }
     return root.toString();
+  }
+
+  private static Optional<Long> slowest(Measurements.Restart restart) {
+    return Optional.of(restart.slowestMicros().get()).filter(micros -> micros > 0);
   }
 
   private Optional<Duration> nodeCpu() {
@@ -188,6 +202,12 @@ public record Report(
             "%-18s%12s%10s%10s%10s%10s%10s",
             "", "per second", "p50", "p90", "p99", "p99.9", "max"));
     latencies.forEach((kind, h) -> lines.add(row(kind.title, perSecond(kind), h)));
+    String verb = plan.rollingRestart() ? "stopped" : "killed";
+    for (Measurements.Restart restart : restarts) {
+      lines.add(
+          format("%s %s at %d s", restart.node(), verb, restart.at().toSeconds())
+              + slowest(restart).map(micros -> ": slowest delivery " + time(micros)).orElse(""));
+    }
     if (!gaps.isEmpty()) {
       Histogram gap = gapMillis();
       lines.add(
@@ -210,6 +230,13 @@ public record Report(
                     found.expected(), found.lost(), found.doubled())));
     elections.ifPresent(
         count -> lines.add("elections (new terms), including the warm-up: " + count));
+    lines.add(
+        format(
+            "failed: %,d messages, %,d other requests",
+            failures.messages(), failures.otherRequests()));
+    if (failures.optionalRequests() > 0) {
+      lines.add(format("optional requests skipped or failed: %,d", failures.optionalRequests()));
+    }
     lines.add("errors: " + words(errors));
     if (!retries.isEmpty()) {
       lines.add("retries: " + words(retries));

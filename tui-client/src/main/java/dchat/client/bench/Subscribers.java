@@ -46,7 +46,7 @@ final class Subscribers implements Crowd {
   public void prepare() throws IOException, InterruptedException {
     int accounts = plan.joinedRooms() == 0 ? 0 : Math.ceilDiv(plan.rooms(), plan.joinedRooms());
     for (int i = 0; i < Math.min(MAX_ACCOUNTS, accounts); i++) {
-      try (Browser browser = new Browser(0, "", nodes, measurements)) {
+      try (Browser browser = new Browser(new Route(0, nodes, ""), measurements)) {
         browser.register("bench-" + UUID.randomUUID().toString().substring(0, NAME_SUFFIX_LENGTH));
         join(browser, i * plan.joinedRooms());
         sessions.add(browser.headers());

@@ -12,8 +12,13 @@ import java.util.OptionalLong;
 public interface Victims {
   /** One node. */
   interface Victim {
+    String id();
+
     /** Kills the process, like a power failure. */
     void kill() throws InterruptedException;
+
+    /** Sends SIGTERM, and waits until the process has exited. */
+    void stop() throws IOException, InterruptedException;
 
     /** Starts the node again and waits until it is ready and has caught up. */
     void revive() throws IOException, InterruptedException;

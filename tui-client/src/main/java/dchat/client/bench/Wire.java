@@ -2,7 +2,6 @@ package dchat.client.bench;
 
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -12,8 +11,8 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 
 /**
- * Sends the request of an event stream and reads the response, with or without TLS. Unlike an
- * {@code SSLSocket}, it works with a selector. For one thread at a time.
+ * Sends requests and reads responses, with or without TLS. Unlike an {@code SSLSocket}, it works
+ * with a selector. For one thread at a time.
  */
 final class Wire {
   /** Has room for the largest TLS record. */
@@ -25,15 +24,15 @@ final class Wire {
   /** The beginning of a TLS record whose end hasn't arrived. */
   private byte[] rest = {};
 
+  private long deadline;
+
   /**
    * @param channel blocks until the request is sent
+   * @param ticketKey replaces the port, by which Java looks up TLS session tickets
    */
-  Wire(SocketChannel channel, Target target) {
+  Wire(SocketChannel channel, Target target, int ticketKey) {
     this.channel = channel;
-    engine =
-        target
-            .tls()
-            .map(tls -> tls.createSSLEngine(target.url().getHost(), target.address().getPort()));
+    engine = target.tls().map(tls -> tls.createSSLEngine(target.url().getHost(), ticketKey));
     engine.ifPresent(
         tls -> {
           tls.setUseClientMode(true);
@@ -45,20 +44,9 @@ final class Wire {
     return channel;
   }
 
-  /** Sends a request, and returns at least the head of a successful response. Blocks. */
-  String ask(String request) throws IOException {
-    channel.socket().setTcpNoDelay(true);
-    ByteBuffer buffer = ByteBuffer.allocate(MIN_BUFFER_BYTES);
-    send(request, buffer);
-    String text = "";
-    while (!text.contains("\r\n\r\n")) {
-      text += read(buffer);
-    }
-    int status = Connection.status(text);
-    if (status >= HttpURLConnection.HTTP_MULT_CHOICE) {
-      throw new IOException("http " + status);
-    }
-    return text;
+  /** Makes blocking reads fail after this time, in milliseconds since the epoch. */
+  void expireAt(long millis) {
+    deadline = millis;
   }
 
   void close() {
@@ -71,7 +59,7 @@ final class Wire {
 
   /** Sends the request, after a handshake if one is needed. */
   void send(String request, ByteBuffer buffer) throws IOException {
-    ByteBuffer plain = ByteBuffer.wrap(request.getBytes(StandardCharsets.US_ASCII));
+    ByteBuffer plain = ByteBuffer.wrap(request.getBytes(StandardCharsets.ISO_8859_1));
     while (plain.hasRemaining()) {
       if (engine.isEmpty()) {
         channel.write(plain);
@@ -103,10 +91,19 @@ final class Wire {
   }
 
   private void fill(ByteBuffer buffer) throws IOException {
-    if (channel.read(buffer.clear().put(rest)) < 0) {
+    buffer.clear().put(rest);
+    int length;
+    if (deadline > 0 && channel.isBlocking()) {
+      channel.socket().setSoTimeout((int) Math.max(1, deadline - System.currentTimeMillis()));
+      length =
+          channel.socket().getInputStream().read(buffer.array(), rest.length, buffer.remaining());
+    } else {
+      length = channel.read(buffer);
+    }
+    if (length < 0) {
       throw new EOFException();
     }
-    buffer.flip();
+    buffer.position(0).limit(rest.length + length);
   }
 
   private void keep(ByteBuffer buffer) {

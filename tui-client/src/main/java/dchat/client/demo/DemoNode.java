@@ -126,6 +126,11 @@ public final class DemoNode {
 
   /** Asks the process to end, and kills it if it doesn't. */
   void stop() throws InterruptedException {
+    stop(STOP_SECONDS);
+  }
+
+  /** Does the same with another timeout. Returns false if the process had to be killed. */
+  public boolean stop(long seconds) throws InterruptedException {
     Optional<Process> stopping;
     synchronized (this) {
       stopping = process;
@@ -134,10 +139,12 @@ public final class DemoNode {
     }
     if (stopping.isPresent()) {
       stopping.get().destroy();
-      if (!stopping.get().waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+      if (!stopping.get().waitFor(seconds, TimeUnit.SECONDS)) {
         stopping.get().destroyForcibly().waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+        return false;
       }
     }
+    return true;
   }
 
   /** Pauses the process, like a machine that swaps or has lost its network. */

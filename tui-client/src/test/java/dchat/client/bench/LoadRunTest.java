@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.HistogramLogReader;
@@ -31,6 +32,7 @@ class LoadRunTest {
 
   private final FakeCluster cluster = new FakeCluster(3);
   private final ClusterClient client = new ClusterClient(ClientSettings.of(cluster.urls()));
+  private final List<String> steps = new CopyOnWriteArrayList<>();
 
   @TempDir private Path folder;
 
@@ -54,7 +56,9 @@ class LoadRunTest {
         subscribers,
         0,
         0,
-        0);
+        0,
+        false,
+        Duration.ZERO);
   }
 
   private LoadRun run(LoadPlan plan) {
@@ -126,6 +130,8 @@ class LoadRunTest {
     eventually(TIMEOUT, () -> assertThat(cluster.node(0).answeredWith(422)).isGreaterThan(20));
     JsonNode json = end(run, result);
     assertThat(json.path("errors_by_kind").path("http 422").asInt()).isPositive();
+    assertThat(json.path("failed_messages").asInt()).isPositive();
+    assertThat(json.path("failed_other_requests").asInt(-1)).isZero();
   }
 
   @Test
@@ -142,14 +148,13 @@ class LoadRunTest {
     assertThat(json.path("delivery_p99_us").isNumber()).isTrue();
   }
 
-  @Test
-  void each_killed_leader_is_a_gap_and_the_run_ends_after_the_last() throws Exception {
+  private LoadRun restarting(int kills, boolean rolling, Duration afterwards) {
     LoadPlan plan =
         new LoadPlan(
             4,
             OptionalDouble.empty(),
             Duration.ZERO,
-            Duration.ofHours(1),
+            afterwards,
             20,
             1,
             1,
@@ -158,9 +163,33 @@ class LoadRunTest {
             0,
             0,
             0,
-            2);
+            kills,
+            rolling,
+            Duration.ZERO);
     Victims victims = url -> Optional.of(new Deposed(cluster.urls().indexOf(url)));
-    LoadRun run = new LoadRun(plan, client, victims, Optional.empty(), progress -> {});
+    return new LoadRun(plan, client, victims, Optional.empty(), progress -> {});
+  }
+
+  @Test
+  void a_rolling_restart_stops_one_node_at_a_time_and_the_load_continues() throws Exception {
+    LoadRun run = restarting(0, true, Duration.ofHours(1));
+    FutureTask<LoadRun.Result> result = start(run);
+    eventually(
+        TIMEOUT,
+        () ->
+            assertThat(steps)
+                .containsExactly("stop 2", "start 2", "stop 1", "start 1", "stop 0", "start 0"));
+    for (int i = 0; i < 5; i++) {
+      awaitMoreMessages();
+    }
+    assertThat(result).isNotDone();
+    assertThat(end(run, result).path("restarts").findValuesAsText("node"))
+        .containsExactly("node2", "node1", "node0");
+  }
+
+  @Test
+  void each_killed_leader_is_a_gap_and_the_run_ends_after_the_last() throws Exception {
+    LoadRun run = restarting(2, false, Duration.ofMillis(1));
     LoadRun.Result ended = start(run).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     JsonNode json = new ObjectMapper().readTree(((LoadRun.Result.Measured) ended).report().json());
     assertThat(json.path("gaps").asInt()).isEqualTo(2);
@@ -181,7 +210,19 @@ class LoadRunTest {
     }
 
     @Override
-    public void revive() {}
+    public void stop() {
+      steps.add("stop " + node);
+    }
+
+    @Override
+    public void revive() {
+      steps.add("start " + node);
+    }
+
+    @Override
+    public String id() {
+      return "node" + node;
+    }
   }
 
   @Test

@@ -27,7 +27,9 @@ class MessagesTest {
         0,
         0,
         0,
-        0);
+        0,
+        false,
+        Duration.ZERO);
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
@@ -41,6 +42,10 @@ class ReportTest {
         completed,
         errors,
         Map.of("http 503", 4L),
+        new Measurements.Failures(1, 2, 3),
+        List.of(
+            new Measurements.Restart("node2", Duration.ofSeconds(1), new AtomicLong(800_000)),
+            new Measurements.Restart("node0", Duration.ofSeconds(9), new AtomicLong())),
         gaps,
         Duration.ofMillis(70),
         Duration.ofMillis(1),
@@ -131,6 +136,19 @@ class ReportTest {
     assertThat(parsed(report).path("deliveries_lost").asLong()).isEqualTo(2);
     assertThat(parsed(report).path("deliveries_doubled").asLong()).isEqualTo(1);
     assertThat(report.lines()).contains("deliveries: 9 expected, 2 lost, 1 doubled");
+  }
+
+  @Test
+  void restarts_and_each_kind_of_failure_are_reported() throws IOException {
+    Report report = report(Map.of(), List.of());
+    assertThat(report.lines())
+        .contains(
+            "node2 killed at 1 s: slowest delivery 800 ms",
+            "node0 killed at 9 s",
+            "failed: 1 messages, 2 other requests",
+            "optional requests skipped or failed: 3");
+    assertThat(parsed(report).at("/restarts/0/delivery_max_us").asLong()).isEqualTo(800_000);
+    assertThat(parsed(report).path("failed_messages").asLong()).isOne();
   }
 
   @Test

@@ -37,6 +37,17 @@ class WindowTest {
   }
 
   @Test
+  void a_delivery_counts_for_the_last_restart_before_it_arrived() {
+    measurements.open(BEGIN, END);
+    measurements.stopping("node0", BEGIN + 1_000);
+    measurements.done(Kind.DELIVERY, BEGIN, BEGIN + 7_000, 1);
+    measurements.stopping("node1", BEGIN + 8_000);
+    measurements.done(Kind.DELIVERY, BEGIN + 7_000, BEGIN + 9_000, 1);
+    measurements.done(Kind.WRITE, BEGIN, BEGIN + 9_000, 1);
+    assertThat(measurements.restarts()).map(r -> r.slowestMicros().get()).containsExactly(7L, 2L);
+  }
+
+  @Test
   void an_acknowledgement_is_early_known_or_forgotten() {
     Acknowledgements acknowledgements = new Acknowledgements();
     assertThat(acknowledgements.find(5)).isEqualTo(Acknowledgements.EARLY);

@@ -34,7 +34,7 @@ class WireTest {
   private static String read(Target target) throws IOException {
     var text = new StringBuilder();
     try (SocketChannel channel = SocketChannel.open(target.address())) {
-      var wire = new Wire(channel, target);
+      var wire = new Wire(channel, target, 1);
       ByteBuffer buffer = ByteBuffer.allocate(Wire.MIN_BUFFER_BYTES);
       wire.send("GET / HTTP/1.0\r\n\r\n", buffer);
       while (true) {

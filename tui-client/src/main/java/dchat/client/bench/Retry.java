@@ -1,0 +1,72 @@
+package dchat.client.bench;
+
+import dchat.client.bench.Connection.Response;
+import java.util.Arrays;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Chooses the node and the time for each attempt at one request, like {@code retry.js}. */
+final class Retry {
+  static final long MAX_TIMEOUT = 30_000;
+  private static final long MAX_PAUSE = 4_000;
+
+  private final Route route;
+  private final long[] notBefore;
+  private CountDownLatch recovery;
+  private int start;
+  private int steps;
+  private int failures;
+  private int timeouts;
+
+  Retry(Route route) {
+    this.route = route;
+    recovery = route.recovery();
+    notBefore = new long[route.size()];
+  }
+
+  static long backoff(int failures, long first, long max) {
+    return (long) (Math.min(max, first * Math.pow(1.4, failures)) * (1 + Math.random()) / 2);
+  }
+
+  int failures() {
+    return failures;
+  }
+
+  long timeout(long first) {
+    return (long) Math.min(MAX_TIMEOUT, first * Math.pow(2, timeouts));
+  }
+
+  int node() {
+    if (start != route.current()) {
+      start = route.current();
+      steps = 0;
+    }
+    int step = steps % route.size();
+    return step == 0 ? start : route.others(start).get(step - 1);
+  }
+
+  /** Notes a failure, and returns the pause. */
+  long failed(int node, Response response) {
+    String header = response.header("retry-after");
+    long wait = header.matches("\\d+") ? 1000 * Long.parseLong(header) : 0;
+    if (response.status() == 429) {
+      Arrays.fill(notBefore, System.currentTimeMillis() + wait);
+    } else if (wait > 1000 || !response.code().equals("no-quorum")) {
+      notBefore[node] = System.currentTimeMillis() + wait;
+    }
+    timeouts += response.reason().equals(Connection.TIMED_OUT) ? 1 : 0;
+    steps++;
+    return ++failures < route.size() ? 20 : backoff(failures - route.size() - 1, 100, MAX_PAUSE);
+  }
+
+  /** Returns what is left of a node's {@code Retry-After}. */
+  long blockedFor(int node) {
+    return Math.max(0, notBefore[node] - System.currentTimeMillis());
+  }
+
+  void pause(long millis) throws InterruptedException {
+    steps = recovery.await(millis, TimeUnit.MILLISECONDS) ? 0 : steps;
+    Thread.sleep(blockedFor(node()));
+    recovery = route.recovery();
+  }
+}

@@ -1,0 +1,277 @@
+package dchat.client.bench;
+
+import dchat.client.api.events.ReconnectPause;
+import dchat.client.bench.Connection.Response;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Decides which node a page uses, like {@code connection.js}, {@code standby.js} and {@code
+ * reach.js}. Nodes are positions in the list, and times are in milliseconds. Thread-safe.
+ */
+final class Route {
+  private static final long QUIET = 2_600;
+  private static final long SILENCE = 6_500;
+  private static final long TOLERANT_FOR = 30_000;
+  private static final long LEADERLESS = 600;
+  private static final long LATEST_TURN = 11_000;
+  private static final long SETTLING = 5_000;
+  private static final long STANDBY_REFRESH = 45_000;
+  private static final long REACH_INTERVAL = 60_000;
+  private static final long PROBE_TIMEOUT = 20_000;
+  private static final long PROBE_HEAD_START = 300;
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final int NONE = -1;
+
+  private final List<Pool> pools;
+  private final int origin;
+  private final Set<Integer> suspects = ConcurrentHashMap.newKeySet();
+  private volatile CountDownLatch recovery = new CountDownLatch(1);
+  private volatile int current;
+  private volatile int standby = NONE;
+  private volatile long heardAt = System.currentTimeMillis();
+  private Optional<Runnable> hangUp = Optional.empty();
+  private String leader = "";
+  private String standbyId = "";
+  private boolean standbyLeads;
+  private boolean backwards;
+  private int searches;
+  private long standbyDueAt;
+  private long reachDueAt;
+  private long cutOffAt = NEVER;
+  private volatile long checkAt;
+  private long lateAt;
+  private long settledAt;
+  private long spread;
+  private long turn;
+
+  /**
+   * @param address a header line that names the person's IP address; empty for a client that isn't
+   *     a browser
+   */
+  Route(int person, List<Target> nodes, String address) {
+    origin = current = person % nodes.size();
+    pools =
+        IntStream.range(0, nodes.size())
+            .mapToObj(
+                i ->
+                    new Pool(
+                        nodes.get(i),
+                        i != origin && !address.isEmpty(),
+                        person * nodes.size() + i,
+                        address))
+            .toList();
+  }
+
+  private static long soon() {
+    return System.currentTimeMillis() + ThreadLocalRandom.current().nextLong(5_000, 35_000);
+  }
+
+  int size() {
+    return pools.size();
+  }
+
+  int current() {
+    return current;
+  }
+
+  Pool pool(int node) {
+    return pools.get(node);
+  }
+
+  boolean isStandby(int node) {
+    return node == standby;
+  }
+
+  long silence() {
+    return System.currentTimeMillis() - heardAt;
+  }
+
+  boolean isOffline() {
+    return silence() > 2 * SILENCE;
+  }
+
+  synchronized long stagger() {
+    return (long) (Math.random() * spread);
+  }
+
+  synchronized boolean isSettling() {
+    return System.currentTimeMillis() < settledAt;
+  }
+
+  /** An answer from the stream's node leaves a spare connection. */
+  synchronized void answered(int node) {
+    settledAt = node == current && !leader.isEmpty() ? 0 : settledAt;
+  }
+
+  /** Returns a latch that opens when the stream names a leader again. */
+  CountDownLatch recovery() {
+    return recovery;
+  }
+
+  /** Returns the nodes to try after this one, the best first. */
+  synchronized List<Integer> others(int node) {
+    return IntStream.range(1, size())
+        .mapToObj(i -> Math.floorMod(node + (backwards ? -i : i), size()))
+        .sorted(Comparator.comparingInt(i -> isStandby(i) ? 0 : suspects.contains(i) ? 2 : 1))
+        .toList();
+  }
+
+  synchronized void dropStandby() {
+    standby = NONE;
+    standbyLeads = false;
+    standbyDueAt = soon();
+  }
+
+  synchronized void connected(Runnable close) {
+    if (reachDueAt == 0) {
+      heardAt = System.currentTimeMillis();
+      reachDueAt = soon();
+      dropStandby();
+    }
+    heard();
+    hangUp = Optional.of(close);
+    settledAt = settledAt == NEVER ? heardAt + SETTLING + 4 * stagger() : settledAt;
+  }
+
+  synchronized void hangUp() {
+    hangUp.ifPresent(Runnable::run);
+  }
+
+  synchronized void heard() {
+    long now = System.currentTimeMillis();
+    lateAt = now - heardAt > QUIET ? now : lateAt;
+    heardAt = now;
+  }
+
+  /** Takes a {@code cluster} event, whose leader is empty during an election. */
+  synchronized void learn(String named, boolean isBehind, long spreadMillis) {
+    turn = ReconnectPause.draw(spreadMillis, ThreadLocalRandom.current()).toMillis();
+    spread = spreadMillis > 0 ? spreadMillis : spread;
+    backwards = turn > 0 && Math.random() < 0.5;
+    if (leader.isEmpty() && !named.isEmpty()) {
+      recovery.countDown();
+      recovery = new CountDownLatch(1);
+    }
+    leader = named;
+    cutOffAt = leader.isEmpty() || isBehind ? Math.min(cutOffAt, heardAt) : NEVER;
+    searches = cutOffAt == NEVER ? 0 : searches;
+  }
+
+  /** Leaves a node whose stream has ended or didn't open. Returns how long others go first. */
+  synchronized long lost(int node) {
+    current = current == node && size() > 1 ? others(node).getFirst() : current;
+    suspects.add(node);
+    hangUp = Optional.empty();
+    leader = "";
+    settledAt = NEVER;
+    if (isStandby(current)) {
+      return 0;
+    }
+    long now = System.currentTimeMillis();
+    long until = Math.min(Math.min(now, cutOffAt) + turn, heardAt + LATEST_TURN);
+    turn = 0;
+    return Math.max(0, until - now);
+  }
+
+  /** Starts the background requests that are due. */
+  synchronized void watch(long now, boolean isBusy) {
+    if (hangUp.isEmpty() || size() == 1) {
+      return;
+    }
+    int node = current;
+    long heard = heardAt;
+    if (now - heard > 2 * SILENCE) {
+      hangUp();
+    } else if (now >= checkAt && now - heard > (now - lateAt < TOLERANT_FOR ? SILENCE : QUIET)) {
+      checkAt = NEVER;
+      var own = probe(node, "/health");
+      own.copy()
+          .completeOnTimeout(false, PROBE_HEAD_START, TimeUnit.MILLISECONDS)
+          .thenAccept(
+              ok ->
+                  search(
+                      ok ? List.of() : others(node),
+                      "/health",
+                      QUIET,
+                      () -> heardAt == heard && !own.getNow(false)));
+    } else if (now >= checkAt && now - cutOffAt > LEADERLESS + turn) {
+      checkAt = NEVER;
+      search(
+          others(node), "/ready", Retry.backoff(searches++, 200, SILENCE), () -> cutOffAt != NEVER);
+    }
+    if (!leader.isEmpty()) {
+      refreshStandby(now);
+    }
+    if (now >= reachDueAt && !isBusy) {
+      reachDueAt = now + REACH_INTERVAL;
+      // At the page's own node, this stands for its check for a new version.
+      IntStream.range(0, size())
+          .filter(i -> i != node || i == origin)
+          .forEach(i -> probe(i, "/health"));
+    }
+  }
+
+  private CompletableFuture<Boolean> probe(int node, String path) {
+    return CompletableFuture.supplyAsync(
+        () -> pool(node).ask("GET " + path, "", "", PROBE_TIMEOUT).isOk(),
+        Thread::startVirtualThread);
+  }
+
+  /** Moves to the first node that answers, if that is still needed. */
+  private void search(List<Integer> nodes, String path, long pause, BooleanSupplier isNeeded) {
+    int from = current;
+    var probes =
+        nodes.stream()
+            .map(
+                to ->
+                    probe(to, path).thenAccept(ok -> move(from, to, ok ? isNeeded : () -> false)));
+    CompletableFuture.allOf(probes.toArray(CompletableFuture<?>[]::new))
+        .thenRun(() -> checkAt = System.currentTimeMillis() + pause);
+  }
+
+  private synchronized void move(int from, int to, BooleanSupplier isNeeded) {
+    if (current == from && hangUp.isPresent() && isNeeded.getAsBoolean()) {
+      current = to;
+      hangUp();
+    }
+  }
+
+  private void refreshStandby(long now) {
+    if (standbyLeads && !standbyId.equalsIgnoreCase(leader)) {
+      dropStandby();
+    }
+    standbyLeads = standby != NONE && standbyId.equalsIgnoreCase(leader);
+    if (now >= standbyDueAt) {
+      standbyDueAt = now + STANDBY_REFRESH;
+      int any = ThreadLocalRandom.current().nextInt(size() - 1);
+      int node = standby == NONE ? others(current).get(any) : standby;
+      Thread.startVirtualThread(
+          () -> offered(node, pool(node).ask("OPTIONS " + Pool.EVENTS, "", "", Retry.MAX_TIMEOUT)));
+    }
+  }
+
+  synchronized void offered(int node, Response response) {
+    standbyId = response.header("x-dchat-node");
+    if (response.isOk() && !standbyId.isEmpty() && node != current) {
+      standby = node;
+      suspects.remove(node);
+    } else {
+      suspects.add(node);
+      dropStandby();
+    }
+  }
+
+  void close() {
+    pools.forEach(Pool::close);
+  }
+}
