@@ -177,7 +177,7 @@ final class Browser implements AutoCloseable {
                 ? Response.none("the page has moved")
                 : route.pool(node).ask(request.call(), request.headers(), request.body(), timeout);
     Response response = lanes.get(node).run(request.isMessage(), route.isSettling(), send);
-    if (response.status() > 0) {
+    if (response.isOk()) {
       route.answered(node);
     }
     return response;

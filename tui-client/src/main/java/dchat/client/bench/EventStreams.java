@@ -232,7 +232,7 @@ final class EventStreams implements AutoCloseable {
         Load.start(
             Thread::startVirtualThread,
             () -> {
-              moveOn(Response.none(Connection.describe(e)));
+              moveOn(Response.none(route.whyLeft().orElse(Connection.describe(e))));
               open();
             });
       }

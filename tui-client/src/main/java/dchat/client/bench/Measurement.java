@@ -139,7 +139,8 @@ final class Measurement {
         cpuBeforeNanos = cpuNanos();
         usageBefore = victims.usage();
         if (plan.restartsNodes()) {
-          Thread.startVirtualThread(killing);
+          // A virtual thread could wait behind the people's TLS handshakes.
+          Thread.ofPlatform().name("bench-restarts").daemon().start(killing);
         }
       }
       if (killing.isDone()) {

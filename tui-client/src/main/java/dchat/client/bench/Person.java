@@ -100,7 +100,7 @@ final class Person implements EventStreams.Reader {
       lookWhoIsActive();
       Thread.sleep(activeUsersMillis());
       if (random(MEAN_CONNECTION.toMillis()) < activeUsersMillis()) {
-        browser.route().hangUp();
+        browser.route().hangUp("network changed");
       }
     }
   }

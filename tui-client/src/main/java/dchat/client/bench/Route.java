@@ -50,6 +50,8 @@ final class Route {
   private long cutOffAt = NEVER;
   private volatile long checkAt;
   private long lateAt;
+  private long answeredAt;
+  private Optional<String> whyLeft = Optional.empty();
   private long settledAt;
   private long spread;
   private long turn;
@@ -110,6 +112,7 @@ final class Route {
 
   /** An answer from the stream's node leaves a spare connection. */
   synchronized void answered(int node) {
+    answeredAt = node == current ? System.currentTimeMillis() : answeredAt;
     settledAt = node == current && !leader.isEmpty() ? 0 : settledAt;
   }
 
@@ -140,10 +143,17 @@ final class Route {
     }
     heard();
     hangUp = Optional.of(close);
+    whyLeft = Optional.empty();
     settledAt = settledAt == NEVER ? heardAt + SETTLING + 4 * stagger() : settledAt;
   }
 
-  synchronized void hangUp() {
+  /** Returns why the page has closed its stream, if it has. */
+  synchronized Optional<String> whyLeft() {
+    return whyLeft;
+  }
+
+  synchronized void hangUp(String why) {
+    whyLeft = Optional.of(why);
     hangUp.ifPresent(Runnable::run);
   }
 
@@ -191,7 +201,7 @@ final class Route {
     int node = current;
     long heard = heardAt;
     if (now - heard > 2 * SILENCE) {
-      hangUp();
+      hangUp("node silent");
     } else if (now >= checkAt && now - heard > (now - lateAt < TOLERANT_FOR ? SILENCE : QUIET)) {
       checkAt = NEVER;
       var own = probe(node, "/health");
@@ -203,7 +213,7 @@ final class Route {
                       ok ? List.of() : others(node),
                       "/health",
                       QUIET,
-                      () -> heardAt == heard && !own.getNow(false)));
+                      () -> heardAt == heard && answeredAt < now && !own.getNow(false)));
     } else if (now >= checkAt && now - cutOffAt > LEADERLESS + turn) {
       checkAt = NEVER;
       search(
@@ -242,7 +252,7 @@ final class Route {
   private synchronized void move(int from, int to, BooleanSupplier isNeeded) {
     if (current == from && hangUp.isPresent() && isNeeded.getAsBoolean()) {
       current = to;
-      hangUp();
+      hangUp(cutOffAt == NEVER ? "node silent" : "node not ready");
     }
   }
 

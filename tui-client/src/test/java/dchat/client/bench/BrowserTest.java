@@ -132,6 +132,7 @@ class BrowserTest {
     route.watch(System.currentTimeMillis() + 3_000, true);
     eventually(TIMEOUT, () -> assertThat(hungUp).isTrue());
     assertThat(route.current()).isNotZero();
+    assertThat(route.whyLeft()).contains("node silent");
   }
 
   @Test
@@ -140,6 +141,7 @@ class BrowserTest {
     route.watch(System.currentTimeMillis() + 700, true);
     eventually(TIMEOUT, () -> assertThat(hungUp).isTrue());
     assertThat(route.current()).isNotZero();
+    assertThat(route.whyLeft()).contains("node not ready");
   }
 
   @Test
