@@ -60,7 +60,14 @@ final class ResumedStreams {
   }
 
   private Supplier<StreamScope> reader() {
-    List<Long> accounts = node.chat.accounts().beginningWith("").map(Account::id).toList();
+    // A deactivated account can't open a stream.
+    List<Long> accounts =
+        node.chat
+            .accounts()
+            .beginningWith("")
+            .map(Account::id)
+            .filter(id -> !node.chat.view().moderation().isDeactivated(id))
+            .toList();
     if (accounts.isEmpty() || random.nextInt(8) == 0) {
       return () -> StreamScope.all(OptionalLong.empty());
     }

@@ -3,9 +3,17 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.ChatFixture;
+import dchat.chat.event.EventFeed;
+import dchat.chat.event.StreamScope;
 import dchat.http.HttpFixture.Reply;
+import dchat.http.events.EventFrames;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Random;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Threads over HTTP. Ann owns the chat, and has written the message {@code root} in ops. */
@@ -91,6 +99,44 @@ class ThreadsTest extends HttpTest {
 
   private static String index(long index) {
     return "{\"index\":" + index + "}";
+  }
+
+  @Tag("gate")
+  @Test
+  void a_stream_resumes_past_replies_from_memory_and_gets_what_the_tables_have() {
+    var random = new Random(1);
+    List<Person> people = List.of(ann, bob, carl);
+    for (int i = 0; i < 60; i++) {
+      int who = random.nextInt(3);
+      boolean isDirect = i % 12 >= 8;
+      Person author = people.get(isDirect ? who % 2 : who);
+      String where = isDirect ? "/v1/dms/" + (author == ann ? "bob" : "ann") : OPS;
+      String text = List.of("hello", "@bob", "@carl").get(random.nextInt(3));
+      String thread = "m" + (i - i % 4 - 12 * random.nextInt(i / 12 + 1));
+      long last =
+          done(
+              i % 4 == 0
+                  ? author.write(where, "m" + i, text)
+                  : reply(author, where, thread, "m" + i, text));
+      long after = random.nextLong(root - 1, last);
+      var tables =
+          new EventFeed<>(
+              node.queries, ChatFixture.AT_ONCE, EventFeed.Limits.DEFAULT, EventFrames::event);
+      for (var account : node.chat.accounts().beginningWith("").toList()) {
+        OptionalLong reader = OptionalLong.of(account.id());
+        var cached = node.feed.poll(after, 500, StreamScope.all(reader));
+        assertThat(cached).as("answered without a query, at message %d", i).isDone();
+        assertThat(messages(cached.join()))
+            .isEqualTo(messages(tables.poll(after, 500, StreamScope.all(reader)).join()));
+      }
+    }
+  }
+
+  private static List<String> messages(EventFeed.Batch<ByteString> batch) {
+    return batch.frames().stream()
+        .map(ByteString::utf8String)
+        .filter(frame -> frame.contains("event: chat") || frame.contains("event: dm"))
+        .toList();
   }
 
   @Test

@@ -266,7 +266,8 @@ public final class EventFeed<F> implements ChatListener {
   /** Returns what to do for a reader once the lock is released, or empty if it has to wait. */
   private Optional<Runnable> nextStep(Waiter<F> waiter) {
     StreamScope scope = waiter.scope;
-    long floor = Math.max(ring.floor(), scope.staleAtOpening(ring.staleUpTo()));
+    long stale = scope.staleAtOpening(() -> ring.staleUpTo(waiter.after, scope), ring.last());
+    long floor = Math.max(ring.floor(), stale);
     if (waiter.after < floor) {
       // The tables don't keep every event that has changed the reader's rooms.
       scope.require(floor);
@@ -325,7 +326,10 @@ public final class EventFeed<F> implements ChatListener {
       executor.execute(
           () -> {
             try {
-              reading.run();
+              // The reader may have left while this was queued.
+              if (!waiter.answer.isDone()) {
+                reading.run();
+              }
             } catch (RuntimeException e) {
               waiter.answer.completeExceptionally(e);
             }

@@ -1,9 +1,11 @@
 package dchat.chat.event;
 
 import dchat.chat.attention.Cause;
+import dchat.chat.thread.ThreadSummary;
 import dchat.chat.thread.Threading;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +86,10 @@ final class EventRing<F> {
   private final int maxWeight;
   private final Function<Event, F> render;
   private final List<Slot<F>> slots;
+
+  /** The newest summary of each thread with a reply after {@link #staleUpTo}, by its root. */
+  private final Map<Long, ThreadSummary> summaries = new HashMap<>();
+
   private int first;
   private int size;
   private long weight;
@@ -112,10 +118,20 @@ final class EventRing<F> {
 
   /**
    * Returns the index up to which the tables may have other texts, details or readers than the
-   * events here.
+   * events here, for a stream that resumes after a position.
    */
-  long staleUpTo() {
-    return staleUpTo;
+  long staleUpTo(long after, StreamScope scope) {
+    long stale = staleUpTo;
+    boolean hasReply = false;
+    for (int i = firstAfter(Math.max(after, stale)); i < size; i++) {
+      Event event = slot(i).event;
+      hasReply |= threading(event) instanceof Threading.Within;
+      // Leaving a thread or marking it as unread changes which of its replies reach the reader.
+      if (hasReply && event instanceof PersonalEvent.PreferencesChanged && scope.includes(event)) {
+        stale = event.index();
+      }
+    }
+    return stale;
   }
 
   /** Returns how often something that guests could read may have been replaced or removed. */
@@ -130,6 +146,9 @@ final class EventRing<F> {
     }
     if (!onlyAppends(event)) {
       staleUpTo = event.index();
+      summaries.clear();
+    } else if (threading(event) instanceof Threading.Within reply) {
+      summaries.put(reply.root(), reply.summary());
     }
     switch (event) {
       case PersonalEvent.HistoryChanged changed -> dropChanged(changed);
@@ -141,9 +160,7 @@ final class EventRing<F> {
   /** Lists the harmless events and not the others, so that a new kind can't be forgotten. */
   private static boolean onlyAppends(Event event) {
     return switch (event) {
-      case ChatEvent shared ->
-          shared.type() == ChatEvent.Type.CHAT
-              && shared.details().threading().equals(Threading.NONE);
+      case ChatEvent shared -> shared.type() == ChatEvent.Type.CHAT;
       case PersonalEvent.Addressed some -> onlyAppends(some.event());
       case PersonalEvent other ->
           other instanceof PersonalEvent.MarkerMoved
@@ -151,6 +168,39 @@ final class EventRing<F> {
               || other instanceof PersonalEvent.SessionsChanged
               || other instanceof PersonalEvent.Audited;
     };
+  }
+
+  private static Threading threading(Event event) {
+    return message(event).map(message -> message.details().threading()).orElse(Threading.NONE);
+  }
+
+  private static Optional<ChatEvent> message(Event event) {
+    return switch (event) {
+      case ChatEvent shared -> Optional.of(shared);
+      case PersonalEvent.Addressed some -> Optional.of(some.event());
+      case PersonalEvent other -> Optional.empty();
+    };
+  }
+
+  /**
+   * Returns a copy with the thread's summary as the tables have it, if a later reply has changed
+   * that. After {@link #staleUpTo}, nobody has lost access between the two.
+   */
+  private Slot<F> withCurrentSummary(Slot<F> slot) {
+    Threading then = threading(slot.event);
+    ThreadSummary summary =
+        summaries.get(then instanceof Threading.Within reply ? reply.root() : slot.index());
+    if (summary == null || slot.index() <= staleUpTo) {
+      return slot;
+    }
+    Threading now =
+        then instanceof Threading.Within reply
+            ? new Threading.Within(reply.root(), reply.quote(), reply.threadOnly(), summary)
+            : new Threading.Root(summary, false, false);
+    return message(slot.event)
+        .filter(message -> !now.equals(then))
+        .map(message -> new Slot<>(message.with(now), render))
+        .orElse(slot);
   }
 
   private static boolean isUnstored(Event event) {
@@ -227,7 +277,7 @@ final class EventRing<F> {
     for (int i = firstAfter(after); i < size && slot(i).index() <= end; i++) {
       Event event = slot(i).event;
       if (scope.includes(event)) {
-        slice.add(slot(i));
+        slice.add(scope.openedAfter(event.index()) ? withCurrentSummary(slot(i)) : slot(i));
         sliceWeight += event.weight();
         if (slice.size() >= max || sliceWeight >= maxSliceWeight || scope.isOutdatedBy(event)) {
           end = event.index();
@@ -258,6 +308,9 @@ final class EventRing<F> {
   private void dropFirst() {
     Slot<F> dropped = slots.set(first, null);
     floor = Math.max(floor, dropped.index());
+    if (threading(dropped.event) instanceof Threading.Within reply) {
+      summaries.remove(reply.root(), reply.summary());
+    }
     weight -= dropped.event.weight();
     first = (first + 1) % maxEvents;
     size--;

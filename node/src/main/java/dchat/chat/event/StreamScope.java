@@ -3,6 +3,7 @@ package dchat.chat.event;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -25,6 +26,8 @@ public final class StreamScope {
 
   /** Guarded by the feed's lock. */
   private OptionalLong staleAtOpening = OptionalLong.empty();
+
+  private long lastAtOpening;
 
   private StreamScope(OptionalLong account, boolean joinedOnly, List<String> also) {
     this.account = account;
@@ -90,11 +93,17 @@ public final class StreamScope {
   }
 
   /** Returns the index up to which the cache was stale at the stream's first request. */
-  long staleAtOpening(long staleNow) {
+  long staleAtOpening(LongSupplier staleNow, long lastNow) {
     if (staleAtOpening.isEmpty()) {
-      staleAtOpening = OptionalLong.of(staleNow);
+      staleAtOpening = OptionalLong.of(staleNow.getAsLong());
+      lastAtOpening = lastNow;
     }
     return staleAtOpening.getAsLong();
+  }
+
+  /** Returns whether an index was already applied at the stream's first request. */
+  boolean openedAfter(long index) {
+    return index <= lastAtOpening;
   }
 
   void waitsAt(long index) {
