@@ -1,9 +1,11 @@
 package dchat.node;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dchat.node.config.NodeConfig;
 import dchat.node.config.NodeSettings;
+import dchat.tls.CertificateAuthority;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -14,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -42,11 +46,18 @@ final class TrainingRun {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final Duration LOOK_EVERY = Duration.ofMillis(50);
 
-  private final HttpClient http =
-      HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+  private final CertificateAuthority ca;
+  private final HttpClient http;
   private final List<URI> urls = new ArrayList<>();
 
-  private TrainingRun() {}
+  private TrainingRun() throws GeneralSecurityException {
+    ca = CertificateAuthority.of("training", CertificateAuthority.newSecret());
+    http =
+        HttpClient.newBuilder()
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .sslContext(ca.clientContext())
+            .build();
+  }
 
   public static void main(String[] args) throws Exception {
     // As in Main.
@@ -61,7 +72,7 @@ final class TrainingRun {
     System.exit(0);
   }
 
-  private void run(Path folder) throws IOException {
+  private void run(Path folder) throws IOException, GeneralSecurityException {
     // Parsing the options is part of a node's start.
     Main.commandLine(System.err).parseArgs("--id", id(0), "--data", folder.toString());
     List<Integer> ports = freePorts(2 * NODES);
@@ -70,17 +81,19 @@ final class TrainingRun {
         String.join(
             ",",
             IntStream.range(0, NODES).mapToObj(i -> id(i) + "=127.0.0.1:" + raft.get(i)).toList());
+    Config tls = tls(folder);
     List<Node> nodes = new ArrayList<>();
     try {
       for (int i = 0; i < NODES; i++) {
-        urls.add(URI.create("http://127.0.0.1:" + ports.get(i)));
-        nodes.add(Node.start(settings(id(i), ports.get(i), raft.get(i), peers, folder)));
+        urls.add(URI.create("https://127.0.0.1:" + ports.get(i)));
+        nodes.add(Node.start(settings(id(i), ports.get(i), raft.get(i), peers, folder, tls)));
       }
       urls.forEach(this::awaitReady);
       requirePage();
       for (int round = 0; round < ROUNDS; round++) {
         serve(round);
       }
+      serveAccount();
     } finally {
       nodes.forEach(node -> node.stop(new StopReason.Asked("end of the training run")));
       nodes.forEach(Node::awaitEnd);
@@ -91,8 +104,21 @@ final class TrainingRun {
     return "training" + i;
   }
 
+  private Config tls(Path folder) throws IOException, GeneralSecurityException {
+    CertificateAuthority.Issued issued = ca.issue("training", List.of("127.0.0.1"));
+    Config files =
+        ConfigFactory.parseMap(
+            Map.of(
+                "enabled", true,
+                "certificate",
+                    Files.writeString(folder.resolve("node.pem"), issued.certificate()).toString(),
+                "key", Files.writeString(folder.resolve("node.key"), issued.key()).toString(),
+                "ca", Files.writeString(folder.resolve("ca.pem"), ca.certificate()).toString()));
+    return files.atPath("dchat.http.tls");
+  }
+
   private static NodeSettings settings(
-      String id, int httpPort, int raftPort, String peers, Path folder) {
+      String id, int httpPort, int raftPort, String peers, Path folder, Config tls) {
     Config config =
         ConfigFactory.parseMap(
             Map.of(
@@ -102,7 +128,7 @@ final class TrainingRun {
                 "dchat.http.port", httpPort,
                 "dchat.raft.port", raftPort),
             "training");
-    return NodeSettings.from(NodeConfig.load(Optional.empty(), config));
+    return NodeSettings.from(NodeConfig.load(Optional.empty(), config.withFallback(tls)));
   }
 
   /**
@@ -132,6 +158,45 @@ final class TrainingRun {
     for (InputStream stream : streams) {
       stream.close();
     }
+  }
+
+  /** Does what the people of a failed node do when they arrive. */
+  private void serveAccount() throws IOException {
+    String login = "{\"name\":\"ann\",\"password\":\"%s\"}".formatted(UUID.randomUUID());
+    call("", "POST", "/v1/accounts", login);
+    String token =
+        new ObjectMapper().readTree(call("", "POST", "/v1/session", login)).path("token").asText();
+    String room = "/v1/rooms/general";
+    call(token, "PUT", room + "/typing", "");
+    call(token, "PUT", room + "/messages/root", "{\"text\":\"Hello @ann\"}");
+    call(token, "PUT", room + "/messages/reply", "{\"text\":\"Hello\",\"thread\":\"root\"}");
+    call(token, "PUT", room + "/read-marker", "{\"index\":10}");
+    String events = "/v1/events?scope=joined&follow=false";
+    for (String path :
+        List.of(
+            events,
+            events + "&after=1",
+            room + "/messages/root/replies",
+            "/v1/unread?scope=joined",
+            "/v1/users/active",
+            "/v1/people",
+            "/v1/accounts/me",
+            "/v1/saved",
+            "/v1/policy")) {
+      call(token, "GET", path, "");
+    }
+  }
+
+  /** Ignores an error, which only makes the cache less complete. */
+  private String call(String token, String method, String path, String body) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(urls.getFirst().resolve(path))
+            .method(method, HttpRequest.BodyPublishers.ofString(body))
+            .timeout(PATIENCE);
+    if (!token.isEmpty()) {
+      request.header("Authorization", "Bearer " + token);
+    }
+    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join().body();
   }
 
   /** Opens an event stream, which the caller has to close. */
