@@ -57,6 +57,7 @@ public final class HttpListener {
   private final Flow<HttpRequest, HttpResponse, NotUsed> handler;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
   private final BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> tls;
+  private final AdmissionQueue admissions;
   private final SharedKillSwitch deadlinePassed = KillSwitches.shared("http-deadline");
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
   private volatile boolean terminating;
@@ -90,10 +91,21 @@ public final class HttpListener {
                     system.classicSystem().log(),
                     engines.isPresent())
                 .asJava());
-    tls =
+    int perTurn = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    admissions = new AdmissionQueue(system.executionContext(), perTurn, nanoTime);
+    BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> encryption =
         engines.isPresent()
             ? TLS.create(engines.get()::get, TLSClosing.eagerClose())
             : cast(TLSPlacebo.getInstance());
+    tls =
+        encryption.atop(
+            BidiFlow.fromFlows(
+                Flow.of(ByteString.class), new AdmissionStage(admissions, engines.isPresent())));
+  }
+
+  /** Returns how long the oldest new connection has been waiting. */
+  Duration admissionDelay() {
+    return admissions.longestWait();
   }
 
   /** Serves plain HTTP, with the same limits for a request as at the client port. */
@@ -129,7 +141,7 @@ public final class HttpListener {
         .bind(host, port, settings.getBacklog(), options, halfClose, Optional.empty())
         .mapAsyncUnordered(settings.getMaxConnections(), this::serve)
         .to(Sink.ignore())
-        .run(system);
+        .run(ClientSockets.of(system));
   }
 
   /** Completes when the connection takes no more requests, and never fails. */

@@ -9,8 +9,8 @@ import org.apache.pekko.actor.Extension;
 
 /**
  * The actor system that owns the clients' sockets. Pekko runs all sockets of a system on one
- * dispatcher, where heartbeats would queue behind thousands of clients. This system borrows the
- * node's default dispatcher, so that the node's own sockets can run on the thread of consensus.
+ * dispatcher, where heartbeats would queue behind thousands of clients. They don't share HTTP's
+ * threads either, because accepting one connection takes six turns in their queue.
  */
 public record ClientSockets(ActorSystem system) implements Extension {
   private static final String SETTINGS =
@@ -36,7 +36,7 @@ public record ClientSockets(ActorSystem system) implements Extension {
                   node.name() + "-clients",
                   ConfigFactory.parseString(SETTINGS).withFallback(node.settings().config()),
                   node.dynamicAccess().classLoader(),
-                  node.dispatcher());
+                  node.dispatchers().lookup("dchat-client-sockets"));
           node.registerOnTermination((Runnable) sockets::terminate);
           // Otherwise the node would keep running without serving anybody.
           sockets.registerOnTermination((Runnable) node::terminate);

@@ -136,6 +136,30 @@ class HttpListenerTest extends HttpTest {
     assertThat(created).containsOnly(created.getFirst());
   }
 
+  @Tag("gate")
+  @Test
+  void silent_sockets_and_stalled_handshakes_keep_nobody_out() throws Exception {
+    var ca = new Authority("the CA");
+    connect(LONG, keysOf(ca));
+    List<Socket> stalled = new ArrayList<>();
+    try {
+      for (int i = 0; i < 100; i++) {
+        stalled.add(new Socket("127.0.0.1", socket.getPort()));
+        stalled.getLast().getOutputStream().write(new byte[] {22, 3, 1, 2, 0, 1}, 0, i % 7);
+      }
+      try (Socket tls =
+          ca.clientContext().getSocketFactory().createSocket("127.0.0.1", socket.getPort())) {
+        tls.setSoTimeout((int) LONG.toMillis());
+        get(tls, "/", "Connection: close\r\n");
+        assertThat(rest(tls)).endsWith("over https");
+      }
+    } finally {
+      for (Socket each : stalled) {
+        each.close();
+      }
+    }
+  }
+
   @Test
   void a_connection_without_a_request_is_closed() throws Exception {
     connect(SHORT, Optional.empty(), System::nanoTime);
