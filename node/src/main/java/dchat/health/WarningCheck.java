@@ -48,6 +48,8 @@ final class WarningCheck implements Check {
           new WarningCheck(kind, periods, "admin/retention", "Erasure is on schedule again.");
       case UPGRADE ->
           new WarningCheck(kind, periods, "operate/upgrade", "The upgrade is finished.");
+      case OVERLOAD ->
+          new WarningCheck(kind, periods, "operate/overload", "No node is overloaded any more.");
     };
   }
 

@@ -17,6 +17,7 @@ import dchat.http.events.ReconnectSpread;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.web.WebEndpoint;
+import dchat.service.Overload;
 import dchat.service.Services;
 import dchat.tls.Credentials;
 import java.net.InetSocketAddress;
@@ -52,6 +53,9 @@ public final class HttpServer {
    * Added to the longest time a command may take, so that the command's own response comes first.
    */
   private static final Duration REQUEST_TIMEOUT_MARGIN = Duration.ofSeconds(5);
+
+  /** A node that has just started can take new readers at this pace. */
+  private static final Duration HAND_OVER_EACH = Duration.ofMillis(100);
 
   private final HttpListener listener;
   private final List<Tcp.ServerBinding> bindings;
@@ -165,6 +169,7 @@ public final class HttpServer {
         services
             .jobs()
             .every("request timeouts", HangGuard.TICKS, system.executionContext(), hangs::tick);
+    Cancellable samples = sampleLoad(system, services, listener);
     return sites
         .ready()
         .thenCompose(ready -> listener.bind(settings.host(), settings.port()))
@@ -173,13 +178,31 @@ public final class HttpServer {
             (bindings, failure) -> {
               if (failure != null) {
                 ticks.cancel();
+                samples.cancel();
                 clusterEvents.close();
                 throw cannotListen(settings, failure);
               }
               List<Cancellable> tasks = new ArrayList<>(setup.extension().start(context));
-              tasks.add(ticks);
+              tasks.addAll(List.of(ticks, samples));
               return new HttpServer(listener, bindings, clusterEvents, tasks, stopping);
             });
+  }
+
+  private static Cancellable sampleLoad(
+      ActorSystem<?> system, Services services, HttpListener listener) {
+    Executor pool = system.executionContext();
+    Runnable sample =
+        () -> {
+          long queuedNanos = System.nanoTime();
+          pool.execute(
+              () ->
+                  services
+                      .overload()
+                      .sample(
+                          Duration.ofNanos(System.nanoTime() - queuedNanos),
+                          listener.admissionDelay()));
+        };
+    return services.jobs().every("load samples", Overload.SAMPLE_EVERY, pool, sample);
   }
 
   /** Returns the bindings, the main one first. The node works without its former port. */
@@ -292,6 +315,27 @@ public final class HttpServer {
   }
 
   /**
+   * Ends a crowd's event streams one by one, and completes at once if there are few. Meanwhile, new
+   * connections are refused, so that proxies and a shared DNS name lead to another node. Open ones
+   * are still served.
+   */
+  public CompletionStage<Done> handOver(Duration within) {
+    int streams = clusterEvents.listening();
+    if (streams < ReconnectSpread.CROWD) {
+      return CompletableFuture.completedFuture(Done.getInstance());
+    }
+    long millis = Math.max(0, Math.min(within.toMillis(), HAND_OVER_EACH.toMillis() * streams));
+    LOG.info(
+        "moving {} clients to other nodes, which takes {} s", streams, Math.ceilDiv(millis, 1000));
+    return unbind().thenCompose(unbound -> clusterEvents.closeGradually(Duration.ofMillis(millis)));
+  }
+
+  private CompletionStage<?> unbind() {
+    bindings.stream().skip(1).forEach(Tcp.ServerBinding::unbind);
+    return bindings.getFirst().unbind();
+  }
+
+  /**
    * Stops accepting connections, ends event streams and waits for requests in progress.
    *
    * @param deadline how long to wait before closing the remaining connections
@@ -299,11 +343,8 @@ public final class HttpServer {
   public CompletionStage<Done> stop(Duration deadline) {
     tasks.forEach(Cancellable::cancel);
     long endNanos = System.nanoTime() + deadline.toNanos();
-    bindings.stream().skip(1).forEach(Tcp.ServerBinding::unbind);
     // Event streams never end by themselves.
-    return bindings
-        .getFirst()
-        .unbind()
+    return unbind()
         .thenCompose(
             unbound ->
                 clusterEvents

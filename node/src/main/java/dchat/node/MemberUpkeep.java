@@ -32,7 +32,7 @@ final class MemberUpkeep {
   private static final Duration WHILE_STOPPING_EVERY = Duration.ofMillis(500);
 
   /** A phase of dchat-node.conf, before all of Pekko's. */
-  private static final String PHASE = "await-scale-down";
+  static final String PHASE = "await-scale-down";
 
   private final ActorSystem<?> system;
   private final Jobs jobs;

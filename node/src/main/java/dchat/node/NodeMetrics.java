@@ -10,6 +10,7 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
+import dchat.service.Overload;
 import dchat.verification.Difference;
 import dchat.verification.VerificationStatus;
 import io.micrometer.core.instrument.Counter;
@@ -102,8 +103,10 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
                 0,
                 VerificationStatus.NONE,
                 new FileHealth(0, 0, 0, 0, List.of()),
+                Overload.State.IDLE,
                 0));
     bindJvm();
+    bindLoad();
 
     for (RaftStatus.Role role : RaftStatus.Role.values()) {
       gauge(
@@ -197,6 +200,24 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
         Counter.builder("dchat.raft.leader.changes")
             .description("How often the leader changed")
             .register(registry);
+  }
+
+  private void bindLoad() {
+    gauge(
+        "dchat.overloaded",
+        "1 if the node can't keep up with its clients",
+        Tags.empty(),
+        now -> now.load().isOverloaded() ? 1 : 0);
+    gauge(
+        "dchat.http.queue.delay.seconds",
+        "How long a recent task waited for HTTP's threads",
+        Tags.empty(),
+        now -> now.load().queueDelay().toNanos() / 1e9);
+    gauge(
+        "dchat.http.admission.delay.seconds",
+        "How long the oldest new connection has been waiting",
+        Tags.empty(),
+        now -> now.load().admissionDelay().toNanos() / 1e9);
   }
 
   private void bindJvm() {

@@ -29,6 +29,7 @@ import dchat.service.ErasureBackpressure;
 import dchat.service.Housekeeping;
 import dchat.service.Jobs;
 import dchat.service.MentionResolver;
+import dchat.service.Overload;
 import dchat.service.PeerCalls;
 import dchat.service.ReminderTimer;
 import dchat.service.Services;
@@ -248,6 +249,8 @@ final class NodeParts {
 
   void onHttpListens(HttpServer server) {
     shutdownTasks.finishRequests(server, settings.drainFor(), settings.finishRequestsWithin());
+    shutdownTasks.handOverStreams(
+        server, this::status, settings.stopWithin().minus(settings.finishRequestsWithin()));
     context
         .getLog()
         .info(
@@ -383,6 +386,7 @@ final class NodeParts {
         peers,
         NamesStart.start(system, jobs, settings, tls, status, peers),
         jobs,
+        new Overload(),
         () -> crashes.warning(settings.id().value(), Instant.now()),
         clock);
   }

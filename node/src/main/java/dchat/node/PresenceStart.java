@@ -48,8 +48,9 @@ final class PresenceStart {
         PresenceSystem.start(
             settings.id(), settings.observer(), address, status, reports, presence, systemSetup);
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(context.getSystem());
+    // People count as online until their streams have been handed over.
     shutdown.addTask(
-        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+        CoordinatedShutdown.PhaseServiceRequestsDone(),
         "leave-pekko-cluster",
         () -> {
           system.leave();

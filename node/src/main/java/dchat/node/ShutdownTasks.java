@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -26,12 +27,14 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  *
  * <ol>
  *   <li>hand over leadership and wait until load balancers have noticed that it isn't ready
+ *   <li>hand over event streams
  *   <li>finish requests
  *   <li>leave the cluster, if it is an observer, and finish indexing and checking the journal
  * </ol>
  */
 final class ShutdownTasks {
   private static final Duration LEAVE_WITHIN = Duration.ofSeconds(1);
+  private static final Duration TRANSFER_AGAIN_AFTER = Duration.ofSeconds(2);
 
   private final ActorSystem<?> system;
   private final CoordinatedShutdown shutdown;
@@ -58,6 +61,22 @@ final class ShutdownTasks {
                 .exceptionally(silent -> within)
                 .thenCompose(timeout -> transfer(raft, timeout))
                 .handle((reply, failure) -> Done.done()));
+    // That transfer may fail, or this node may win an election while it hands over its streams.
+    // Clients can't follow a redirect to it then. A follower ignores the request.
+    var transfer = new RaftActor.TransferLeadership(Optional.empty(), system.ignoreRef());
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseServiceUnbind(),
+        "avoid-leadership",
+        () -> {
+          system
+              .scheduler()
+              .scheduleWithFixedDelay(
+                  TRANSFER_AGAIN_AFTER,
+                  TRANSFER_AGAIN_AFTER,
+                  () -> raft.tell(transfer),
+                  system.executionContext());
+          return CompletableFuture.completedFuture(Done.done());
+        });
   }
 
   /** Waiting longer than an election timeout would make no sense. */
@@ -95,6 +114,30 @@ final class ShutdownTasks {
         CoordinatedShutdown.PhaseServiceRequestsDone(),
         "end-requests",
         () -> server.stop(finishWithin));
+  }
+
+  /**
+   * Sends the readers to the other nodes gradually, if the stop is planned and there are others.
+   *
+   * @param within counts from the beginning of the shutdown, because earlier phases may take long
+   */
+  void handOverStreams(HttpServer server, Supplier<RaftStatus> status, Duration within) {
+    var begunNanos = new AtomicLong(System.nanoTime());
+    shutdown.addTask(
+        MemberUpkeep.PHASE,
+        "note-the-time",
+        () -> {
+          begunNanos.set(System.nanoTime());
+          return CompletableFuture.completedFuture(Done.done());
+        });
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseServiceUnbind(),
+        "hand-streams-over",
+        () ->
+            shutdown.getShutdownReason().filter(StopReason.Asked.class::isInstance).isPresent()
+                    && status.get().membership().members().size() > 1
+                ? server.handOver(within.minusNanos(System.nanoTime() - begunNanos.get()))
+                : CompletableFuture.completedFuture(Done.done()));
   }
 
   /** Removes this observer from the cluster. If that fails, the leader removes it later. */

@@ -56,6 +56,7 @@ import java.util.stream.Stream;
  * @param peers asks the other members
  * @param names the members' public names
  * @param jobs runs periodic work
+ * @param overload whether this node keeps up with its clients
  * @param crashes the warning, if this node keeps restarting; cheap
  * @param clock the chat's time
  */
@@ -82,6 +83,7 @@ public record Services(
     PeerCalls peers,
     PublicNames names,
     Jobs jobs,
+    Overload overload,
     Supplier<Optional<String>> crashes,
     InstantSource clock) {
 
@@ -116,6 +118,7 @@ public record Services(
             files.health().warnings().stream().map(Kind.FILES::of),
             Housekeeping.warning(chat.get()).stream().map(Kind.CLOCK::of),
             jobs.warnings(consensus.status().self()).stream().map(Kind.JOB::of),
+            overload.warning(consensus.status().self()).stream().map(Kind.OVERLOAD::of),
             crashes.get().stream().map(Kind.CRASHES::of),
             verification.get().differences().stream().map(one -> Kind.DIFFERS.of(one.describe())))
         .flatMap(some -> some)

@@ -38,6 +38,7 @@ import dchat.service.Jobs;
 import dchat.service.MentionResolver;
 import dchat.service.NodeName;
 import dchat.service.OutboundProxy;
+import dchat.service.Overload;
 import dchat.service.PeerCalls;
 import dchat.service.PublicNames;
 import dchat.service.Services;
@@ -223,6 +224,7 @@ public final class HttpFixture implements AutoCloseable {
                 kit.system().scheduler(),
                 () -> TimeUnit.MILLISECONDS.toNanos(nowMillis),
                 () -> false),
+            new Overload(),
             Optional::empty,
             clock);
     watch = new HealthWatch(services, () -> Machine.UNKNOWN, Duration.ofMinutes(5), Map.of());

@@ -15,6 +15,22 @@ import org.junit.jupiter.api.Test;
 @Tag("gate")
 class WarningsTest extends HttpTest {
   @Test
+  void an_overloaded_node_gives_advice_and_passes_its_probes() throws Exception {
+    start();
+    Await.until(
+        "health reports the overload",
+        Duration.ofSeconds(30),
+        () -> {
+          node.services.overload().sample(Duration.ofSeconds(1), Duration.ZERO);
+          node.watch.look();
+          return node.watch.health().matters().stream()
+              .anyMatch(matter -> matter.text().matches("node0 is overloaded.*more CPU.*"));
+        });
+    assertThat(node.get("/live").status()).isEqualTo(200);
+    assertThat(node.get("/ready").status()).isEqualTo(200);
+  }
+
+  @Test
   void health_has_every_warning_of_the_status() throws Exception {
     start();
     new PopulatedChat(node).join("olga", Duration.ofDays(10).toMillis());

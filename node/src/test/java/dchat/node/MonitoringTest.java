@@ -16,6 +16,7 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
+import dchat.service.Overload;
 import dchat.verification.Difference;
 import dchat.verification.VerificationStatus;
 import java.nio.file.Path;
@@ -210,6 +211,7 @@ class MonitoringTest {
                   Optional.empty(),
                   false),
               new FileHealth(0, 0, 0, 0, List.of()),
+              Overload.State.IDLE,
               1);
       System.gc();
       // The JVM reports the collection a moment later.

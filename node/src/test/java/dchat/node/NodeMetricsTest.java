@@ -13,6 +13,7 @@ import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.RaftStatus.Role;
 import dchat.raft.cluster.Timing;
+import dchat.service.Overload;
 import dchat.verification.VerificationStatus;
 import java.time.Duration;
 import java.util.List;
@@ -167,6 +168,7 @@ class NodeMetricsTest {
                 streams,
                 VerificationStatus.NONE,
                 new FileHealth(0, 0, 0, 0, List.of()),
+                Overload.State.IDLE,
                 0))
         .lines()
         .toList();

@@ -18,6 +18,7 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
+import dchat.service.Overload;
 import dchat.verification.VerificationStatus;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -96,6 +97,7 @@ class PromisedNodeTest {
                       0,
                       VerificationStatus.NONE,
                       new FileHealth(0, 0, 0, 0, List.of()),
+                      Overload.State.IDLE,
                       0))
               .lines()
               .filter(line -> line.startsWith("# TYPE dchat_"))

@@ -2,6 +2,7 @@ package dchat.http.api;
 
 import dchat.chat.file.FileHealth;
 import dchat.raft.RaftActor.ClusterView;
+import dchat.service.Overload;
 import dchat.verification.VerificationStatus;
 
 /** Records requests and renders the metrics. Called on any thread; must not block. */
@@ -39,6 +40,7 @@ public interface HttpMeter {
       int eventStreams,
       VerificationStatus verification,
       FileHealth files,
+      Overload.State load,
       int warnings) {}
 
   /** Returns all metrics in the text format of Prometheus. Calls must not overlap. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -40,6 +41,7 @@ public final class ClusterEvents {
 
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
   private volatile boolean closed;
+  private volatile boolean handingOver;
 
   // Used only by the tick.
   private Optional<State> sent = Optional.empty();
@@ -87,7 +89,12 @@ public final class ClusterEvents {
         chat.get().clusterId(),
         atRisk.getAsBoolean(),
         publicUrls.get(),
-        spread.millis(listening()));
+        spreadMillis());
+  }
+
+  /** During a hand-over, this node sets the pace, so a client has no reason to wait. */
+  private long spreadMillis() {
+    return handingOver ? 0 : spread.millis(listening());
   }
 
   void add(Listener listener) {
@@ -150,11 +157,34 @@ public final class ClusterEvents {
       sentAtNanos = System.nanoTime();
       if (!listeners.isEmpty()) {
         ByteString frame =
-            EventFrames.cluster(
-                now, clusterId, state.isAtRisk(), publicUrls.get(), spread.millis(listening()));
+            EventFrames.cluster(now, clusterId, state.isAtRisk(), publicUrls.get(), spreadMillis());
         listeners.forEach(listener -> listener.onClusterEvent(frame));
       }
     }
+  }
+
+  boolean isHandingOver() {
+    return handingOver;
+  }
+
+  /** Ends the open streams at even intervals, and completes after the last one. */
+  public CompletableFuture<Done> closeGradually(Duration within) {
+    handingOver = true;
+    List<Listener> open = List.copyOf(listeners);
+    ByteString frame = frame();
+    for (int i = 0; i < open.size(); i++) {
+      Listener listener = open.get(i);
+      listener.onClusterEvent(frame);
+      system
+          .scheduler()
+          .scheduleOnce(
+              within.multipliedBy(i + 1).dividedBy(open.size()),
+              listener::onClose,
+              system.executionContext());
+    }
+    return ended
+        .copy()
+        .completeOnTimeout(Done.getInstance(), within.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /**
@@ -171,7 +201,7 @@ public final class ClusterEvents {
   }
 
   private void endIfEmpty() {
-    if (closed && listeners.isEmpty()) {
+    if ((closed || handingOver) && listeners.isEmpty()) {
       ended.complete(Done.getInstance());
     }
   }

@@ -39,6 +39,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
+import org.apache.pekko.http.javadsl.model.headers.Connection;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.stream.javadsl.Source;
@@ -91,6 +92,13 @@ public final class EventsEndpoint {
     if (services.consensus().status().removed()) {
       throw Problem.of(ProblemType.NOT_READY, "This node was removed from the cluster.")
           .asException();
+    }
+    if (clusterEvents.isHandingOver()) {
+      // Behind a shared address, only a new connection reaches another node.
+      return CompletableFuture.completedFuture(
+          Problem.of(ProblemType.NOT_READY, "The node is stopping.")
+              .response()
+              .addHeader(Connection.create("close")));
     }
     Optional<InetAddress> address = request.address();
     if (address.filter(a -> streams.of(a) >= mostPerAddress).isPresent()) {

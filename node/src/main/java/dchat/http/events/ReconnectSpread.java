@@ -13,7 +13,7 @@ import java.time.Duration;
 public record ReconnectSpread(boolean encrypted, int processors) {
 
   /** Fewer streams reconnect at once. */
-  private static final int CROWD = 50;
+  public static final int CROWD = 50;
 
   /** The CPU time for resuming a stream, on a node whose code isn't compiled yet. */
   private static final Duration PLAIN = Duration.ofMillis(4);

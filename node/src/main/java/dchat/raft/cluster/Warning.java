@@ -16,7 +16,8 @@ public record Warning(Kind kind, String text) {
     CRASHES,
     JOB,
     CLOCK,
-    UPGRADE;
+    UPGRADE,
+    OVERLOAD;
 
     public Warning of(String text) {
       return new Warning(this, text);

@@ -86,6 +86,7 @@ public final class MetricsEndpoint extends Endpoint {
             eventStreams.getAsInt(),
             services.verification().get(),
             services.files().health(),
+            services.overload().state(),
             services.warnings(view.warnings()).size());
     return HttpResponse.create()
         .withEntity(PROMETHEUS_TEXT, meter.page(moment).getBytes(StandardCharsets.UTF_8));
