@@ -16,7 +16,8 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
-  minReadySeconds: 5
+  # Lets clients renew their standby connections, if Kubernetes honours it for parallel pods.
+  minReadySeconds: 60
   # Keep the volumes when pods are deleted, because they contain each node's votes and log.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -48,7 +49,7 @@ spec:
           type: RuntimeDefault
       automountServiceAccountToken: true
       # Longer than preStop and dchat.node.stop-within together.
-      terminationGracePeriodSeconds: 45
+      terminationGracePeriodSeconds: 80
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -131,7 +132,8 @@ spec:
               scheme: HTTPS
             periodSeconds: 15
             timeoutSeconds: 12
-            failureThreshold: 3
+            # Five minutes, because killing a busy node would send its clients to the others.
+            failureThreshold: 20
           lifecycle:
             # The node keeps working while Kubernetes removes its address from the Service.
             preStop:

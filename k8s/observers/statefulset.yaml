@@ -16,7 +16,8 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
-  minReadySeconds: 5
+  # Lets clients renew their standby connections, if Kubernetes honours it for parallel pods.
+  minReadySeconds: 60
   selector:
     matchLabels:
       app.kubernetes.io/name: dchat
@@ -44,7 +45,7 @@ spec:
           type: RuntimeDefault
       automountServiceAccountToken: false
       # Longer than preStop and dchat.node.stop-within together.
-      terminationGracePeriodSeconds: 45
+      terminationGracePeriodSeconds: 80
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
@@ -130,7 +131,8 @@ spec:
               scheme: HTTPS
             periodSeconds: 15
             timeoutSeconds: 12
-            failureThreshold: 3
+            # Five minutes, because killing a busy node would send its clients to the others.
+            failureThreshold: 20
           lifecycle:
             # The node keeps working while Kubernetes removes its address from the Service.
             preStop:

@@ -22,8 +22,9 @@ dchat {
     # The Service leads to a pod that is ready, so a joining pod never reaches itself.
     join = ["{{ $name }}."${POD_NAMESPACE}".svc:9000"]
 
-    # When there are fewer replicas, a stopping pod keeps voting until the leader has removed it.
-    stop-within = 35 s
+    # When there are fewer replicas, a stopping pod keeps voting until the leader has removed it. The
+    # same time lets it move a crowd of clients slowly, which sets the pace of a rolling update.
+    stop-within = 70 s
 
     log-format = json
   }

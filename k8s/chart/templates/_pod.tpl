@@ -22,7 +22,7 @@ spec:
   {{- include "dchat.podSettings" $ | nindent 2 }}
   automountServiceAccountToken: {{ $votes }}
   # Longer than preStop and dchat.node.stop-within together.
-  terminationGracePeriodSeconds: 45
+  terminationGracePeriodSeconds: 80
   {{- if and $votes $.Values.onePerMachine }}
   affinity:
     podAntiAffinity:
@@ -106,7 +106,8 @@ spec:
           scheme: HTTPS
         periodSeconds: 15
         timeoutSeconds: 12
-        failureThreshold: 3
+        # Five minutes, because killing a busy node would send its clients to the others.
+        failureThreshold: 20
       lifecycle:
         # The node keeps working while Kubernetes removes its address from the Service.
         preStop:

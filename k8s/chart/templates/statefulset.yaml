@@ -12,7 +12,8 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: {{ include "dchat.updateStrategy" . }}
-  minReadySeconds: 5
+  # Lets clients renew their standby connections, if Kubernetes honours it for parallel pods.
+  minReadySeconds: 60
   # Keep the volumes when pods are deleted, because they contain each node's votes and log.
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain

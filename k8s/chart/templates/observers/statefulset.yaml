@@ -15,7 +15,8 @@ spec:
   podManagementPolicy: Parallel
   updateStrategy:
     type: RollingUpdate
-  minReadySeconds: 5
+  # Lets clients renew their standby connections, if Kubernetes honours it for parallel pods.
+  minReadySeconds: 60
   selector:
     matchLabels: {{- include "dchat.selector" (list . "observer") | nindent 6 }}
   template: {{- include "dchat.pod" (list . "observer") | nindent 4 }}
