@@ -21,6 +21,7 @@ import dchat.client.api.transport.AdminTokens;
 import dchat.client.api.transport.ChatIds;
 import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Failures;
+import dchat.client.api.transport.Home;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Problem;
@@ -66,6 +67,7 @@ public final class ClusterClient implements AutoCloseable {
   private final AtomicLong written = new AtomicLong();
   private volatile boolean unencryptedPasswords;
   private Optional<HttpClient> http = Optional.empty();
+  private volatile Optional<Home> home = Optional.empty();
 
   public ClusterClient(ClientSettings settings) {
     this.settings = settings;
@@ -84,11 +86,23 @@ public final class ClusterClient implements AutoCloseable {
               .version(HttpClient.Version.HTTP_1_1)
               .followRedirects(HttpClient.Redirect.NEVER)
               .proxy(routes)
-              .connectTimeout(settings.connectTimeout());
+              .connectTimeout(home.isPresent() ? Home.TIMEOUT : settings.connectTimeout());
       settings.trust().ifPresent(builder::sslContext);
       http = Optional.of(builder.build());
     }
     return http.get();
+  }
+
+  /** Makes this a terminal's client, whose requests follow its only event stream. */
+  public synchronized void followStream() {
+    home = Optional.of(new Home(addresses));
+    // The connect timeout of an HTTP client can't be changed.
+    http.ifPresent(HttpClient::shutdown);
+    http = Optional.empty();
+  }
+
+  public Optional<Home> home() {
+    return home;
   }
 
   /**
@@ -223,7 +237,8 @@ public final class ClusterClient implements AutoCloseable {
   /** Same as the other method, with the given session, or as a guest. */
   public Outcome<Reply> send(
       Command command, Optional<Session> speaker, Duration budget, Consumer<Progress> progress) {
-    Outcome<Reply> outcome = deliver(CommandRequest.of(command).as(speaker), budget, progress);
+    Request request = CommandRequest.of(command).as(speaker).with(Request.Trait.MESSAGE);
+    Outcome<Reply> outcome = deliver(request, budget, progress);
     outcome.answer().ifPresent(reply -> written.accumulateAndGet(reply.index(), Math::max));
     return outcome;
   }
@@ -328,8 +343,12 @@ public final class ClusterClient implements AutoCloseable {
    * answers.
    */
   public Survey survey(Duration patience) {
+    return survey(addresses.all(), patience);
+  }
+
+  private Survey survey(List<URI> nodes, Duration patience) {
     List<CompletableFuture<Survey>> asked =
-        addresses.all().stream().map(node -> states.ask(node, patience)).toList();
+        nodes.stream().map(node -> states.ask(node, patience)).toList();
     Survey survey = Survey.of(asked.stream().map(CompletableFuture::join).toList());
     // Use the best of several answers, because a node that lags behind or was removed reports an
     // old state.
@@ -344,6 +363,14 @@ public final class ClusterClient implements AutoCloseable {
   /** The same, with the members that only other nodes reach, such as behind a tunnel. */
   public Survey surveyAll(Duration patience) {
     return states.withOthers(survey(patience), patience);
+  }
+
+  /** Asks only the stream's node, unless it is busy. Keeps a connection to the standby open. */
+  public Survey surveyHome() {
+    List<URI> own = home.filter(h -> !h.isBusy()).flatMap(Home::node).stream().toList();
+    Survey survey = survey(own, Home.TIMEOUT);
+    survey.best().ifPresent(reply -> home.get().checkStandby(survey, states));
+    return survey;
   }
 
   /** Returns the cluster's state as reported by {@code node}, or empty if it doesn't answer. */

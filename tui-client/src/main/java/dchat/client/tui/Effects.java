@@ -7,6 +7,7 @@ import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.DeviceCodes;
+import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.Scope;
 import dchat.client.api.events.StreamEvent;
@@ -36,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -70,9 +72,9 @@ final class Effects implements AutoCloseable {
   private final EventStream stream;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final ExecutorService queries = Executors.newVirtualThreadPerTaskExecutor();
-  private final AtomicBoolean polling = new AtomicBoolean();
+  private final Set<Cmd> polling = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean used = new AtomicBoolean();
-  private long nextReportNanos = System.nanoTime();
+  private volatile long nextReportNanos = System.nanoTime();
   private final Map<String, Thread> sending = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Void> passwordChange = CompletableFuture.completedFuture(null);
 
@@ -84,6 +86,7 @@ final class Effects implements AutoCloseable {
     this.settings = new SettingsEffects(session.settings(), post);
     this.codes = new CodeEffects(new DeviceCodes(client, ACCOUNT_BUDGET), post);
     this.unsent = new Unsent(client, session.outbox());
+    client.followStream();
     this.stream = client.library().ownEvents(this::streamed);
   }
 
@@ -101,11 +104,8 @@ final class Effects implements AutoCloseable {
       case Cmd.Save save -> untilEnded(() -> files.save(save));
       case Cmd.Withdraw(String id) ->
           Optional.ofNullable(sending.remove(id)).ifPresent(Thread::interrupt);
-      case Cmd.Poll p -> {
-        if (polling.compareAndSet(false, true)) {
-          threads.execute(this::poll);
-        }
-      }
+      case Cmd.Poll p -> poll(p, () -> client.surveyAll(POLL_PATIENCE), Msg.Polled::new);
+      case Cmd.PollHome p -> poll(p, client::surveyHome, Msg.HomePolled::new);
       case Cmd.SignIn signIn -> threads.execute(() -> signIn(signIn));
       case Cmd.ShowCode s -> codes.start();
       case Cmd.AllowUnencrypted a -> client.allowUnencryptedPasswords();
@@ -357,18 +357,28 @@ final class Effects implements AutoCloseable {
     post.accept(new Msg.Told(text, true));
   }
 
-  private void poll() {
-    try {
-      post.accept(new Msg.Polled(client.surveyAll(POLL_PATIENCE)));
-      boolean isDue = System.nanoTime() - nextReportNanos >= 0;
-      if (isDue && client.session().isPresent() && used.getAndSet(false)) {
-        nextReportNanos = System.nanoTime() + REPORT_USE_EVERY.toNanos();
-        client.library().reportUse();
-      }
-      client.library().people().answer().map(Msg.PeopleCame::new).ifPresent(post);
-    } finally {
-      polling.set(false);
+  private void poll(Cmd kind, Supplier<Survey> ask, Function<Survey, Msg> result) {
+    if (polling.add(kind)) {
+      threads.execute(
+          () -> {
+            try {
+              Survey survey = ask.get();
+              post.accept(result.apply(survey));
+              survey.best().ifPresent(reply -> exchangePresence());
+            } finally {
+              polling.remove(kind);
+            }
+          });
     }
+  }
+
+  private void exchangePresence() {
+    boolean isDue = System.nanoTime() - nextReportNanos >= 0;
+    if (isDue && client.session().isPresent() && used.getAndSet(false)) {
+      nextReportNanos = System.nanoTime() + REPORT_USE_EVERY.toNanos();
+      client.library().reportUse();
+    }
+    client.library().people().answer().map(Msg.PeopleCame::new).ifPresent(post);
   }
 
   @Override

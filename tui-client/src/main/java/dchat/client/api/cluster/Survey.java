@@ -74,6 +74,10 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals, List<Cluste
     return states().max(BY_KNOWLEDGE);
   }
 
+  public boolean hasLeader() {
+    return state().flatMap(ClusterStatus::leader).isPresent();
+  }
+
   /** Returns what a node has reported. */
   public Optional<ClusterStatus> stateOf(String node) {
     return states().filter(status -> status.node().equals(node)).findFirst();

@@ -6,6 +6,7 @@ import dchat.client.api.Session;
 import dchat.client.api.transport.Addresses;
 import dchat.client.api.transport.Backoff;
 import dchat.client.api.transport.Failures;
+import dchat.client.api.transport.Home;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.LongAnswer;
 import dchat.client.api.transport.Routes;
@@ -15,6 +16,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -23,15 +25,16 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /**
  * The committed events in order, each exactly once, from any node. If a node fails or falls silent,
@@ -59,9 +62,14 @@ public final class EventStream implements AutoCloseable {
           Duration.ofSeconds(15),
           Duration.ofSeconds(5),
           Duration.ofMillis(200),
-          Duration.ofSeconds(5));
+          Duration.ofSeconds(8));
     }
   }
+
+  private static final int MAX_TIMEOUT_FACTOR = 8;
+
+  /** After this many in a row, a pause follows each, because the terminal reloads every time. */
+  private static final int MAX_BRIEF_STREAMS = 3;
 
   private final ClusterClient cluster;
   private final Addresses addresses;
@@ -84,6 +92,12 @@ public final class EventStream implements AutoCloseable {
   /** How long to let the current node's other clients go first if it fails. */
   private Duration turn = Duration.ZERO;
 
+  /** Doubles with each timeout, because a new attempt starts at the end of a busy node's queue. */
+  private int timeoutFactor = 1;
+
+  /** When each node's {@code Retry-After} ends. */
+  private final Map<URI, Long> retryAtNanos = new ConcurrentHashMap<>();
+
   /** Since when the current node has sent events, in nanoseconds; empty until it does. */
   private OptionalLong liveSince = OptionalLong.empty();
 
@@ -101,13 +115,13 @@ public final class EventStream implements AutoCloseable {
     this.scope = scope;
     this.decoder = new EventDecoder(after, records, listener, cluster::hasSeen);
     this.listener = listener;
-    this.backoff =
-        new Backoff(settings.firstPause(), settings.longestPause(), RandomGenerator.getDefault());
+    this.backoff = new Backoff(settings.firstPause(), settings.longestPause());
     this.thread = Thread.ofVirtual().name("events").start(this::run);
   }
 
   /** Disconnects from the current node, or ends the current pause, and tries the next node. */
   public void reconnect() {
+    retryAtNanos.clear();
     wakeUps.release();
     open.get().ifPresent(StreamBody::close);
   }
@@ -140,6 +154,7 @@ public final class EventStream implements AutoCloseable {
   private void run() {
     Deque<URI> round = new ArrayDeque<>(addresses.all());
     List<StreamEvent.Failure> failures = new ArrayList<>();
+    int briefStreams = 0;
     try {
       while (!closed) {
         if (round.isEmpty()) {
@@ -151,6 +166,7 @@ public final class EventStream implements AutoCloseable {
           failures.clear();
           round.addAll(addresses.all());
         }
+        awaitTurn(round.getFirst());
         URI node = wanted.getAndSet(Optional.empty()).orElseGet(round::poll);
         listener.accept(new StreamEvent.Connecting(node));
         wakeUps.drainPermits();
@@ -162,12 +178,17 @@ public final class EventStream implements AutoCloseable {
             reason = follow(node);
           }
         } catch (SessionOverException e) {
+          cluster.home().ifPresent(Home::streamEnded);
           listener.accept(new StreamEvent.SessionOver(reader, e.code(), e.getMessage()));
           wakeUps.acquire();
+          turn = Duration.ZERO;
           round.addFirst(node);
           continue;
         }
+        cluster.home().ifPresent(Home::streamEnded);
         if (wasStable()) {
+          timeoutFactor = 1;
+          briefStreams = 0;
           backoff.reset();
           failures.clear();
           round.clear();
@@ -175,25 +196,25 @@ public final class EventStream implements AutoCloseable {
         }
         failures.add(new StreamEvent.Failure(node, reason));
         cluster.routes().doubt(node);
-        if (turn.isPositive() && wakeUps.availablePermits() == 0) {
-          awaitTurn(round, node);
+        if (liveSince.isPresent() && wakeUps.availablePermits() == 0) {
+          reorder(round, node);
+          if (++briefStreams > MAX_BRIEF_STREAMS && !round.isEmpty()) {
+            pause(List.copyOf(failures));
+          }
         }
-        turn = Duration.ZERO;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  /**
-   * Waits for a random time and chooses a random node if the failed one had many clients, because
-   * all of them have lost it at the same moment. The listener isn't told, because the terminal
-   * would hold back its messages.
-   */
-  private void awaitTurn(Deque<URI> round, URI failed) throws InterruptedException {
+  /** Puts the standby first. A node's many clients try the other nodes in random order. */
+  private void reorder(Deque<URI> round, URI failed) {
     List<URI> others = new ArrayList<>(round);
     boolean isRetried = others.remove(failed);
-    Collections.shuffle(others);
+    if (turn.isPositive()) {
+      Collections.shuffle(others);
+    }
     Optional<URI> standby = others.stream().filter(addresses::isConnected).findFirst();
     standby.filter(others::remove).ifPresent(others::addFirst);
     round.clear();
@@ -201,9 +222,18 @@ public final class EventStream implements AutoCloseable {
     if (isRetried) {
       round.add(failed);
     }
-    // The terminal's status polls keep connections open, so moving to one costs no handshake.
-    if (standby.isEmpty()) {
+  }
+
+  /**
+   * Waits for a random time before the first handshake if the failed node had many clients, because
+   * all of them have lost it at the same moment. The listener isn't told, because the terminal
+   * would hold back its messages.
+   */
+  private void awaitTurn(URI next) throws InterruptedException {
+    if (turn.isPositive() && !addresses.isConnected(next)) {
+      timeoutFactor = Math.max(timeoutFactor, MAX_TIMEOUT_FACTOR / 2);
       wakeUps.tryAcquire(turn.toMillis(), TimeUnit.MILLISECONDS);
+      turn = Duration.ZERO;
     }
   }
 
@@ -228,7 +258,9 @@ public final class EventStream implements AutoCloseable {
   private void pause(List<StreamEvent.Failure> failures) throws InterruptedException {
     Duration pause = backoff.next();
     listener.accept(new StreamEvent.Offline(failures, pause));
-    wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+    if (wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+      turn = Duration.ZERO;
+    }
   }
 
   /** Reads from {@code node} until the stream ends, and returns why it did. */
@@ -245,6 +277,7 @@ public final class EventStream implements AutoCloseable {
       opened.body().subscribe(body);
       if (liveSince.isEmpty()) {
         liveSince = OptionalLong.of(System.nanoTime());
+        cluster.home().ifPresent(home -> home.streamOpened(cluster.routes().placeOf(node)));
         listener.accept(new StreamEvent.Live(node, opened.isComplete()));
       }
       try (StreamWatch watch = new StreamWatch(cluster, node, this::reconnect)) {
@@ -262,6 +295,9 @@ public final class EventStream implements AutoCloseable {
         }
       }
     } catch (IOException e) {
+      if (e instanceof HttpTimeoutException) {
+        timeoutFactor = Math.min(2 * timeoutFactor, MAX_TIMEOUT_FACTOR);
+      }
       return decoder.position().isEmpty() ? Failures.describe(e) : Failures.afterAnswers(e);
     } finally {
       open.set(Optional.empty());
@@ -276,6 +312,10 @@ public final class EventStream implements AutoCloseable {
   }
 
   private Opening.Stream connect(URI node) throws IOException, InterruptedException {
+    long now = System.nanoTime();
+    if (retryAtNanos.getOrDefault(node, now) - now > 0) {
+      throw new IOException("is busy");
+    }
     identify(node);
     reader = cluster.session();
     String query = reader.isPresent() ? scope.query() : "";
@@ -284,6 +324,7 @@ public final class EventStream implements AutoCloseable {
       // Version 0.3.0 refuses parameters that it doesn't know.
       response = request(node, "");
     }
+    retryAtNanos.put(node, System.nanoTime() + Backoff.retryAfter(response).toNanos());
     return switch (response.body()) {
       case Opening.Stream stream -> stream;
       case Opening.Refusal(String body) -> throw refused(response.statusCode(), body);
@@ -297,7 +338,10 @@ public final class EventStream implements AutoCloseable {
     reader.ifPresent(s -> request.header("Authorization", s.authorization()));
     decoder.position().ifPresent(index -> request.header("Last-Event-ID", Long.toString(index)));
     return LongAnswer.begin(
-        cluster.http(), request.build(), EventStream::opening, settings.patience());
+        cluster.http(),
+        request.build(),
+        EventStream::opening,
+        settings.patience().multipliedBy(timeoutFactor));
   }
 
   /**
@@ -305,7 +349,8 @@ public final class EventStream implements AutoCloseable {
    * there.
    */
   private void identify(URI node) throws IOException, InterruptedException {
-    Optional<String> id = cluster.chats().ask(node);
+    Duration timeout = cluster.settings().attemptTimeout().multipliedBy(timeoutFactor);
+    Optional<String> id = cluster.chats().ask(node, timeout);
     cluster.expect(id);
     if (!cluster.chat().equals(id)) {
       otherChat = otherChat.or(() -> id);

@@ -1,6 +1,8 @@
 package dchat.client.api.events;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.transport.Backoff;
+import dchat.client.api.transport.Home;
 import dchat.client.api.transport.Routes;
 import java.net.URI;
 import java.time.Duration;
@@ -9,8 +11,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Watches one connection of an {@link EventStream}, and moves the stream if its node falls silent
- * or loses its leader while another one works. The stream's thread reports to it.
+ * Watches one connection of an {@link EventStream}, and moves the stream if its node falls silent,
+ * loses its leader or keeps failing requests while another one works. The stream's thread reports
+ * to it.
  */
 final class StreamWatch implements AutoCloseable {
   /** Nodes send something every two seconds. Older ones don't, and pass the check. */
@@ -20,11 +23,12 @@ final class StreamWatch implements AutoCloseable {
   private static final Duration LEADERLESS = Duration.ofMillis(600);
 
   private static final Duration LOOK_EVERY = Duration.ofMillis(250);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
 
   private final ClusterClient cluster;
   private final URI node;
   private final Routes.Place place;
+  private final Backoff checks = new Backoff(LOOK_EVERY, LONGEST_PAUSE);
   private final Thread thread;
   private volatile boolean isWaiting;
   private volatile long heardNanos = System.nanoTime();
@@ -49,8 +53,10 @@ final class StreamWatch implements AutoCloseable {
   void hasLeader(boolean now) {
     if (hasLeader && !now) {
       ledNanos = System.nanoTime();
+      checks.reset();
     }
     hasLeader = now;
+    cluster.home().ifPresent(home -> home.hasLeader(now));
   }
 
   /** All clients of a node notice its trouble at the same moment, so each bears it a bit longer. */
@@ -67,19 +73,20 @@ final class StreamWatch implements AutoCloseable {
     return (hasLeader ? quiet : leaderless).minus(turn);
   }
 
+  private boolean shouldLeave() {
+    return trouble().isPositive() || cluster.home().filter(Home::keepsFailing).isPresent();
+  }
+
   private void run(Consumer<URI> move) {
     try {
       while (!closed) {
         Thread.sleep(LOOK_EVERY);
-        if (trouble().isPositive()) {
+        if (shouldLeave()) {
           Optional<URI> better = better();
-          if (better.isPresent() && trouble().isPositive() && !closed) {
+          if (better.isPresent() && shouldLeave() && !closed) {
             move.accept(better.get());
             return;
           }
-          // Without a majority, nothing gets better for a while.
-          long millis = Math.clamp(trouble().toMillis() / 5, 0, LONGEST_PAUSE.toMillis());
-          Thread.sleep(hasLeader ? QUIET.toMillis() : millis);
         }
       }
     } catch (InterruptedException e) {
@@ -93,11 +100,16 @@ final class StreamWatch implements AutoCloseable {
    */
   private Optional<URI> better() throws InterruptedException {
     List<URI> others = cluster.addresses().after(node);
-    if (hasLeader) {
+    if (hasLeader && trouble().isPositive()) {
       return cluster.routes().betterThan(place, others);
     }
+    if (!checks.tryNow()) {
+      return Optional.empty();
+    }
     Optional<URI> ready = others.stream().filter(cluster::isReady).findFirst();
-    if (ready.isEmpty()) {
+    if (hasLeader) {
+      checks.postpone(LONGEST_PAUSE);
+    } else if (ready.isEmpty()) {
       cluster.routes().doubt(node);
     }
     return ready;

@@ -131,7 +131,7 @@ public final class Library {
     }
     thread.ifPresent(root -> body.put("thread", root));
     Request request = new Request("PUT", conversation.path() + "/typing").json(body);
-    cluster.askAnyNode(request.as(cluster.session()));
+    cluster.askAnyNode(request.as(cluster.session()).with(Request.Trait.OPTIONAL));
   }
 
   /** Reports that a person is using this client. Ignores failures. */
@@ -141,7 +141,11 @@ public final class Library {
 
   /** Returns who is online. */
   public Outcome<ActivePeople> people() {
-    return ask("/v1/users/active", "connected").map(Reply::body).map(Json::people);
+    Request request =
+        new Request("GET", "/v1/users/active")
+            .with(Request.Trait.OPTIONAL)
+            .expecting(body -> body.path("connected").isArray());
+    return cluster.askAnyNode(request.as(cluster.session())).map(Reply::body).map(Json::people);
   }
 
   /** Returns all display names and statuses. */
@@ -192,6 +196,7 @@ public final class Library {
     Request request =
         new Request("POST", conversation.path() + "/audience")
             .json(Map.of("text", text))
+            .with(Request.Trait.MESSAGE)
             .expecting(body -> body.has("confirm"));
     return cluster
         .deliver(request.as(cluster.session()), AUDIENCE_TIMEOUT, progress -> {})

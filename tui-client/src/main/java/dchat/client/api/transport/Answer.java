@@ -52,7 +52,12 @@ sealed interface Answer {
   String TRANSFER_FAILED = "transfer-failed";
   String TOO_MANY_ATTEMPTS = "too-many-attempts";
 
-  Duration LONGEST_WISH = Duration.ofSeconds(30);
+  /** Returns whether another node might do better. */
+  default boolean isNodeFailure() {
+    return this instanceof NotThere
+        || this instanceof Unknown
+        || this instanceof Busy busy && busy.status() >= 500;
+  }
 
   static Answer of(HttpResponse<String> response, Request request) {
     boolean fromNode = isFromNode(response);
@@ -84,7 +89,7 @@ sealed interface Answer {
     // Only these codes guarantee that nothing was proposed. Any other 503 may be a timeout after
     // the command was proposed.
     if (status == 503 && fromNode && NOT_PROPOSED.contains(code)) {
-      return new Busy(status, retryAfter(response), problem.detail("overloaded"));
+      return new Busy(status, Backoff.retryAfter(response), problem.detail("overloaded"));
     }
     if (status == 503 && fromNode && code.equals(NO_QUORUM)) {
       return new Electing();
@@ -124,7 +129,7 @@ sealed interface Answer {
       return rejected(code, "too many attempts; try again in " + when);
     }
     if (status == 408 || status == 425 || status == 429 || code.equals(CHANGE_UNDER_WAY)) {
-      return new Busy(status, retryAfter(response), problem.detail("too many requests"));
+      return new Busy(status, Backoff.retryAfter(response), problem.detail("too many requests"));
     }
     if (code.equals("unknown-field") && Json.raw(problem.body(), "field").equals("thread")) {
       return rejected(code, ThreadCalls.NO_THREADS);
@@ -177,14 +182,5 @@ sealed interface Answer {
         .firstValue("Idempotency-Replayed")
         .filter("true"::equalsIgnoreCase)
         .isPresent();
-  }
-
-  private static Duration retryAfter(HttpResponse<String> response) {
-    String seconds = response.headers().firstValue("Retry-After").orElse("");
-    if (!seconds.matches("\\d{1,6}")) {
-      return Duration.ZERO;
-    }
-    Duration wish = Duration.ofSeconds(Long.parseLong(seconds));
-    return wish.compareTo(LONGEST_WISH) < 0 ? wish : LONGEST_WISH;
   }
 }

@@ -1,33 +1,71 @@
 package dchat.client.api.transport;
 
+import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Pauses that double up to a limit. Each is randomly shortened by up to half, so that clients that
- * lost the same node don't reconnect at the same moment.
+ * lost the same node don't reconnect at the same moment. Thread-safe.
  */
 public final class Backoff {
+  private static final Duration LONGEST_WISH = Duration.ofSeconds(30);
+
   private final Duration first;
   private final Duration longest;
-  private final RandomGenerator random;
   private Duration next;
+  private long dueNanos = System.nanoTime();
 
-  public Backoff(Duration first, Duration longest, RandomGenerator random) {
+  public Backoff(Duration first, Duration longest) {
     this.first = first;
     this.longest = longest;
-    this.random = random;
     this.next = first;
   }
 
-  public Duration next() {
+  public synchronized Duration next() {
     Duration pause = next;
     Duration doubled = next.multipliedBy(2);
     next = doubled.compareTo(longest) < 0 ? doubled : longest;
-    return Duration.ofNanos((long) (pause.toNanos() * (0.5 + random.nextDouble() / 2)));
+    return Duration.ofNanos(
+        (long) (pause.toNanos() * (0.5 + ThreadLocalRandom.current().nextDouble() / 2)));
   }
 
-  public void reset() {
+  /** Begins the next pause without blocking. */
+  public synchronized void postpone(Duration atLeast) {
+    dueNanos = System.nanoTime() + atLeast.plus(next()).toNanos();
+  }
+
+  public synchronized boolean isDue() {
+    return System.nanoTime() - dueNanos >= 0;
+  }
+
+  /**
+   * Returns whether the pause is over, and if so begins the next one. For probes, whose only
+   * success is that none has been needed for a while.
+   */
+  public synchronized boolean tryNow() {
+    if (System.nanoTime() - dueNanos > longest.toNanos()) {
+      reset();
+    }
+    boolean isDue = isDue();
+    if (isDue) {
+      postpone(Duration.ZERO);
+    }
+    return isDue;
+  }
+
+  public synchronized void reset() {
+    dueNanos = System.nanoTime();
     next = first;
+  }
+
+  /** Returns the pause that a response asks for, or zero. */
+  public static Duration retryAfter(HttpResponse<?> response) {
+    String seconds = response.headers().firstValue("Retry-After").orElse("");
+    if (!seconds.matches("\\d{1,6}")) {
+      return Duration.ZERO;
+    }
+    Duration wish = Duration.ofSeconds(Long.parseLong(seconds));
+    return wish.compareTo(LONGEST_WISH) < 0 ? wish : LONGEST_WISH;
   }
 }

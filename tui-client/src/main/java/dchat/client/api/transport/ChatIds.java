@@ -30,8 +30,12 @@ public final class ChatIds {
 
   /** Returns the id of the chat at {@code node}, or empty while the node doesn't know it itself. */
   public Optional<String> ask(URI node) throws IOException, InterruptedException {
+    return ask(node, patience);
+  }
+
+  public Optional<String> ask(URI node, Duration timeout) throws IOException, InterruptedException {
     HttpRequest request =
-        Routes.request(node.resolve("/v1/cluster")).timeout(patience).GET().build();
+        Routes.request(node.resolve("/v1/cluster")).timeout(timeout).GET().build();
     return learn(node, Failures.requireTunnel(http.get().send(request, TextBody.of(request))));
   }
 
@@ -66,12 +70,13 @@ public final class ChatIds {
    *
    * @param chat empty for any chat
    */
-  Optional<String> obstacle(Optional<String> chat, URI node) throws InterruptedException {
+  Optional<String> obstacle(Optional<String> chat, URI node, Duration timeout)
+      throws InterruptedException {
     if (isHome(chat, node)) {
       return Optional.empty();
     }
     try {
-      Optional<String> there = ask(node);
+      Optional<String> there = ask(node, timeout);
       return there.equals(chat)
           ? Optional.empty()
           : Optional.of(there.isPresent() ? "serves another chat" : "is starting");

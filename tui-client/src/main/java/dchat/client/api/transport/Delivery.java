@@ -6,6 +6,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.Reply;
 import dchat.client.api.accounts.Accounts;
+import dchat.client.api.transport.RequestQueue.Lane;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -18,15 +19,16 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
@@ -43,8 +45,10 @@ public final class Delivery {
   /** After this time, nodes no longer redirect to a leader that has failed. */
   private static final Duration ELECTION = Duration.ofSeconds(1);
 
-  /** A node that hasn't answered after this time is compared with the others. */
-  private static final Duration SUSPICIOUS_AFTER = Duration.ofMillis(700);
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+
+  /** Enough for the election that follows if the late node is a frozen leader. */
+  private static final int MAX_HEDGE_ATTEMPTS = 6;
 
   private static final int MAX_DOUBLINGS = 2;
 
@@ -61,20 +65,21 @@ public final class Delivery {
   private final Request request;
   private final Consumer<Progress> progress;
   private final Backoff backoff;
+  private final Optional<Home> home;
 
   private final long started;
   private final long deadline;
 
   private final Deque<URI> round = new ArrayDeque<>();
   private final Map<URI, String> failures = new LinkedHashMap<>();
-  private final Map<URI, Integer> timeouts = new HashMap<>();
+  private final Map<URI, Integer> timeouts = new ConcurrentHashMap<>();
 
   /** The node that has redirected to the first one of the round. */
   private Optional<URI> redirecting = Optional.empty();
 
   private int hops;
   private boolean forwarding;
-  private boolean mayHaveHappened;
+  private volatile boolean mayHaveHappened;
   private boolean electing;
   private boolean hasLeft;
   private String lastReason = "";
@@ -87,8 +92,8 @@ public final class Delivery {
     this.addresses = cluster.addresses();
     this.request = request;
     this.progress = progress;
-    this.backoff =
-        new Backoff(settings.firstPause(), settings.longestPause(), RandomGenerator.getDefault());
+    this.backoff = new Backoff(settings.firstPause(), settings.longestPause());
+    this.home = cluster.home();
     this.started = System.nanoTime();
     this.deadline = started + budget.toNanos();
   }
@@ -102,11 +107,14 @@ public final class Delivery {
         request.is(Request.Trait.ADMINISTRATIVE)
             ? Optional.empty()
             : request.chat().or(cluster::chat);
-    addresses.leader().ifPresent(round::add);
-    addresses.all().stream().filter(node -> !round.contains(node)).forEach(round::add);
+    Optional<URI> served = homeNode();
+    served.or(addresses::leader).ifPresent(round::add);
+    candidates().stream().filter(node -> !round.contains(node)).forEach(round::add);
     while (left().isPositive()) {
-      if (round.isEmpty()) {
-        round.addAll(addresses.all());
+      if (round.isEmpty() || !served.equals(homeNode())) {
+        served = homeNode();
+        round.clear();
+        round.addAll(candidates());
       }
       URI node = round.poll();
       if (request.is(Request.Trait.SECRET) && !cluster.mayHavePasswords(node)) {
@@ -155,7 +163,11 @@ public final class Delivery {
 
   /** Asks each node once, for a request that changes nothing and needs no leader. Never pauses. */
   public Outcome<Reply> toAnyNode() throws InterruptedException {
-    round.addAll(addresses.all());
+    boolean isOptional = request.is(Request.Trait.OPTIONAL) && home.isPresent();
+    if (isOptional && home.get().isBusy()) {
+      return new Outcome.Unavailable<>("the node is busy");
+    }
+    round.addAll(isOptional ? homeNode().stream().toList() : candidates());
     while (!round.isEmpty()) {
       URI node = round.poll();
       switch (ask(node, request.chat(), patience(node))) {
@@ -174,9 +186,25 @@ public final class Delivery {
         case Answer.NotThere(String reason) -> lastReason = Failures.show(node) + " " + reason;
         case Answer.Unknown(String reason) -> lastReason = Failures.show(node) + ": " + reason;
       }
-      cluster.routes().doubt(node);
+      doubt(node);
     }
     return new Outcome.Unavailable<>(lastReason);
+  }
+
+  private Optional<URI> homeNode() {
+    return home.flatMap(Home::node);
+  }
+
+  private List<URI> candidates() {
+    Stream<URI> first =
+        homeNode().stream().flatMap(own -> Stream.of(own, home.get().standbyFor(own)));
+    return Stream.concat(first, addresses.all().stream()).distinct().toList();
+  }
+
+  private void doubt(URI node) {
+    if (homeNode().isEmpty()) {
+      cluster.routes().doubt(node);
+    }
   }
 
   /** Corrects what {@code session-ended} seems to say. */
@@ -203,26 +231,98 @@ public final class Delivery {
     return request.patience().orElse(settings.attemptTimeout().multipliedBy(1L << doublings));
   }
 
-  /** Makes one attempt, unless the node serves another chat. */
+  /** Makes one attempt. Uploads and other long requests bypass the terminal's queue. */
   private Answer ask(URI node, Optional<String> chat, Duration timeout)
       throws InterruptedException {
-    Optional<String> obstacle = cluster.chats().obstacle(chat, node);
+    boolean isOrdinary = !request.is(Request.Trait.ONCE) && request.patience().isEmpty();
+    if (home.isEmpty() || !isOrdinary) {
+      return attempt(node, chat, timeout, isOrdinary && !hasLeft);
+    }
+    boolean isHome = homeNode().equals(Optional.of(node));
+    var lane = new Lane(Addresses.origin(node), request.is(Request.Trait.MESSAGE));
+    CompletableFuture<Answer> answer = enqueue(lane, chat, isHome ? Home.TIMEOUT : timeout);
+    Optional<Thread> hedge =
+        Optional.of(node)
+            .filter(any -> isHome && lane.isForMessages())
+            .map(late -> Thread.startVirtualThread(() -> hedge(late, chat, answer)));
+    try {
+      return await(answer);
+    } finally {
+      hedge.ifPresent(Thread::interrupt);
+    }
+  }
+
+  private CompletableFuture<Answer> enqueue(Lane lane, Optional<String> chat, Duration timeout) {
+    URI node = lane.node();
+    RequestQueue.Attempt attempt =
+        () -> {
+          Answer answer = attempt(node, chat, timeout, false);
+          homeNode().filter(node::equals).ifPresent(own -> home.get().answered(request, answer));
+          return answer;
+        };
+    return home.get().queue.submit(lane, request, attempt);
+  }
+
+  private static Answer await(CompletableFuture<Answer> answer) throws InterruptedException {
+    try {
+      return answer.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    } finally {
+      answer.cancel(false);
+    }
+  }
+
+  /** Sends a late message through the standby too, because a stream reveals a freeze slowly. */
+  private void hedge(URI late, Optional<String> chat, CompletableFuture<Answer> first) {
+    try {
+      Thread.sleep(RequestQueue.LATE);
+      URI standby = home.get().standbyFor(late);
+      if (!home.get().hedges.tryNow()) {
+        return;
+      }
+      mayHaveHappened = true;
+      for (int i = 0; i < MAX_HEDGE_ATTEMPTS; i++) {
+        Answer second =
+            await(enqueue(new Lane(standby, !standby.equals(late)), chat, Home.TIMEOUT));
+        if (second instanceof Answer.Certain(Outcome.Done<Reply> done)) {
+          home.get().hedges.reset();
+          first.complete(second);
+        }
+        if (!(second instanceof Answer.Electing || second instanceof Answer.Unknown)) {
+          return;
+        }
+        Thread.sleep(backoff.next());
+      }
+    } catch (InterruptedException e) {
+      // The first copy has been answered.
+    }
+  }
+
+  /** Sends the request, unless the node serves another chat. */
+  private Answer attempt(URI node, Optional<String> chat, Duration timeout, boolean mayLeave)
+      throws InterruptedException {
+    Duration timeoutOfCheck = request.patience().isEmpty() ? timeout : settings.attemptTimeout();
+    Optional<String> obstacle = cluster.chats().obstacle(chat, node, timeoutOfCheck);
     if (obstacle.isPresent()) {
       return new Answer.NotThere(obstacle.get());
     }
     HttpRequest.Builder attempt = request.to(node).timeout(timeout);
     adminToken(node).ifPresent(token -> attempt.header("Authorization", "Bearer " + token));
-    if (forwarding) {
+    // A redirect would make every terminal open a connection to each new leader.
+    if (forwarding || home.isPresent() && request.is(Request.Trait.MESSAGE)) {
       attempt.setHeader("Prefer", "dchat-not-leader=forward");
     }
     try {
-      return send(node, attempt.build());
+      return send(node, attempt.build(), mayLeave);
     } catch (HttpConnectTimeoutException e) {
       return new Answer.NotThere(NO_CONNECTION);
     } catch (HttpTimeoutException e) {
       timeouts.merge(Addresses.origin(node), 1, Integer::sum);
       return new Answer.Unknown("no answer in " + timeout.toMillis() + " ms");
     } catch (ConnectException | NoRouteToHostException e) {
+      // Even if the stream works, because a stopping node refuses new connections.
+      cluster.routes().doubt(node);
       cluster.chats().forget(node);
       return new Answer.NotThere(Failures.describe(e));
     } catch (SSLException e) {
@@ -238,8 +338,8 @@ public final class Delivery {
   }
 
   /** Leaves a node that hangs as soon as another one is better, but only once: it may be slow. */
-  private Answer send(URI node, HttpRequest attempt) throws IOException, InterruptedException {
-    boolean mayLeave = !request.is(Request.Trait.ONCE) && request.patience().isEmpty() && !hasLeft;
+  private Answer send(URI node, HttpRequest attempt, boolean mayLeave)
+      throws IOException, InterruptedException {
     CompletableFuture<HttpResponse<String>> response =
         http.sendAsync(attempt, TextBody.of(attempt));
     var better = new CompletableFuture<URI>();
@@ -266,9 +366,8 @@ public final class Delivery {
   private void watch(URI node, CompletableFuture<URI> better) {
     Routes.Place place = cluster.routes().placeOf(node);
     try {
-      // Less and less often, because probes add to the load of nodes that are only busy.
-      for (Duration pause = SUSPICIOUS_AFTER; !better.isDone(); pause = pause.multipliedBy(2)) {
-        Thread.sleep(pause);
+      while (!better.isDone()) {
+        Thread.sleep(RequestQueue.LATE);
         cluster.routes().betterThan(place, addresses.after(node)).ifPresent(better::complete);
       }
     } catch (InterruptedException e) {
@@ -321,7 +420,7 @@ public final class Delivery {
     leave(node);
     electing = true;
     progress.accept(new Progress.Electing(Duration.ofNanos(System.nanoTime() - started), left()));
-    sleep(backoff.next());
+    sleep(nextPause());
   }
 
   private void waitForRoom(URI node, Duration wish, String detail) throws InterruptedException {
@@ -353,14 +452,22 @@ public final class Delivery {
 
   private void leave(URI node) {
     addresses.leaderIsNot(node);
-    cluster.routes().doubt(node);
+    doubt(node);
   }
 
   private void pause(String reason, Duration atLeast) throws InterruptedException {
     lastReason = reason;
-    Duration pause = shorter(longer(atLeast, backoff.next()), left());
+    Duration pause = shorter(longer(atLeast, nextPause()), left());
     progress.accept(new Progress.Retrying(reason, pause, mayHaveHappened));
     sleep(pause);
+  }
+
+  /** Keeps growing slowly in a long outage. The terminal's queue has a backoff for each node. */
+  private Duration nextPause() {
+    Duration share = Duration.ofNanos((System.nanoTime() - started) / 10);
+    return home.isPresent()
+        ? shorter(backoff.next(), share.plus(settings.firstPause()))
+        : longer(backoff.next(), shorter(share, LONGEST_PAUSE));
   }
 
   private void sleep(Duration pause) throws InterruptedException {

@@ -30,7 +30,11 @@ public final class Request {
     /** If it succeeds, the session with which it was sent has ended. */
     ENDS_SESSION,
     /** Sending it may take longer than the budget, so the budget doesn't shorten an attempt. */
-    LARGE
+    LARGE,
+    /** A person is waiting to see it posted, and a second copy is harmless. */
+    MESSAGE,
+    /** The terminal skips it while its node is busy. */
+    OPTIONAL
   }
 
   private final String method;
@@ -101,6 +105,11 @@ public final class Request {
 
   boolean expects(JsonNode answer) {
     return expected.test(answer);
+  }
+
+  /** Is equal for a request and its retries. */
+  String signature() {
+    return this + " " + headers.keySet();
   }
 
   /** Returns the chat of the session. */

@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -40,7 +39,6 @@ import javax.net.ssl.SSLSocketFactory;
  */
 public final class Routes extends ProxySelector implements AutoCloseable {
   private static final int MAX_HEADER_LINES = 64;
-  private static final Duration BETWEEN_CHOICES = Duration.ofSeconds(1);
 
   private static final ProxyRules PROXY =
       new ProxyRules(variable("https_proxy"), variable("no_proxy"));
@@ -50,6 +48,10 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   private final Map<URI, InetAddress> chosen = new ConcurrentHashMap<>();
   private final Set<URI> choosing = ConcurrentHashMap.newKeySet();
   private final Map<InetSocketAddress, Relay> relays = new ConcurrentHashMap<>();
+
+  // Each probe costs a handshake, which would delay a busy node or an election further.
+  private final Backoff choices = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(20));
+  private final Backoff races = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(40));
 
   /** Creates the routes to the configured nodes. Looks nothing up yet. */
   public Routes(ClientSettings settings) {
@@ -117,12 +119,10 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   /** Chooses the address of a node again, in the background. */
   public void doubt(URI url) {
     URI node = Addresses.origin(url);
-    if (chosen.containsKey(node) && choosing.add(node)) {
+    if (chosen.containsKey(node) && choices.tryNow() && choosing.add(node)) {
       Thread.startVirtualThread(
           () -> {
             choose(node);
-            // Handshakes of many clients must not delay an election.
-            LockSupport.parkNanos(BETWEEN_CHOICES.toNanos());
             choosing.remove(node);
           });
     }
@@ -131,7 +131,7 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   private void choose(URI node) {
     try {
       Place usual = placeOf(node);
-      if (betterThan(usual, List.of()).isEmpty()) {
+      if (race(usual, List.of()).isEmpty()) {
         usual.address().ifPresent(address -> chosen.putIfAbsent(node, address));
       }
     } catch (InterruptedException e) {
@@ -141,12 +141,16 @@ public final class Routes extends ProxySelector implements AutoCloseable {
 
   /**
    * Tells a server that hangs or is cut off from a slow connection, without waiting for a timeout.
-   * Probes all on new connections, so that none has an advantage. Blocks.
+   * Probes all on new connections, so that none has an advantage, but less and less often. Blocks.
    *
    * @return where to go instead, or empty if no place is better. It is the same URL if its name now
    *     leads to another server
    */
   public Optional<URI> betterThan(Place late, List<URI> others) throws InterruptedException {
+    return races.tryNow() ? race(late, others) : Optional.empty();
+  }
+
+  private Optional<URI> race(Place late, List<URI> others) throws InterruptedException {
     Stream<Place> sameName =
         alternatives(late.node()).stream().map(one -> new Place(late.node(), Optional.of(one)));
     List<Place> all =

@@ -25,8 +25,11 @@ public sealed interface Cmd {
   /** Stops sending a command. Its {@link Msg.Answered} still follows. */
   record Withdraw(String id) implements Cmd {}
 
-  /** Asks for the cluster's state. */
+  /** Asks all nodes for the cluster's state. */
   record Poll() implements Cmd {}
+
+  /** Asks only the node that serves the stream. */
+  record PollHome() implements Cmd {}
 
   /**
    * Signs in, after setting a new password if there is one. Ends in exactly one {@link

@@ -30,7 +30,6 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
   /**
    * The node that serves the stream, or did so last.
    *
-   * @param address where the stream comes from: a node or a load balancer
    * @param heartbeat its last status report
    * @param heardAt when that came
    * @param leaderlessSince when it lost its leader
@@ -38,13 +37,12 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
    *     #UNKNOWN} until the node has reported it
    */
   record Server(
-      Optional<URI> address,
       Optional<StreamEvent.Heartbeat> heartbeat,
       Instant heardAt,
       Optional<Instant> leaderlessSince,
       long caughtUpAt) {
     Server with(Optional<StreamEvent.Heartbeat> beat, Optional<Instant> leaderless) {
-      return new Server(address, beat, heardAt, leaderless, caughtUpAt);
+      return new Server(beat, heardAt, leaderless, caughtUpAt);
     }
   }
 
@@ -85,10 +83,12 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
   private static final Duration CALM_POLL = Duration.ofSeconds(10);
   private static final Duration ANXIOUS_POLL = Duration.ofSeconds(1);
   private static final Duration STARTING_POLL = Duration.ofMillis(200);
-  private static final Duration QUIET = Duration.ofSeconds(2);
+
+  /** A usual election ends sooner, undisturbed by polls. */
+  private static final Duration QUORUM_IN_DOUBT = Duration.ofSeconds(2);
 
   static Link connecting(Instant now) {
-    Server none = new Server(Optional.empty(), Optional.empty(), now, Optional.empty(), UNKNOWN);
+    Server none = new Server(Optional.empty(), now, Optional.empty(), UNKNOWN);
     return new Link(new Phase(Stage.CONNECTING, now, List.of(), now), none, Optional.empty(), now);
   }
 
@@ -141,7 +141,11 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
   }
 
   private boolean hasQuorum() {
-    return survey.filter(s -> s.voters() > 0).map(s -> s.votersUp() > s.voters() / 2).orElse(true);
+    // A survey from before the election may cover only one node.
+    return survey
+        .filter(s -> s.voters() > 0 && !s.hasLeader())
+        .map(s -> s.votersUp() > s.voters() / 2)
+        .orElse(true);
   }
 
   /** Returns whether an event has just happened, and wasn't missed during an interruption. */
@@ -198,16 +202,25 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
     return duration.isNegative() ? Duration.ZERO : duration;
   }
 
-  /**
-   * Returns whether to ask the nodes for their state again. Asks more often while there seems to be
-   * a problem.
-   */
-  public boolean isPollDue(Instant now, boolean calm) {
-    Duration pause =
-        stage() == Stage.STARTING
-            ? STARTING_POLL
-            : calm && health() == Health.LIVE ? CALM_POLL : ANXIOUS_POLL;
-    return Duration.between(lastPoll, now).compareTo(pause) >= 0;
+  /** Returns the poll that is due. All nodes are asked only if the screen needs their answers. */
+  public Optional<Cmd> duePoll(Instant now, boolean showsCluster) {
+    Duration waited = Duration.between(lastPoll, now);
+    boolean isRoutine = waited.compareTo(CALM_POLL) >= 0;
+    boolean isDue =
+        switch (health()) {
+          case STARTING -> waited.compareTo(STARTING_POLL) >= 0;
+          case LIVE, BEHIND -> isRoutine;
+          case ELECTING, NO_QUORUM ->
+              isQuorumInDoubt(now) && (isRoutine || waited.compareTo(leaderless(lastPoll)) >= 0);
+          case CONNECTING, OFFLINE -> false;
+        };
+    isDue |= showsCluster && health() != Health.LIVE && waited.compareTo(ANXIOUS_POLL) >= 0;
+    Cmd poll = showsCluster || health() != Health.LIVE ? new Cmd.Poll() : new Cmd.PollHome();
+    return isDue ? Optional.of(poll) : Optional.empty();
+  }
+
+  private boolean isQuorumInDoubt(Instant now) {
+    return leaderless(now).compareTo(QUORUM_IN_DOUBT) >= 0;
   }
 
   /** The nodes have just been started, so it is normal that none answers yet. */
@@ -238,8 +251,8 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
   }
 
   /** Connected to a node, which now gets time to report its state. */
-  public Link live(URI there, Instant now) {
-    Server next = new Server(Optional.of(there), heartbeat(), now, Optional.empty(), UNKNOWN);
+  public Link live(Instant now) {
+    Server next = new Server(heartbeat(), now, Optional.empty(), UNKNOWN);
     return new Link(new Phase(Stage.LIVE, now, List.of(), now), next, survey, Instant.EPOCH);
   }
 
@@ -256,9 +269,9 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
         beat.leader().isPresent()
             ? Optional.empty()
             : server.leaderlessSince.or(() -> Optional.of(now));
-    Instant poll = leaderless.equals(server.leaderlessSince) ? lastPoll : Instant.EPOCH;
+    Instant poll = leaderless.isEmpty() && isQuorumInDoubt(now) ? Instant.EPOCH : lastPoll;
     long caughtUpAt = server.caughtUpAt == UNKNOWN ? beat.appliedIndex() : server.caughtUpAt;
-    Server next = new Server(server.address, Optional.of(beat), now, leaderless, caughtUpAt);
+    Server next = new Server(Optional.of(beat), now, leaderless, caughtUpAt);
     return new Link(phase, next, survey, poll);
   }
 
@@ -277,31 +290,10 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
     return new Link(phase, server.with(further, server.leaderlessSince), survey, lastPoll);
   }
 
-  /**
-   * Returns whether to connect again at once: after an outage when a node answers, or to another
-   * node if this one hangs or is disconnected from a working cluster. In both cases it has been
-   * silent, because nodes report changes at once.
-   */
+  /** Returns whether to connect again at once, because a node answers after an outage. */
   public boolean shouldReconnect(Survey answers, Instant now) {
-    if (answers.replies().isEmpty()) {
-      return false;
-    }
-    if (stage() != Stage.LIVE || heartbeat().isEmpty()) {
-      // An attempt that is under way must not be broken off, because a starting node answers
-      // slowly.
-      return stage() == Stage.OFFLINE || stage() == Stage.STARTING && now.isBefore(phase.retryAt);
-    }
-    StreamEvent.Heartbeat beat = heartbeat().get();
-    boolean quiet = Duration.between(server.heardAt, now).compareTo(QUIET) > 0;
-    // Through a load balancer, another node may have answered at the same address.
-    boolean hangs =
-        !answers.hasAnswered(beat.node())
-            && answers.replies().stream()
-                .noneMatch(r -> server.address.equals(Optional.of(r.from())));
-    boolean behind = answers.replies().stream().anyMatch(r -> r.status().term() > beat.term());
-    boolean onlyOthersLed =
-        leaderless(now).compareTo(QUIET) > 0
-            && answers.replies().stream().anyMatch(r -> r.status().leader().isPresent());
-    return quiet && (hangs || behind) || onlyOthersLed;
+    // An attempt that is under way must not be broken off, because a starting node answers slowly.
+    return !answers.replies().isEmpty()
+        && (stage() == Stage.OFFLINE || stage() == Stage.STARTING && now.isBefore(phase.retryAt));
   }
 }

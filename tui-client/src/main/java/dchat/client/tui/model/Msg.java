@@ -100,6 +100,9 @@ public sealed interface Msg {
   /** The nodes' reports about the cluster. */
   record Polled(Survey survey) implements Msg {}
 
+  /** The report of the node that serves the stream. */
+  record HomePolled(Survey survey) implements Msg {}
+
   /**
    * Stored messages that aren't known to be committed.
    *

@@ -4,7 +4,6 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.api.threads.ThreadRef;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,9 +30,6 @@ public record Outbox(
     boolean onDisk,
     Optional<String> chat,
     List<Upload> uploads) {
-  /** How long a command takes at most in a healthy cluster. */
-  private static final Duration LONG_FLIGHT = Duration.ofSeconds(1);
-
   /** Nodes accept twenty commands of one person at once. */
   private static final int MOST_FLIGHTS = 8;
 
@@ -124,12 +120,6 @@ public record Outbox(
     List<Flight> more = new ArrayList<>(inFlight);
     more.add(new Flight(command.id(), command.conversation(), now));
     return new Outbox(pending, more, onDisk, chat, uploads);
-  }
-
-  /** Returns whether sending a command takes unusually long. */
-  public boolean isStuck(Instant now) {
-    return inFlight.stream()
-        .anyMatch(f -> Duration.between(f.since(), now).compareTo(LONG_FLIGHT) > 0);
   }
 
   /** Returns when the present attempt to send a command began. */

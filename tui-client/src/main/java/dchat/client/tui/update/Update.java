@@ -17,6 +17,7 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Lines;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Marks;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
@@ -131,6 +132,7 @@ public final class Update {
       case Msg.Ended e -> Step.of(model);
       case Msg.NotUploaded(String id, String reason) -> Attachments.onFailed(model, id, reason);
       case Msg.Polled(Survey survey) -> onPolled(model, survey);
+      case Msg.HomePolled(Survey survey) -> onHomePolled(model, survey);
       case Msg.Recalled recalled -> Outgoing.onRecalled(model, recalled);
       case Msg.Keeping(Optional<String> reason) -> Step.of(Outgoing.onKeeping(model, reason));
       case Msg.SignInEnded ended -> SigningIn.onEnded(model, ended).then(Outgoing::pump);
@@ -177,10 +179,11 @@ public final class Update {
       step = step.then(RoomLookup::retry).then(People::retry);
       step = isDue(model, now, LIST_RETRY) ? step.then(Lists::retry) : step;
     }
-    if (!later.link().isPollDue(now, !later.outbox().isStuck(now))) {
+    Optional<Cmd> poll = later.link().duePoll(now, later.pane().mode() instanceof Mode.ClusterView);
+    if (poll.isEmpty()) {
       return step;
     }
-    return step.then(m -> Step.of(m.link(m.link().polled(now)), new Cmd.Poll()));
+    return step.then(m -> Step.of(m.link(m.link().polled(now)), poll.get()));
   }
 
   /** Returns whether a new period has begun since the last tick. */
@@ -201,7 +204,7 @@ public final class Update {
   private Step onStream(Model model, StreamEvent event) {
     return switch (event) {
       case StreamEvent.Connecting c -> Step.of(model.link(model.link().trying(model.now())));
-      case StreamEvent.Live(URI node, boolean isComplete) -> onLive(model, node, isComplete);
+      case StreamEvent.Live(URI node, boolean isComplete) -> onLive(model, isComplete);
       case StreamEvent.Offline(List<StreamEvent.Failure> failures, Duration retryIn) ->
           Step.of(model.link(model.link().offline(failures, retryIn, model.now())));
       case StreamEvent.Heartbeat beat -> onHeartbeat(model, beat);
@@ -242,11 +245,11 @@ public final class Update {
         : served.then(m -> Step.of(m, new Cmd.Recall(m.me().get())));
   }
 
-  private Step onLive(Model model, URI node, boolean isCompleteReplay) {
+  private Step onLive(Model model, boolean isCompleteReplay) {
     boolean wasOffline = model.link().stage() == Link.Stage.OFFLINE;
     Model live =
         SessionEnd.admitted(
-            model.link(model.link().live(node, model.now())).outbox(model.outbox().hurry()));
+            model.link(model.link().live(model.now())).outbox(model.outbox().hurry()));
     // The last connection may have broken off between the events of one entry.
     Step step =
         Outgoing.pump(Badges.stale(wasOffline ? live.note("connected again") : live))
@@ -334,6 +337,17 @@ public final class Update {
     Presence presence = model.chat().presence();
     return model.chat(
         model.chat().presence(presence.typing(presence.typing().with(place, user, model.now()))));
+  }
+
+  /** One node's report must not replace a complete survey that is on the screen. */
+  private static Step onHomePolled(Model model, Survey survey) {
+    if (!survey.hasLeader() || model.pane().mode() instanceof Mode.ClusterView) {
+      return Step.of(model);
+    }
+    Model next = model.link(model.link().learned(survey));
+    return next.link().health() == Link.Health.BEHIND
+        ? Step.of(next, new Cmd.Poll())
+        : Step.of(next);
   }
 
   private static Step onPolled(Model model, Survey survey) {

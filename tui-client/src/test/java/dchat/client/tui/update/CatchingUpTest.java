@@ -38,6 +38,8 @@ class CatchingUpTest {
 
   @Test
   void the_client_moves_to_a_node_that_is_up_to_date() {
+    client.send(new Msg.HomePolled(new Survey(List.of(stale))));
+    assertThat(client.commands).contains(new Cmd.Poll());
     client.send(new Msg.Polled(new Survey(List.of(stale, leader))));
 
     assertThat(client.commands).contains(new Cmd.Reconnect(Optional.of(leader.from())));

@@ -71,7 +71,7 @@ class RoomsTest {
         .as("nothing is requested for it")
         .allMatch(
             command ->
-                command instanceof Cmd.Poll
+                command instanceof Cmd.PollHome
                     || command instanceof Cmd.Query<?> query
                         && query.request() instanceof Request.People);
     c.press(Key.control('u')).enter("/topic").enter("/join ops");

@@ -110,40 +110,28 @@ class UpdateTest {
   }
 
   @Test
-  void a_node_that_hangs_while_others_answer_is_replaced() {
-    c.polled(Optional.of("node1"), 3);
-    assertThat(c.commands).doesNotContain(new Cmd.Reconnect(Optional.empty()));
+  void a_node_is_kept_although_it_misses_a_poll() {
     c.stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9002")));
     c.stream(new StreamEvent.Heartbeat("node2", Optional.of("node2"), 7, 0, 0));
     c.pass(Duration.ofSeconds(3)).polled(Optional.of("node1"), 3);
-    assertThat(c.commands).contains(new Cmd.Reconnect(Optional.empty()));
+    assertThat(c.commands).noneMatch(Cmd.Reconnect.class::isInstance);
   }
 
   @Test
-  void a_node_is_kept_if_a_load_balancer_asks_another_one_for_its_state() {
-    c.stream(new StreamEvent.Heartbeat("node2", Optional.of("node2"), 7, 0, 0));
-    c.pass(Duration.ofSeconds(3)).polled(Optional.of("node1"), 3);
-    assertThat(c.commands).doesNotContain(new Cmd.Reconnect(Optional.empty()));
+  void only_a_long_election_causes_a_poll() {
+    c.pass(Duration.ofSeconds(1)).commands.clear();
+    c.heartbeat(Optional.empty()).pass(Duration.ofSeconds(1));
+    c.heartbeat(Optional.of("node1")).pass(Duration.ofSeconds(1));
+    assertThat(c.commands).doesNotContain(new Cmd.Poll(), new Cmd.PollHome());
+    c.heartbeat(Optional.empty()).pass(Duration.ofSeconds(2));
+    assertThat(c.commands).containsOnlyOnce(new Cmd.Poll());
   }
 
   @Test
-  void the_silence_of_a_dead_node_doesnt_count_against_the_next_one() {
-    c.stream(new StreamEvent.Heartbeat("node2", Optional.of("node2"), 7, 0, 0));
-    c.pass(Duration.ofSeconds(9));
-    URI next = URI.create("http://127.0.0.1:9001");
-    c.stream(new StreamEvent.Connecting(next)).stream(new StreamEvent.Live(next));
-    c.polled(Optional.of("node1"), 2);
-    assertThat(c.commands).doesNotContain(new Cmd.Reconnect(Optional.empty()));
-    c.pass(Duration.ofSeconds(3)).polled(Optional.of("node1"), 2);
-    assertThat(c.commands).contains(new Cmd.Reconnect(Optional.empty()));
-  }
-
-  @Test
-  void a_node_without_a_leader_is_replaced_when_another_has_one() {
-    c.heartbeat(Optional.empty()).pass(Duration.ofMillis(500)).polled(Optional.of("node1"), 3);
-    assertThat(c.commands).doesNotContain(new Cmd.Reconnect(Optional.empty()));
-    c.pass(Duration.ofSeconds(3)).polled(Optional.of("node1"), 3);
-    assertThat(c.commands).contains(new Cmd.Reconnect(Optional.empty()));
+  void all_nodes_are_polled_while_the_cluster_page_is_open() {
+    c.enter("/cluster").commands.clear();
+    c.pass(Duration.ofSeconds(10));
+    assertThat(c.commands).contains(new Cmd.Poll()).doesNotContain(new Cmd.PollHome());
   }
 
   @Test
@@ -220,7 +208,8 @@ class UpdateTest {
     for (int i = 0; i < 60; i++) {
       c.pass(Duration.ofSeconds(1));
     }
-    assertThat(c.commands.stream().filter(new Cmd.Poll()::equals).count()).isBetween(6L, 8L);
+    assertThat(c.commands.stream().filter(new Cmd.PollHome()::equals).count()).isBetween(6L, 8L);
+    assertThat(c.commands).doesNotContain(new Cmd.Poll());
   }
 
   private static SearchResults found(String... texts) {

@@ -1,0 +1,130 @@
+package dchat.client.api.transport;
+
+import dchat.client.api.cluster.StateRequest;
+import dchat.client.api.cluster.Survey;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
+
+/**
+ * The node that serves the terminal's event stream, and a standby. The stream shows whether that
+ * node is alive, so requests go there and wait, however slow it is. Thread-safe.
+ */
+public final class Home {
+  /** The timeout of requests and new connections. A busy node queues both. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  private static final Duration LEAVE_AFTER = Duration.ofSeconds(20);
+
+  final RequestQueue queue = new RequestQueue();
+
+  /** Makes second copies of messages rare while they don't help. */
+  final Backoff hedges = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(1));
+
+  private final Addresses addresses;
+
+  /** Separate for messages and other requests, because a node may fail only one kind. */
+  private final Map<Boolean, Long> failingSinceNanos = new ConcurrentHashMap<>();
+
+  private volatile Optional<Routes.Place> place = Optional.empty();
+  private volatile Optional<URI> standby = Optional.empty();
+  private volatile boolean isChecking;
+  private volatile int misses;
+  private volatile boolean isOpen;
+  private volatile boolean hasLeader;
+  private volatile boolean keepsFailing;
+
+  public Home(Addresses addresses) {
+    this.addresses = addresses;
+  }
+
+  public void streamOpened(Routes.Place next) {
+    Optional<Routes.Place> left = place.filter(last -> !last.equals(next));
+    place = Optional.of(next);
+    isOpen = true;
+    failingSinceNanos.clear();
+    keepsFailing = false;
+    left.ifPresent(last -> queue.abort(last.node()));
+  }
+
+  public void streamEnded() {
+    isOpen = false;
+    hasLeader = false;
+  }
+
+  public void hasLeader(boolean now) {
+    if (now && !hasLeader) {
+      queue.resume();
+    }
+    hasLeader = now;
+  }
+
+  /** Returns the stream's node, or empty while there is no stream. */
+  public Optional<URI> node() {
+    return place.filter(any -> isOpen).map(Routes.Place::node);
+  }
+
+  /** Returns the second choice. It is the same URL if no other answers, as behind a balancer. */
+  public URI standbyFor(URI node) {
+    return misses > 1
+        ? node
+        : standby.filter(url -> !url.equals(node)).orElse(addresses.after(node).getFirst());
+  }
+
+  /** Asks the standby in the background, and replaces it if it doesn't answer. */
+  public void checkStandby(Survey own, StateRequest states) {
+    // By id, because the chat's common name and a member's URL may lead to the same node.
+    List<URI> others =
+        own.states()
+            .flatMap(state -> state.members().stream())
+            .filter(member -> !own.hasAnswered(member.id()) && member.reachable().orElse(true))
+            .flatMap(member -> own.url(member).map(Addresses::origin).stream())
+            .filter(addresses::knows)
+            .toList();
+    if (others.isEmpty() || isChecking) {
+      return;
+    }
+    RandomGenerator random = ThreadLocalRandom.current();
+    int at = standby.map(others::indexOf).orElse(-1);
+    URI next = others.get(at < 0 ? random.nextInt(others.size()) : at);
+    standby = Optional.of(next);
+    // Terminals that have moved together must not all connect now.
+    if (addresses.isConnected(next) || at >= 0 && random.nextBoolean()) {
+      isChecking = true;
+      states
+          .ask(next, TIMEOUT)
+          .thenAccept(
+              answer -> {
+                misses = answer.best().isPresent() ? 0 : misses + 1;
+                standby = Optional.of(misses == 0 ? next : others.get((at + 1) % others.size()));
+                isChecking = false;
+              });
+    }
+  }
+
+  /** Returns whether to skip requests that nobody waits for. */
+  public boolean isBusy() {
+    return !hasLeader || queue.isLate();
+  }
+
+  /** Returns whether the node should be left although its stream works. */
+  public boolean keepsFailing() {
+    return keepsFailing;
+  }
+
+  void answered(Request request, Answer answer) {
+    boolean kind = request.is(Request.Trait.MESSAGE);
+    long now = System.nanoTime();
+    if (answer.isNodeFailure()) {
+      long since = failingSinceNanos.computeIfAbsent(kind, key -> now);
+      keepsFailing |= now - since >= LEAVE_AFTER.toNanos();
+    } else if (failingSinceNanos.remove(kind) != null) {
+      keepsFailing = false;
+    }
+  }
+}
