@@ -73,6 +73,12 @@
       <artifactId>assertj-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <version>9.9.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
     </dependency>
@@ -134,6 +140,10 @@
       <plugin>
         <!-- Tests against real nodes come after these are packaged: mvn verify, not mvn test. -->
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- VirtualTime schedules virtual threads itself. -->
+          <argLine>--add-opens=java.base/java.lang=ALL-UNNAMED ${jvm.flags} ${jvm.locale} ${jvm.short-lived} ${jvm.test-memory}</argLine>
+        </configuration>
         <executions>
           <execution>
             <id>default-test</id>

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * Runs seeds of the {@link Simulation}. {@code -Ddchat.seeds=17,100-5000} chooses those of the
  * first test, and {@code -Ddchat.trace=true} prints each step.
  */
-class SimulationTest {
+public class SimulationTest {
   @Tag("search")
   @Test
   void the_invariants_hold() {
@@ -39,7 +39,7 @@ class SimulationTest {
         .allMatch(situation -> reached.getOrDefault(situation, 0) > 0);
   }
 
-  static LongStream seeds(String usual) {
+  public static LongStream seeds(String usual) {
     return Stream.of(System.getProperty("dchat.seeds", usual).split(","))
         .map(range -> range.split("-"))
         .flatMapToLong(

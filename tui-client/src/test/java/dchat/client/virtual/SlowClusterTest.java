@@ -1,0 +1,318 @@
+package dchat.client.virtual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.tui.update.SimulationTest;
+import dchat.client.virtual.VirtualCluster.Load;
+import dchat.client.virtual.VirtualNode.State;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Checks the invariant: whatever the nodes do, a terminal's requests and new connections per minute
+ * stay within a budget, and it is live soon after they recover. All times are virtual. {@code
+ * -Ddchat.seeds=17 -Ddchat.trace=true} prints the requests of one seed.
+ */
+@Tag("gate")
+class SlowClusterTest {
+  // These include refused connections, and minutes in which all nodes fail in changing ways.
+  private static final int MAX_REQUESTS_PER_MINUTE = 240;
+  private static final int MAX_CONNECTIONS_PER_MINUTE = 160;
+  private static final long MAX_RECOVERY_MILLIS = 30_000;
+
+  private static final URI COMMON_NAME = URI.create("http://chat.test");
+  private static final URI FIRST_NODE = URI.create("http://node0.test");
+
+  @TempDir private Path folder;
+  private final List<String> written = new ArrayList<>();
+  private VirtualCluster cluster = new VirtualCluster(0);
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  @Tag("search")
+  @Test
+  void the_load_is_bounded_and_the_terminal_recovers() {
+    SimulationTest.seeds("0-9").forEach(this::simulate);
+  }
+
+  private void simulate(long seed) {
+    restart(seed);
+    var random = new SplittableRandom(seed);
+    cluster.spreadMillis = random.nextBoolean() ? 0 : 8_000;
+    openTerminal(random.nextBoolean() ? COMMON_NAME : FIRST_NODE);
+    for (int phase = 0; phase < 4; phase++) {
+      long common = random.nextLong();
+      boolean isCommon = random.nextBoolean();
+      cluster.nodes.forEach(
+          node -> disturb(node, isCommon ? new SplittableRandom(common) : random));
+      chat(random.nextInt(8));
+      cluster.time.pass(random.nextInt(3_000));
+    }
+    cluster.nodes.forEach(this::heal);
+    long recovery = cluster.millisUntil(() -> isLive() && cluster.stored.containsAll(written));
+
+    assertThat(busiestMinute(cluster.requests))
+        .as("requests, seed %d", seed)
+        .isLessThanOrEqualTo(MAX_REQUESTS_PER_MINUTE);
+    assertThat(busiestMinute(cluster.connections))
+        .as("connections, seed %d", seed)
+        .isLessThanOrEqualTo(MAX_CONNECTIONS_PER_MINUTE);
+    assertThat(recovery).as("recovery, seed %d", seed).isLessThanOrEqualTo(MAX_RECOVERY_MILLIS);
+    assertThat(List.copyOf(cluster.stored)).as("order, seed %d", seed).isEqualTo(written);
+  }
+
+  private void disturb(VirtualNode node, SplittableRandom random) {
+    node.delayMillis =
+        random.nextBoolean() ? 10 : random.nextInt(random.nextBoolean() ? 4_000 : 25_000);
+    node.handshakeMillis = random.nextInt(3) > 0 ? 10 : random.nextInt(8_000);
+    node.heartbeatMillis = random.nextInt(4) > 0 ? 2_000 : random.nextInt(2_000, 6_000);
+    node.become(
+        random.nextInt(3) == 0 ? State.UP : State.values()[random.nextInt(State.values().length)]);
+    cluster.trace(
+        "%s is %s: delay %d, handshake %d, heartbeat %d"
+            .formatted(
+                node.id, node.state, node.delayMillis, node.handshakeMillis, node.heartbeatMillis));
+  }
+
+  private void heal(VirtualNode node) {
+    node.delayMillis = 10;
+    node.handshakeMillis = 10;
+    node.heartbeatMillis = 2_000;
+    node.become(State.UP);
+    cluster.trace(node.id + " has recovered");
+  }
+
+  private static long busiestMinute(List<Load> loads) {
+    int most = 0;
+    for (int first = 0, last = 0; last < loads.size(); last++) {
+      while (loads.get(last).millis() - loads.get(first).millis() >= 60_000) {
+        first++;
+      }
+      most = Math.max(most, last - first + 1);
+    }
+    return most;
+  }
+
+  @Test
+  void late_nodes_get_no_more_load_than_usual() {
+    openTerminal(FIRST_NODE);
+    chat(3);
+    int usual = cluster.requests.size();
+    resetCounts();
+
+    cluster.nodes.forEach(node -> node.delayMillis = 2_500);
+    chat(3);
+
+    assertThat(cluster.requests).hasSizeLessThanOrEqualTo(usual * 3 / 2);
+    assertThat(cluster.connections).hasSizeLessThanOrEqualTo(6);
+    assertThat(requests("/ready")).isEmpty();
+    assertThat(requests("/v1/events")).isEmpty();
+    assertThat(cluster.stored).containsExactlyElementsOf(written);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEAD, 0, 700, 600",
+    "DEAD, 1, 100, 300",
+    "STOPPING, 1, 100, 300",
+    "FROZEN, 0, 900, 3500",
+    "FROZEN, 1, 900, 3500",
+    "CUT_OFF, 0, 800, 1600",
+    "CUT_OFF, 1, 200, 1600"
+  })
+  void one_failed_node_is_replaced_quickly(State fault, int leader, long toStore, long toRead) {
+    for (int seed = 0; seed < 6; seed++) {
+      restart(seed);
+      cluster.leader = Optional.of(node(leader));
+      openTerminal(seed % 2 == 0 ? COMMON_NAME : FIRST_NODE, seed < 3 ? 1_000 : 60_000);
+      node(0).become(fault);
+      long stored = millisToStore("hello");
+      long read = stored + cluster.millisUntil(this::hasMoved);
+      assertThat(stored).isLessThanOrEqualTo(toStore);
+      assertThat(read).isLessThanOrEqualTo(Math.max(stored, toRead));
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DEAD", "FROZEN", "CUT_OFF"})
+  void a_command_without_a_stream_fails_over_quickly(State fault) {
+    var all = cluster.nodes.stream().map(node -> URI.create(node.url())).toList();
+    for (List<URI> known : List.of(all, List.of(COMMON_NAME))) {
+      restart(0);
+      node(0).become(fault);
+      cluster.start(() -> cluster.client.send(known, "hello"));
+      assertThat(cluster.millisUntil(() -> !cluster.stored.isEmpty()))
+          .as("%s", known)
+          .isLessThan(1_900);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OVERLOADED", "FAILING", "RESETTING"})
+  void a_node_whose_requests_keep_failing_is_left_in_the_end(State fault) {
+    openTerminal(FIRST_NODE);
+    node(0).become(fault);
+    chat(1);
+    assertThat(hasMoved()).isFalse();
+    chat(3);
+    assertThat(hasMoved()).isTrue();
+    assertThat(cluster.stored).containsExactlyElementsOf(written);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "2"})
+  void a_message_passes_nodes_that_refuse_connections(int other) {
+    openTerminal(COMMON_NAME);
+    for (VirtualNode node : List.of(node(0), node(other))) {
+      node.become(State.DRAINING);
+      // Closes the idle connections.
+      node.life++;
+    }
+    assertThat(millisToStore("hello")).isLessThan(100);
+    assertThat(hasMoved()).isFalse();
+  }
+
+  @Test
+  void slow_searches_queue_and_hold_up_no_message() {
+    openTerminal(FIRST_NODE);
+    cluster.nodes.forEach(node -> node.delayByPath.put("/v1/search", 15_000L));
+    cluster.client.type("/search fish\n\033".repeat(5));
+    cluster.time.pass(5_000);
+    assertThat(millisToStore("hello")).isLessThan(100);
+    assertThat(requests("/v1/search")).hasSize(2);
+    assertThat(requests("/typing")).isEmpty();
+  }
+
+  @Test
+  void slow_mode_in_one_room_delays_no_other_and_moves_no_stream() {
+    openTerminal(FIRST_NODE);
+    cluster.client.type(VirtualCluster.TOO_SOON + "\n/join ops\n");
+    cluster.time.pass(40_000);
+    assertThat(millisToStore("hello")).isLessThan(100);
+    assertThat(hasMoved()).isFalse();
+  }
+
+  @Test
+  void a_slow_handshake_gets_time_to_finish() {
+    cluster.spreadMillis = 8_000;
+    openTerminal(FIRST_NODE, 1_000);
+    cluster.nodes.forEach(node -> node.handshakeMillis = 6_000);
+    node(0).become(State.DEAD);
+    assertThat(cluster.millisUntil(() -> !requests("/v1/events").isEmpty())).isLessThan(15_000);
+    assertThat(cluster.connections).filteredOn(load -> !load.target().equals("node0")).hasSize(1);
+  }
+
+  @Test
+  void a_crowd_waits_for_its_turn_if_the_standby_has_died_too() {
+    cluster.spreadMillis = 8_000;
+    openTerminal(FIRST_NODE);
+    cluster.time.pass(15_000);
+    int standby = requests("node1 /v1/cluster").isEmpty() ? 2 : 1;
+    assertThat(requests(node(standby).id + " /v1/cluster")).isNotEmpty();
+    node(standby).become(State.DEAD);
+    node(0).become(State.DEAD);
+    assertThat(cluster.millisUntil(() -> !requests("/v1/events").isEmpty()))
+        .isBetween(500L, 9_000L);
+  }
+
+  @Test
+  void streams_honour_retry_after() {
+    openTerminal(FIRST_NODE);
+    cluster.nodes.forEach(node -> node.become(State.STOPPING));
+    cluster.time.pass(VirtualNode.RETRY_AFTER_SECONDS * 1_000);
+    assertThat(requests("/v1/events")).map(Load::target).hasSize(3).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void streams_that_end_at_once_do_not_reset_the_backoff() {
+    openTerminal(FIRST_NODE);
+    cluster.nodes.forEach(node -> node.become(State.FLAPPING));
+    cluster.time.pass(60_000);
+    resetCounts();
+    cluster.time.pass(60_000);
+    assertThat(requests("/v1/events")).hasSizeBetween(1, 15);
+  }
+
+  @Test
+  void the_status_line_tells_an_election_from_a_lost_majority() {
+    cluster.leader = Optional.of(node(1));
+    openTerminal(FIRST_NODE);
+    node(1).become(State.DEAD);
+    cluster.time.pass(VirtualCluster.ELECTION_MILLIS - 10);
+    assertThat(cluster.client.status()).contains("ELECTING");
+    node(2).become(State.DEAD);
+    cluster.time.pass(2_500);
+    assertThat(cluster.client.status()).contains("NO QUORUM 1/3 up");
+    chat(5);
+    node(1).become(State.UP);
+    assertThat(cluster.millisUntil(() -> cluster.stored.containsAll(written))).isLessThan(1_500);
+  }
+
+  private void restart(long seed) {
+    cluster.close();
+    cluster = new VirtualCluster(seed);
+    written.clear();
+  }
+
+  private VirtualNode node(int number) {
+    return cluster.nodes.get(number);
+  }
+
+  private void openTerminal(URI url) {
+    openTerminal(url, 60_000);
+  }
+
+  private void openTerminal(URI url, long idleMillis) {
+    cluster.start(() -> cluster.client.chat(url, folder));
+    cluster.time.pass(idleMillis);
+    assertThat(cluster.client.status()).startsWith("node0>").endsWith("LIVE");
+    resetCounts();
+  }
+
+  private void resetCounts() {
+    cluster.requests.clear();
+    cluster.connections.clear();
+  }
+
+  /** Writes a message every ten seconds. */
+  private void chat(int messages) {
+    for (int i = 0; i < messages; i++) {
+      written.add("m" + written.size());
+      cluster.client.type(written.getLast());
+      cluster.time.pass(1_000);
+      cluster.client.type("\n");
+      cluster.time.pass(9_000);
+    }
+  }
+
+  private long millisToStore(String text) {
+    cluster.client.type(text + "\n");
+    return cluster.millisUntil(() -> cluster.stored.contains(text));
+  }
+
+  private List<Load> requests(String ending) {
+    return cluster.requests.stream().filter(load -> load.target().endsWith(ending)).toList();
+  }
+
+  private boolean isLive() {
+    return cluster.client.status().endsWith("LIVE");
+  }
+
+  private boolean hasMoved() {
+    return isLive() && !cluster.client.status().startsWith("node0");
+  }
+}
