@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { Nodes } from './api/nodes.js';
 import { playableType } from './files/formats.js';
 
 // Without IndexedDB, nothing is stored.
@@ -28,7 +29,7 @@ function balancer({ ranges = false, type = 'image/png' } = {}) {
     const controller = new AbortController();
     return { signal: controller.signal, stop: () => controller.abort(), end() {} };
   };
-  return { senders, nodes: { all: ['https://chat.test.example'], after: () => 'https://chat.test.example', watch } };
+  return { senders, nodes: Object.assign(new Nodes('https://chat.test.example', []), { watch }) };
 }
 
 async function pass(timers, seconds) {

@@ -101,10 +101,10 @@ test('another chat at the same address, or an older state of this one, begins wi
   assert.deepEqual(does({ commitIndex: 1, leader: null }), ['know-nodes']);
 });
 
-test('a node that is catching up is shown as stale, and the page looks for another', () => {
+test('a node that is catching up is shown as stale', () => {
   const cluster = { clusterId: 'c1', leader: 'n1', term: 1, node: 'n2', nodes: [], commitIndex: 815 };
   const [stale, commands] = receive(opened(), ['cluster', { ...cluster, behind: 810 }]);
-  assert.deepEqual([stale.link.stale, commands.map((command) => command.do)], [true, ['know-nodes', 'find-ready-node']]);
+  assert.deepEqual([stale.link.stale, commands.map((command) => command.do)], [true, ['know-nodes']]);
   assert.equal(receive(stale, ['cluster', cluster])[0].link.stale, false);
 });
 

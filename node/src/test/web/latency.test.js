@@ -67,7 +67,8 @@ test('on a slow connection, all requests share a few probes and stay with their 
     net.nodes.check();
     await net.pass(1000);
   }
-  await net.pass(3000);
+  // They take turns on two connections.
+  await net.pass(11_000);
   assert.deepEqual(answers, Array(20).fill(200));
   assert.deepEqual([net.nodes.current, net.maxOpen], [URLS[0], 1]);
   assert.ok(net.count('/health') <= 6, `${net.count('/health')} probes`);

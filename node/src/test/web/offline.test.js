@@ -44,6 +44,7 @@ function browser() {
     },
   };
   const nodes = {
+    isBusy: () => false,
     async ask(method, path) {
       const messages = device.lines.filter(({ room }) => path.includes(`/${room}/`));
       device.reads++;

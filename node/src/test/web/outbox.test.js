@@ -20,7 +20,7 @@ async function deliver(model, answers, until = (now) => !now.outbox.length, uplo
   let page = model;
   const requests = [];
   const nodes = {
-    all: ['n0'], current: 'n0', after: () => 'n0', ask: Nodes.prototype.ask,
+    all: ['n0'], current: 'n0', after: () => 'n0', ask: Nodes.prototype.ask, recovery: new Promise(() => {}),
     async attempt(method, path, { body, key }) {
       requests.push({ method, path, body, key });
       return answers(requests.length, path, body);

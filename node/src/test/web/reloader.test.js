@@ -9,6 +9,7 @@ const MINUTE = 60_000;
 /** A tab that has version "a". `served` returns the version of the node that answers next. */
 function tabOf(served, model = opened()) {
   const tab = { now: 0, reloads: 0, model, policy: '', forbidden: new Set(), listeners: {}, worker: { update() {} } };
+  tab.isBusy = () => false;
   const dataset = { version: 'a' };
   const start = () => new Reloader({ nodes: tab, model: () => tab.model });
   const globals = {

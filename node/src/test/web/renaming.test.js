@@ -75,7 +75,7 @@ test('a message doesn’t overtake one that was on its way during the renaming',
   const posted = [];
   const attempt = (method, path, { body }) => new Promise(() => posted.push(body.text));
   const outbox = new Outbox(
-    { all: ['n0'], after: () => 'n0', attempt },
+    { all: ['n0'], current: 'n0', after: () => 'n0', attempt },
     () => model,
     (message) => (model = after(model, message)),
   );

@@ -38,7 +38,7 @@ test('a file that a browser refuses as a Blob is sent from its bytes after a rel
     sent.push(await content.text());
     return { status: 201, data: {} };
   }
-  const nodes = { all: ['node'], after: () => 'node', attempt };
+  const nodes = { all: ['node'], current: 'node', after: () => 'node', attempt };
   const outcome = await upload(nodes, file, () => 'token', Boolean);
 
   assert.deepEqual([outcome.ok, sent], [true, ['the prices']]);
@@ -54,7 +54,12 @@ test('a preview that gets no response delays its message by one timeout', async 
     now += longest;
     return { status: 0, data: null };
   }
-  const outcome = await upload({ all: ['node'], after: () => 'node', attempt }, file, () => 'token', Boolean);
+  const outcome = await upload(
+    { all: ['node'], current: 'node', after: () => 'node', attempt },
+    file,
+    () => 'token',
+    Boolean,
+  );
 
   assert.deepEqual([outcome.ok, now], [true, 20_000]);
 });
@@ -69,7 +74,12 @@ test('a file above the limit is refused at once, so that no message waits for it
 
 test('a file can be sent while it is being prepared, and a refusal reaches its draft or upload', async () => {
   const { enqueue, upload } = await import('./files/files.js');
-  const nodes = { all: ['node'], after: () => 'node', attempt: async () => ({ status: 201, data: {} }) };
+  const nodes = {
+    all: ['node'],
+    current: 'node',
+    after: () => 'node',
+    attempt: async () => ({ status: 201, data: {} }),
+  };
   for (const content of ['a photo', '']) {
     stored.clear();
     const { placeholder, ready } = enqueue(new File([content], 'photo'), 1, () => {});

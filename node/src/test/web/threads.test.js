@@ -318,7 +318,7 @@ test('after a reload, a reply is sent to its thread with the same id', async () 
   const requests = [];
   const attempt = async (method, path, { body }) =>
     requests.push([path, JSON.stringify(body)]) && { status: 201, data: { index: 3 } };
-  const nodes = { attempt, after: () => '', all: [''] };
+  const nodes = { attempt, current: '', after: () => '', all: [''] };
   await new Outbox(
     nodes,
     () => model,

@@ -105,7 +105,7 @@ const connection = new Connection(world, (complete) => {
     if (isStale(api.people())) run({ do: 'people' });
     // One after the other, because each parallel request would need a TLS handshake.
     for (const call of accountCalls().filter(isStale)) await load(call);
-  }, me?.token && me === model.me && !model.started ? 1000 : 0);
+  }, me?.token && me === model.me && !model.started ? 1000 : connection.stagger());
 });
 
 /** The ids of the files that are being downloaded to be saved. */
@@ -312,11 +312,11 @@ setInterval(() => {
   dispatch({ type: 'set', change: { now: Date.now() } });
   // Other tabs may have been closed before they could send their lines.
   if (model.link.phase !== 'offline') run({ do: 'deliver' });
-  if (model.me?.token && model.link.phase === 'live' && idleTime() < 10_000) run({ do: 'active' });
+  if (model.me?.token && model.link.phase === 'live' && idleTime() < 10_000 && !nodes.isBusy()) run({ do: 'active' });
 }, 1000);
 
 async function people() {
-  if (document.hidden) return;
+  if (document.hidden || (model.people.connected.length && nodes.isBusy())) return;
   const answer = await ask(api.activeUsers(), { patience: 0 });
   if (answer.ok) dispatch({ type: 'set', change: { people: answer.data } });
 }
@@ -401,7 +401,10 @@ addEventListener('keydown', (event) => {
 watchFocus();
 watchViewport(world);
 
-addEventListener('online', () => nodes.check());
+addEventListener('online', () => {
+  nodes.recovered();
+  nodes.check();
+});
 addEventListener('visibilitychange', people);
 addEventListener('pagehide', () => keeper.leave(model));
 addEventListener('beforeunload', (event) => {

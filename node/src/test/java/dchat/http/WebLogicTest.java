@@ -68,6 +68,15 @@ class WebLogicTest extends HttpTest {
         .contains("seeds failed");
   }
 
+  @Tag("search")
+  @Test
+  void the_page_adds_no_load_to_a_failing_cluster() throws Exception {
+    copyScripts(TESTS);
+    copyPackage("preact", "dist/preact.module.js", "preact.js");
+    assertThat(node("simulation/load.js", System.getProperty("dchat.web.seeds", "1-50")))
+        .contains("seeds failed");
+  }
+
   @Test
   void the_simulated_node_answers_like_a_real_one() throws Exception {
     copyScripts(TESTS);

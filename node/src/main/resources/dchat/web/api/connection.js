@@ -2,6 +2,7 @@
 /** Follows the chat: reads the event stream of one node after the other, as long as the page is open. */
 
 import { isProxyLogin, pause } from './nodes.js';
+import { MAX_TIMEOUT, Retry, backoff, retryAfter, timeoutAfter } from './retry.js';
 import { readEvents } from './stream.js';
 import { Tabs } from './tabs.js';
 import { query } from './paths.js';
@@ -10,15 +11,19 @@ import { visitedRooms } from '../state/model.js';
 /** The stream sends something every 2 seconds. After this time, its node is checked. */
 const QUIET = 2600;
 
-/** Nodes before 0.5.0 send something every 5 seconds. */
+/** Replaces QUIET for a while after a late heartbeat, so that a page doesn't hop between busy nodes. */
 const SILENCE = 6500;
+const TOLERANT_FOR = 30_000;
 
 /** An election is over sooner, so a node without a leader may be cut off from the others. */
 const LEADERLESS = 600;
 const WATCH_EVERY = 500;
 
 /** A stream that ends sooner wasn't a success. */
-const LASTING = 2000;
+const LASTING = 5000;
+/** A busy node queues handshakes, and a page that gives up loses its place. */
+const OPEN_TIMEOUT = 10_000;
+const SETTLING = 5000;
 
 /** A crowd leaves this time to the election, and to those who need a new connection for a message. */
 const HEAD_START = 500;
@@ -27,6 +32,8 @@ const LONGEST_SPREAD = 8000;
 const LATEST_TURN = 11_000;
 /** How long a banned guest waits before trying again. */
 const BANNED = 15_000;
+/** Tells leaving a node from reopening a stream, even behind a load balancer. */
+const LEFT = 'left';
 
 /** The position is in a header, so that the URL and its cached preflight stay valid. @param {import('../state/model.js').Model} model */
 const streamPath = (model) => `/v1/events${query(model.me?.token ? { scope: 'joined', also: visitedRooms(model).join() } : {})}`;
@@ -51,7 +58,14 @@ export class Connection {
     this.askAgainAt = 0;
     this.checkedAt = 0;
     this.leftAt = 0;
-    /** How long this page lets others go first if its node fails and it has never had a standby. */
+    this.lateAt = -Infinity;
+    this.searches = 0;
+    /** When this stream first delivered. */
+    this.openedAt = Infinity;
+    this.timeouts = 0;
+    /** The last spread above 0. A stopping node sends 0, but its crowd still exists after an outage. */
+    this.spread = 0;
+    /** How long this page lets others go first if its node fails and it has no standby. */
     this.wait = 0;
     /** Whether the page was online before this stream, so that its other data is current. */
     this.wasOnline = false;
@@ -60,23 +74,37 @@ export class Connection {
     this.also = [];
     nodes.onLeave = () => {
       this.leftAt = Date.now();
-      this.stream.abort();
+      this.stream.abort(LEFT);
     };
-    this.tabs = new Tabs(model, (events) => this.deliver(events), () => this.stream.abort());
+    this.tabs = new Tabs(model, (events, node) => this.deliver(events, node), () => this.stream.abort());
   }
 
-  /** @param {import('./stream.js').StreamEvent[]} events */
-  deliver(events) {
-    this.receivedAt = this.heardAt = Date.now();
+  /** @param {import('./stream.js').StreamEvent[]} events @param {string} node */
+  deliver(events, node) {
+    const { nodes } = this;
+    const now = Date.now();
+    if (now - this.heardAt > QUIET) this.lateAt = now;
+    this.receivedAt = this.heardAt = now;
+    this.openedAt = Math.min(this.openedAt, now);
+    if (nodes.settledAt === Infinity) nodes.settledAt = now + SETTLING + 4 * this.stagger();
     const state = events.findLast(({ type }) => type === 'cluster');
     if (state) {
       const spread = Math.min(LONGEST_SPREAD, state.data.reconnectSpreadMillis ?? 0);
       this.wait = spread > 0 ? HEAD_START + Math.random() * spread : 0;
-      this.nodes.backwards = this.wait > 0 && Math.random() < 0.5;
+      if (spread > 0) this.spread = spread;
+      nodes.backwards = this.wait > 0 && Math.random() < 0.5;
+      if (state.data.leader && !nodes.stream.hasLeader) nodes.recovered();
+      Object.assign(nodes.stream, { id: state.data.node, hasLeader: Boolean(state.data.leader) });
     }
+    Object.assign(nodes.stream, { node, heardAt: now, trustedUntil: now + (now - this.lateAt < TOLERANT_FOR ? SILENCE : QUIET) });
     if (events.length) this.dispatch({ type: 'events', events });
     // Timers of hidden tabs are slow.
     this.leaveIfCutOff();
+  }
+
+  /** Returns a random delay for something that a whole crowd is about to do. */
+  stagger() {
+    return Math.random() * this.spread;
   }
 
   /** Begins with a new snapshot, for example for another person. */
@@ -96,28 +124,37 @@ export class Connection {
 
   async run() {
     setInterval(() => this.watch(), WATCH_EVERY);
-    for (let failures = 0; ; failures++) {
+    const { nodes } = this;
+    for (let retry = new Retry(nodes); ;) {
       while (this.tabs.follows) await pause(100);
-      const { nodes } = this;
       const node = nodes.current;
-      this.stream = new AbortController();
-      const began = (this.receivedAt = Date.now());
-      try {
-        if (await this.read(node)) failures = -1;
-      } catch {
-        // The node has failed. Another one has the same messages.
-      }
-      if (Date.now() - began > LASTING) failures = 0;
-      if (failures < 0 || (this.stream.signal.aborted && nodes.current === node)) continue;
-      if (nodes.current === node) nodes.moveOn(node);
+      const { signal } = (this.stream = new AbortController());
+      this.receivedAt = Date.now();
+      this.openedAt = Infinity;
+      // A page that starts from its cache has to find out quickly whether its node is frozen.
+      if (this.wasOnline) this.expectStream();
+      const wait = await this.read(node).catch(() => 0);
+      if (wait === null || this.heardAt - this.openedAt >= LASTING) [retry, this.timeouts] = [new Retry(nodes), 0];
+      if (wait === null || (signal.aborted && signal.reason !== LEFT)) continue;
+      nodes.moveOn(node);
       nodes.standby.suspects.add(node);
-      // Where standbys work, too few pages lack one to form a crowd.
-      if (this.wait && !nodes.standby.answeredAt) await this.awaitTurn();
-      if (failures >= nodes.all.length - 1) {
-        this.dispatch({ type: 'cut' });
-        await pause(Math.min(2000, 100 * 1.5 ** failures));
-      }
+      if (this.wasOnline) this.expectStream();
+      nodes.stream.hasLeader = false;
+      nodes.queueOf(nodes.current).wasLate = true;
+      // Until the next attempt, there is no stream that could be silent.
+      this.receivedAt = nodes.settledAt = Infinity;
+      if (this.wait && !nodes.standby.isAt(nodes.current)) await this.awaitTurn();
+      const millis = retry.failed({ status: 0, data: null, wait, node });
+      const isOutage = retry.failures >= Math.max(2, nodes.all.length);
+      if (isOutage) this.dispatch({ type: 'cut' });
+      const turn = retry.failures > nodes.all.length + 1 ? this.stagger() : 0;
+      await retry.wait(isOutage ? Math.max(millis, turn) : 0, nodes.current);
     }
+  }
+
+  /** Spares the current node all probes until its stream delivers or times out. */
+  expectStream() {
+    Object.assign(this.nodes.stream, { node: this.nodes.current, trustedUntil: Infinity });
   }
 
   /** All clients of a node lose it at the same moment. Messages are sent without this pause. */
@@ -128,12 +165,10 @@ export class Connection {
     const turn = Math.min((phase === 'electing' ? since : now) + this.wait, this.heardAt + LATEST_TURN);
     const left = Math.max(0, turn - now);
     this.wait = 0;
-    // Until then there is no stream that could be silent.
-    this.receivedAt = now + left;
     if (left) await pause(left);
   }
 
-  /** @param {string} node @returns {Promise<boolean>} whether the node has refused, and another try is worthwhile */
+  /** @param {string} node @returns {Promise<number | null>} how long to avoid the node, or null if it has only refused this reader */
   async read(node) {
     const { me, cursor } = this.model();
     const token = me?.token;
@@ -151,14 +186,14 @@ export class Connection {
     });
     if (isProxyLogin(response)) {
       this.dispatch({ type: 'set', change: { proxyLogin: true } });
-      return false;
+      return 0;
     }
     if (!response.ok) {
       const problem = await response.json().catch(() => null);
       const banned = problem?.code === 'banned';
-      if (response.status !== 401 && !banned) return false;
+      if (response.status !== 401 && !banned) return Math.min(MAX_TIMEOUT, retryAfter(response));
       if (token === this.model().me?.token) await this.refused(problem?.detail ?? '', banned, response.headers.get('X-DChat-Cluster'));
-      return true;
+      return null;
     }
     const complete = this.wasOnline && this.model().link.phase !== 'offline' && response.headers.has('X-DChat-Replay');
     this.wasOnline = true;
@@ -167,12 +202,12 @@ export class Connection {
     await readEvents(response, (events) => {
       if (signal.aborted || this.tabs.follows || token !== this.model().me?.token) return;
       const before = this.model().cursor;
-      this.deliver(events);
-      if (events.length) this.tabs.share(events, before, also);
+      this.deliver(events, node);
+      if (events.length) this.tabs.share(events, before, also, node);
       // Timers of hidden tabs are too slow for this.
       if (this.tabs.leads && this.model().link.phase === 'live') standby.refresh(() => streamPath(this.model()), this.model().link);
     });
-    return false;
+    return 0;
   }
 
   /**
@@ -187,6 +222,7 @@ export class Connection {
     const until = banned ? Date.now() + BANNED : Infinity;
     // Until then there is no stream that could be silent.
     this.receivedAt = this.heardAt = Infinity;
+    this.nodes.stream.trustedUntil = 0;
     while (!hadSession && !this.model().me?.token && Date.now() < until) await pause(200);
     this.heardAt = Date.now();
   }
@@ -196,9 +232,13 @@ export class Connection {
     if (Date.now() - this.heardAt > 2 * SILENCE) this.dispatch({ type: 'cut' });
     // The other tab may be asleep.
     if (silence > SILENCE) this.tabs.follow(false);
+    const { nodes } = this;
+    const timeout = this.openedAt === Infinity ? timeoutAfter(this.timeouts, OPEN_TIMEOUT + 4 * nodes.probes.latency) : 2 * SILENCE;
     // After a change of networks, the node may answer although this connection to it is dead.
-    if (silence > 2 * SILENCE) this.nodes.moveOn(this.nodes.current);
-    else if (silence > QUIET && Date.now() - this.checkedAt > QUIET) this.check();
+    if (silence > timeout) {
+      this.timeouts++;
+      nodes.moveOn(nodes.current);
+    } else if (silence > QUIET && !nodes.trusts(nodes.current) && Date.now() - this.checkedAt > QUIET) this.check();
     this.leaveIfCutOff();
   }
 
@@ -210,14 +250,15 @@ export class Connection {
     nodes.check();
   }
 
-  /** Asks less often the longer it lasts, because without a majority no node is ready. */
+  /** Leaves a node that has no leader or is catching up. Asks less and less often, because without a majority no node is ready. */
   async leaveIfCutOff() {
     // After a move, the phase is still that of the previous node.
-    const isLeaderless = () => this.model().link.phase === 'electing' && this.heardAt > this.leftAt;
+    const isCutOff = () => (this.model().link.phase === 'electing' || this.model().link.stale) && this.heardAt > this.leftAt;
     const lasts = Date.now() - this.model().link.since;
-    if (!isLeaderless() || lasts < LEADERLESS + this.wait || Date.now() < this.askAgainAt) return;
+    if (lasts < LEADERLESS) this.searches = 0;
+    if (!isCutOff() || lasts < LEADERLESS + this.wait || Date.now() < this.askAgainAt) return;
     this.askAgainAt = Infinity;
-    await this.nodes.moveToReady(isLeaderless);
-    this.askAgainAt = Date.now() + Math.min(SILENCE, lasts / 10);
+    await this.nodes.moveToReady(isCutOff, this.searches);
+    this.askAgainAt = Date.now() + backoff(this.searches++, 200, SILENCE);
   }
 }

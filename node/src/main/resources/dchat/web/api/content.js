@@ -1,7 +1,8 @@
 // @ts-check
 /** Reads the bytes of a file. If a node fails, the next one continues where it stopped. */
 
-import { isPassing, paceOf, pause } from './nodes.js';
+import { isPassing } from './nodes.js';
+import { Retry, retryAfter } from './retry.js';
 
 /** How long a download may receive nothing. Probes can't detect that behind a load balancer, where another node answers them. */
 const STALL_TIMEOUT = 30_000;
@@ -20,8 +21,10 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
   let furthest = 0;
   // A load balancer needs seconds to notice that a node has died.
   const maxFailures = () => 3 * nodes.all.length + (received ? 15 : 0);
-  for (let tries = 0, failures = 0; failures < maxFailures() && !cancelled.aborted; tries++) {
-    const node = nodes.after(nodes.current, tries % nodes.all.length);
+  const retry = new Retry(nodes);
+  for (let tries = 0; retry.failures < maxFailures() && !cancelled.aborted; tries++) {
+    const node = retry.node();
+    let wait = 0;
     const { signal, stop, end } = nodes.watch(node);
     cancelled.addEventListener('abort', stop);
     let stalled = setTimeout(stop, STALL_TIMEOUT);
@@ -44,14 +47,15 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
       }
       // After a failover, the next node may not have the file yet.
       if (!isPassing(response) && !(tries && response.status === 404)) return null;
+      wait = retryAfter(response);
     } catch {
       if (cancelled.aborted) return null;
-      if (received > furthest) [furthest, failures] = [received, 0];
+      if (received > furthest) [furthest, retry.failures] = [received, 0];
     } finally {
       clearTimeout(stalled);
       end();
     }
-    await pause(paceOf(failures++, nodes.all.length));
+    await retry.wait(retry.failed({ status: 0, data: null, wait, node }));
   }
   return undefined;
 }

@@ -1,7 +1,10 @@
 // @ts-check
-/** Sends requests to the nodes, and moves on to another one as soon as one fails or hangs. */
+/** Sends requests to the nodes, and moves on to another one when one fails or hangs. */
 
-import { Probes, pause } from './probes.js';
+import { Hedge } from './hedge.js';
+import { Probes } from './probes.js';
+import { Queue } from './queue.js';
+import { Retry, pause, retryAfter, timeoutAfter } from './retry.js';
 import { Standby } from './standby.js';
 
 export { pause };
@@ -15,6 +18,10 @@ const LONGEST_UNWATCHED = 3000;
 const LONGEST_CHANGE = 8000;
 const LONGEST_READ = 20_000;
 
+/** A node whose stream works is left after this many failed requests in a row, if they span this time. */
+const MAX_FAILURES = 3;
+const MAX_FAILING = 15_000;
+
 /**
  * @typedef {object} Answer
  * @prop {number} status      0 if no node answered
@@ -24,7 +31,27 @@ const LONGEST_READ = 20_000;
  * @prop {number} [applied]   the last log entry that this node has applied
  */
 
+/**
+ * @typedef {{token?: string, body?: any, content?: Blob, longest?: number, key?: string, node?: string, lasting?: boolean, after?: number, lane?: import('./queue.js').Lane}} Options
+ *     after: the node must know at least this position in the log; content: instead of a JSON body; longest: how long it may take; key: makes a repeated request take effect once;
+ *     lasting: it goes on when the page closes
+ */
+
 export class Nodes {
+  /** What the stream tells about its node, which needs no probes until `trustedUntil`. */
+  stream = { node: '', id: '', heardAt: 0, trustedUntil: 0, hasLeader: false };
+  /** After a move, optional requests are skipped until this time, or until another request has opened a connection. */
+  settledAt = 0;
+  hedge = new Hedge(this);
+  timeouts = 0;
+  /** The failures of the last request that gave up. Until a success, the next one continues its backoff. */
+  failures = 0;
+  /** When the current node's requests have failed since its last success. @type {number[]} */ failedAt = [];
+  /** The nodes that the page has left, the latest first. @type {string[]} */ left = [];
+  /** @type {Map<string, Queue>} */ queues = new Map();
+  /** @type {(recovered: boolean) => void} */ wake = () => {};
+  recovery = new Promise((resolve) => (this.wake = resolve));
+
   /**
    * @param {string} origin   the node that sent the page
    * @param {string[]} known  nodes from an earlier visit
@@ -67,10 +94,37 @@ export class Nodes {
     this.all = this.all.filter((node) => node !== url);
   }
 
+  /** Ends the pauses of all retries, because the network or a leader is back. */
+  recovered() {
+    this.failedAt = [];
+    this.left = [];
+    this.wake(true);
+    this.recovery = new Promise((resolve) => (this.wake = resolve));
+  }
+
+  /** @param {string} node */
+  trusts(node) {
+    return node === this.stream.node && Date.now() < this.stream.trustedUntil;
+  }
+
+  /** Whether to skip optional requests, such as typing notices and polls. */
+  isBusy() {
+    return Date.now() < this.settledAt || this.queueOf(this.current).isLate();
+  }
+
+  /** @param {string} node */
+  queueOf(node) {
+    const queue = this.queues.get(node) ?? new Queue();
+    this.queues.set(node, queue);
+    return queue;
+  }
+
   /** Leaves a node that failed, unless that has happened already. @param {string} failed */
   moveOn(failed) {
     if (this.current !== failed) return;
-    this.current = this.after(failed, 1);
+    // Every node gets its turn, because the least likely one may be the only one that works.
+    this.left = [failed, ...this.left].slice(0, this.all.length - 1);
+    this.current = this.all.map((_, steps) => this.after(failed, steps)).find((node) => !this.left.includes(node)) ?? failed;
     this.onLeave();
   }
 
@@ -79,11 +133,12 @@ export class Nodes {
    * the same address.
    *
    * @param {() => boolean} [isNeeded] asked before moving
+   * @param {number} [failures] of earlier searches
    */
-  async moveToReady(isNeeded = () => true) {
+  async moveToReady(isNeeded = () => true, failures = 0) {
     const stale = this.current;
     const answers = this.all.filter((node) => node !== stale || this.all.length === 1).map(async (node) => {
-      const { ok } = await fetch(`${node}/ready`, { signal: AbortSignal.timeout(LONGEST_UNWATCHED + 4 * this.probes.latency), cache: 'no-store' });
+      const { ok } = await fetch(`${node}/ready`, { signal: AbortSignal.timeout(timeoutAfter(failures, LONGEST_UNWATCHED + 4 * this.probes.latency)), cache: 'no-store' });
       return ok ? node : Promise.reject(node);
     });
     const ready = await Promise.any(answers).catch(() => null);
@@ -105,20 +160,24 @@ export class Nodes {
     others.sort((a, b) => Number(this.standby.suspects.has(a)) - Number(this.standby.suspects.has(b)));
     others.sort((a, b) => Number(this.standby.isAt(b)) - Number(this.standby.isAt(a)));
     others.sort((a, b) => Number(this.probes.isSuspect(a)) - Number(this.probes.isSuspect(b)));
+    const isSameServer = (/** @type {string} */ url) => this.probes.healthOf(url).id === this.stream.id;
+    others.sort((a, b) => Number(isSameServer(a)) - Number(isSameServer(b)));
     return [this.all[at], ...others][steps % this.all.length];
   }
 
   /** @param {string} node */
-  hangs(node) {
-    return this.probes.hangs(node, this.all.filter((other) => other !== node));
+  async hangs(node) {
+    const others = this.all.filter((other) => other !== node && !this.trusts(other));
+    // The stream may deliver while the probes are under way.
+    return !this.trusts(node) && (await this.probes.hangs(node, others)) && !this.trusts(node);
   }
 
   /**
    * Watches a node while it is used, less often the longer it takes. The signal tells when it hangs.
    *
-   * @param {string} node
+   * @param {string} node @param {boolean} [probed] false if nobody depends on the answer
    */
-  watch(node) {
+  watch(node, probed = true) {
     const controller = new AbortController();
     const stop = () => controller.abort();
     /** @type {any} */ let timer;
@@ -129,10 +188,10 @@ export class Nodes {
         const hangs = await this.hangs(node);
         if (ended) return;
         if (hangs) stop();
-        else checkAfter(Math.max(this.probes.suspiciousAfter(), Math.min(LONGEST_UNWATCHED, 2 * millis)));
+        else checkAfter(Math.max(this.probes.suspiciousAfter(), this.trusts(node) ? 0 : Math.min(LONGEST_UNWATCHED, 2 * millis)));
       }, millis);
     };
-    checkAfter(this.probes.suspiciousAfter());
+    if (probed) checkAfter(this.probes.suspiciousAfter());
     const end = () => {
       ended = true;
       clearTimeout(timer);
@@ -147,23 +206,49 @@ export class Nodes {
   }
 
   /**
-   * Sends one request to one node.
+   * Sends one request when its node has room for it. A late message may also go to a second node.
    *
-   * @param {string} method @param {string} path
-   * @param {{token?: string, body?: any, content?: Blob, longest?: number, key?: string, node?: string, lasting?: boolean, after?: number}} [options]
-   *     after: the node must know at least this position in the log; content: instead of a JSON body; longest: how long it may take; key: makes a repeated request take effect once;
-   *     lasting: it goes on when the page closes
+   * @param {string} method @param {string} path @param {Options} [options]
    * @returns {Promise<Answer>}
    */
-  async attempt(method, path, { token, body, content, longest, key, node = this.current, lasting = false, after = 0 } = {}) {
+  attempt(method, path, options = {}) {
+    const { node: first = this.current, content, lane = content ? 'bulk' : 'normal', lasting, longest = LONGEST_READ } = options;
+    const [began, from] = [Date.now(), this.current];
+    const send = (/** @type {string} */ node, isNeeded = () => true) => this.queueOf(node).run(lane, this.probes.suspiciousAfter(), async () => {
+      const isObsolete = !isNeeded() || Date.now() - began > longest || (node === from && node !== this.current);
+      return isObsolete ? { status: 0, data: null, wait: 0, node } : this.noted(await this.request(method, path, { ...options, node }, node === first));
+    });
+    // A page that is closing can't wait.
+    if (lasting && globalThis.document?.hidden) return this.request(method, path, options);
+    return lane === 'message' ? this.hedge.send(JSON.stringify([path, options.key, options.body]), first, send) : send(first);
+  }
+
+  /** Leaves the current node after a failure, or after several if its stream works. @param {Answer} answer */
+  noted(answer) {
+    const { node, status } = answer;
+    if (!isPassing(answer)) this.failures = 0;
+    if (node !== this.current) return answer;
+    if (!isPassing(answer) && this.stream.hasLeader) this.settledAt = 0;
+    this.failedAt = (!status || status >= 500) && this.stream.hasLeader && this.all.length > 1 ? [...this.failedAt, Date.now()] : [];
+    const keepsFailing = this.failedAt.length >= MAX_FAILURES && Date.now() - this.failedAt[0] >= MAX_FAILING;
+    if (this.trusts(node) ? keepsFailing : !status) this.moveOn(node);
+    return answer;
+  }
+
+  /** @param {string} method @param {string} path @param {Options} options @returns {Promise<Answer>} */
+  async request(method, path, { token, body, content, longest, key, node = this.current, lasting = false, after = 0 }, probed = true) {
     /** @type {Record<string, string>} */ const headers = {};
     if (token) headers.Authorization = `Bearer ${token}`;
     if (key) headers['Idempotency-Key'] = key;
     if (after) headers['X-DChat-Min-Index'] = String(after);
     if (method !== 'GET') headers.Prefer = 'dchat-not-leader=forward';
-    const { signal, stop, end } = this.watch(node);
+    const { signal, stop, end } = this.watch(node, probed);
     // A new connection and a preflight request take round trips of their own.
-    const limit = setTimeout(stop, (longest ?? (method === 'GET' ? LONGEST_READ : this.longest)) + 4 * this.probes.latency);
+    const timeout = (longest ?? timeoutAfter(this.timeouts, method === 'GET' ? LONGEST_READ : this.longest)) + 4 * this.probes.latency;
+    const limit = setTimeout(() => {
+      this.timeouts++;
+      stop();
+    }, timeout);
     const began = Date.now();
     try {
       const response = await fetch(node + path, {
@@ -179,15 +264,14 @@ export class Nodes {
         credentials: 'omit',
       });
       this.probes.answered(node, Date.now() - began);
+      if (response.ok && Date.now() - began < this.longest) this.timeouts = 0;
       // This 401 says nothing about the session.
       if (isProxyLogin(response)) return { status: 502, data: { detail: PROXY_LOGIN }, wait: 0, node };
       const hidden = response.type === 'opaqueredirect';
       const data = parsed(hidden ? '' : await response.text());
-      const wait = Number(response.headers.get('Retry-After') ?? 0) * 1000;
       const applied = Number(response.headers.get('X-DChat-Applied-Index') ?? 0);
-      return { status: hidden ? 302 : response.status, data, wait, node, applied };
+      return { status: hidden ? 302 : response.status, data, wait: retryAfter(response), node, applied };
     } catch {
-      this.moveOn(node);
       return { status: 0, data: null, wait: 0, node };
     } finally {
       clearTimeout(limit);
@@ -199,17 +283,20 @@ export class Nodes {
    * Asks one node after the other until one has a definite answer.
    *
    * @param {string} method @param {string} path
-   * @param {{token?: string, body?: any, key?: string, patience?: number, lasting?: boolean, after?: number}} [options]
+   * @param {Options & {patience?: number}} [options]
    * @returns {Promise<Answer>} the last answer if patience runs out
    */
   async ask(method, path, { patience = 8000, ...options } = {}) {
     const began = Date.now();
-    for (let tries = 0; ; tries++) {
-      const node = this.after(this.current, tries % this.all.length);
-      const answer = await this.attempt(method, path, { ...options, node });
-      const wait = Math.max(answer.wait > 1000 ? answer.wait : 0, paceOf(tries, this.all.length));
-      if (!isPassing(answer) || Date.now() - began + wait > patience) return answer;
-      await pause(wait);
+    for (const retry = new Retry(this, this.failures); ;) {
+      const answer = await this.attempt(method, path, { ...options, node: retry.node() });
+      if (!isPassing(answer)) return answer;
+      const wait = retry.failed(answer);
+      if (Date.now() - began + Math.max(wait, retry.blockedFor()) > patience) {
+        this.failures = retry.failures;
+        return answer;
+      }
+      await retry.wait(wait);
     }
   }
 }
@@ -236,11 +323,6 @@ export function isPassing({ status, data }) {
   // Another node wouldn't get a better answer from the OpenID provider.
   if (data?.code?.startsWith('sso-')) return false;
   return status === 0 || status === 302 || status === 408 || status >= 500 || data?.code === 'redirected-as-get';
-}
-
-/** The first round goes through all nodes at once; an election takes less than a second. @param {number} tries @param {number} nodes */
-export function paceOf(tries, nodes) {
-  return tries < nodes - 1 ? 20 : Math.min(1000, 100 * 1.4 ** (tries - nodes));
 }
 
 /** Returns what a person should read about a refusal. @param {Answer} answer */

@@ -1,17 +1,14 @@
 // @ts-check
 /** Tells a node that hangs from a slow connection. Each node gets one health check at a time, however many requests wait. */
 
+import { backoff, pause, timeoutAfter } from './retry.js';
+
 /** On a fast connection, a node that doesn't answer within this time may hang. */
 const SUSPICIOUS_AFTER = 400;
 const HEAD_START = 300;
-const TIMEOUT = 4000;
-const MAX_TIMEOUT = 16_000;
+const TIMEOUT = 20_000;
 const MAX_LATENCY = 4000;
-const BACKOFF = 250;
 const MAX_BACKOFF = 4000;
-
-/** @param {number} millis */
-export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
 
 /**
  * @typedef {object} Health
@@ -19,6 +16,7 @@ export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, mi
  * @prop {number} failures     of probes since then
  * @prop {number} timeouts     how many of these got no answer in time
  * @prop {number} retryAt
+ * @prop {string | null} [id]  of the node that last answered a probe at this URL
  * @prop {Promise<number | null> | null} probe
  */
 
@@ -67,19 +65,17 @@ export class Probes {
     if (health.retryAt > Date.now()) await pause(Math.min(MAX_BACKOFF, health.retryAt - Date.now()));
     const began = Date.now();
     const stop = new AbortController();
-    const timer = setTimeout(
-      () => stop.abort(),
-      Math.min(MAX_TIMEOUT, TIMEOUT * 2 ** health.timeouts + 3 * this.latency),
-    );
+    const timer = setTimeout(() => stop.abort(), timeoutAfter(health.timeouts, TIMEOUT + 3 * this.latency));
     try {
-      await fetch(`${node}/health`, { signal: stop.signal, cache: 'no-store' });
+      const { headers } = await fetch(`${node}/health`, { signal: stop.signal, cache: 'no-store' });
+      health.id = headers.get('X-DChat-Node');
       const millis = Date.now() - began;
       this.answered(node, millis);
       this.latency = Math.min(MAX_LATENCY, millis);
       return millis;
     } catch {
       if (stop.signal.aborted) health.timeouts++;
-      health.retryAt = Date.now() + Math.min(MAX_BACKOFF, BACKOFF * 2 ** health.failures++);
+      health.retryAt = Date.now() + backoff(health.failures++, 1000, MAX_BACKOFF);
       return null;
     } finally {
       clearTimeout(timer);

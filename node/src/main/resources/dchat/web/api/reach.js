@@ -43,7 +43,7 @@ export class Reach {
     if (this.nodes.named && [...latest].some((url) => !this.latest.has(url))) this.lookedAt = 0;
     this.latest = latest;
     if (!this.first.size) this.first = this.latest;
-    if (Date.now() - this.lookedAt < AGAIN) return;
+    if (Date.now() - this.lookedAt < AGAIN || (this.lookedAt && this.nodes.isBusy())) return;
     this.lookedAt = Date.now();
     this.look();
   }

@@ -4,10 +4,10 @@
  * A page can't hold a connection itself, but browsers reuse the one from their last request.
  */
 
-/** Nodes close a connection after 60 idle seconds. */
+/** Nodes before 0.8.0 close a connection after 60 idle seconds. */
 const REFRESH = 45_000;
 const EXPIRY = 58_000;
-const TIMEOUT = 10_000;
+const TIMEOUT = 30_000;
 
 /** Pages that have moved together spread their next handshakes over this time, once the failover is over. */
 const SPREAD = 30_000;
@@ -15,6 +15,8 @@ const MIN_DELAY = 5000;
 
 export class Standby {
   node = '';
+  id = '';
+  leads = false;
   answeredAt = 0;
   dueAt = 0;
   /** Nodes that have failed, and may still be starting. @type {Set<string>} */ suspects = new Set();
@@ -39,9 +41,12 @@ export class Standby {
    * Sends a request if one is due. It has no token, so it doesn't keep an unused session alive.
    *
    * @param {() => string} path of the next stream, because browsers cache preflights by URL
-   * @param {{node: string, urls: string[]}} link the id of the stream's node, and the members' URLs
+   * @param {{node: string, leader: string, urls: string[]}} link the ids of the stream's node and the leader, and the members' URLs
    */
   async refresh(path, link) {
+    // A leader that was replaced has probably stopped, and its connection is gone even if it has restarted.
+    if (this.leads && this.id !== link.leader) this.reset();
+    this.leads = Boolean(this.node) && this.id === link.leader;
     if (Date.now() < this.dueAt || (document.hidden && matchMedia('(pointer: coarse)').matches)) return;
     this.dueAt = Date.now() + REFRESH;
     const others = this.candidates(link.urls);
@@ -52,7 +57,7 @@ export class Standby {
     const id = response?.headers.get('X-DChat-Node');
     // The chat's common name and a node's own may lead to the same server.
     if (response?.ok && id && id !== link.node) {
-      Object.assign(this, { node, answeredAt: Date.now() });
+      Object.assign(this, { node, id, answeredAt: Date.now() });
       this.suspects.delete(node);
     } else {
       this.suspects.add(node);

@@ -13,7 +13,7 @@ const LOCK = 'dchat.stream';
 export class Tabs {
   /**
    * @param {() => import('../state/model.js').Model} model
-   * @param {(events: StreamEvent[]) => void} deliver
+   * @param {(events: StreamEvent[], node: string) => void} deliver
    * @param {() => void} changed   this tab follows another one now, or doesn't any more
    * @param {{locks?: Pick<LockManager, 'request'>, channel?: BroadcastChannel}} [browser]
    */
@@ -32,8 +32,8 @@ export class Tabs {
   }
 
   /** Passes on events. @param {StreamEvent[]} events @param {number} cursor the position before them @param {string[]} [also] the stream's rooms that aren't joined */
-  share(events, cursor, also = []) {
-    if (this.leads) this.channel.postMessage({ events, cursor, also, token: this.model().me?.token });
+  share(events, cursor, also = [], node = '') {
+    if (this.leads) this.channel.postMessage({ events, cursor, also, node, token: this.model().me?.token });
     // The lock is kept until the tab is closed. Then the browser gives it to the next one.
     this.locks?.request(LOCK, () => new Promise(() => this.lead()));
     this.locks = /** @type {any} */ (undefined);
@@ -51,8 +51,8 @@ export class Tabs {
     this.changed();
   }
 
-  /** @param {{events: StreamEvent[], cursor: number, token?: string, also?: string[]}} news */
-  take({ events, cursor, token, also = [] }) {
+  /** @param {{events: StreamEvent[], cursor: number, token?: string, also?: string[], node?: string}} news */
+  take({ events, cursor, token, also = [], node = '' }) {
     const { me, cursor: mine } = this.model();
     if (this.leads) return;
     // Otherwise this tab needs a stream of its own, until it has caught up.
@@ -60,6 +60,6 @@ export class Tabs {
       && visitedRooms(this.model()).every((room) => also.includes(room));
     this.also = also;
     this.follow(continues);
-    if (continues) this.deliver(events.filter(({ id }) => id === null || id > mine));
+    if (continues) this.deliver(events.filter(({ id }) => id === null || id > mine), node);
   }
 }

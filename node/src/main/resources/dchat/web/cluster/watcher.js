@@ -2,7 +2,7 @@
 /** Asks every node for its state while the cluster page is open, and controls the nodes of a demo. */
 
 import { observe, withOthers } from './observe.js';
-import { pause } from '../api/nodes.js';
+import { backoff, pause } from '../api/retry.js';
 import { api } from '../api/calls.js';
 import { sendTo } from '../api/client.js';
 
@@ -104,7 +104,7 @@ export class Watcher {
       const now = Date.now();
       if (reply) Object.assign(poll, { answeredAt: now, millis: now - poll.askedAt, failures: 0 });
       // A slow connection is left to the chat for half of the time.
-      const rest = reply ? poll.millis : 100 * 2 ** poll.failures++;
+      const rest = reply ? poll.millis : backoff(poll.failures++, 200);
       Object.assign(poll, { reply, request: null, dueAt: now + Math.min(MAX_BACKOFF, rest) });
     });
     return poll;

@@ -1,7 +1,7 @@
 // @ts-check
 /** Sends what the reader has written: in order, until the outcome is certain, and never twice. */
 
-import { paceOf, pause } from '../api/nodes.js';
+import { Retry } from '../api/retry.js';
 import { whoOf } from '../state/model.js';
 import { conversationOf } from '../state/conversation.js';
 import { api } from '../api/calls.js';
@@ -176,7 +176,7 @@ export class Outbox {
 
   /** Returns what the sender has to confirm first, or an empty string. @param {Outgoing} line @param {string} token */
   async question({ id, target = id, chat, text }, token) {
-    const answer = await send(this.nodes, api.audience(chat, text), { token, patience: AUDIENCE_PATIENCE });
+    const answer = await send(this.nodes, api.audience(chat, text), { token, patience: AUDIENCE_PATIENCE, lane: 'message' });
     if (answer.ok && token === this.model().me?.token) this.dispatch({ type: 'hint', chat, id: target, text, hint: hintFor(answer.data) });
     return questionFor(text, answer.ok ? answer.data : null);
   }
@@ -194,14 +194,13 @@ export class Outbox {
     }
     if (line.files?.length && !(await this.sendFiles(line, line.files, report))) return;
     let { conversationId } = line;
-    for (let tries = 0; ; tries++) {
+    for (const retry = new Retry(this.nodes); ;) {
       const { me, outbox } = this.model();
       // The stream may deliver the message before its answer arrives, and the reader may discard it.
       const present = outbox.find((waiting) => waiting.id === line.id);
       if (!present) return;
       if (!me || line.who !== whoOf(me) || me.ended) return report({ state: 'waiting' });
-      const node = this.nodes.after(this.nodes.current, tries % this.nodes.all.length);
-      const answer = await sendOnce(this.nodes, requestFor({ ...line, chat: present.chat, conversationId }), { token: me.token, key: line.kind && line.id, node });
+      const answer = await sendOnce(this.nodes, requestFor({ ...line, chat: present.chat, conversationId }), { token: me.token, key: line.kind && line.id, node: retry.node(), lane: 'message' });
       if (answer.ok || line.kind === 'delete' && answer.code === 'unknown-message') {
         if (line.files) this.files.forget(line.files);
         return report({ state: 'sent', index: answer.data?.index });
@@ -221,10 +220,9 @@ export class Outbox {
       // The stream has brought a new name while the old one was on its way.
       if (!answer.passing && this.model().outbox.some(({ id, chat }) => id === line.id && chat !== present.chat)) continue;
       if (!answer.passing) return report({ ...refusal(line, answer), ...(line.files && { uploaded: false }) });
-      const wait = Math.max(answer.wait > 1000 ? answer.wait : 0, paceOf(tries, this.nodes.all.length));
       if (answer.status === 0 || answer.status === 504) report({ state: 'unknown' });
       else if (answer.wait > WORTH_TELLING) report({ state: 'sending', reason: waitWords(answer) });
-      await pause(wait);
+      await retry.wait(retry.failed(answer));
     }
   }
 }

@@ -203,7 +203,7 @@ export const WRITING = {
   draft: (model, { pane, chat, text }) => [
     // Typing cancels a link that is still loading, which would take the rest of the sentence to another conversation.
     withoutLeft(withDraft(text && model.linked ? { ...model, linked: 0 } : model, chat, pane, { ...draftOf(model, chat, pane), text }), chat),
-    [{ do: 'check' }, ...(text && !obstacle(model, chat, threadOf(pane)) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat, thread: threadOf(pane) }] : [])],
+    text && !obstacle(model, chat, threadOf(pane)) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat, thread: threadOf(pane) }] : [],
   ],
 
   /** The reader adds files to the next message, or removes one. */

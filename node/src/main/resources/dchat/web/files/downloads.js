@@ -15,7 +15,7 @@
 
 import { api } from '../api/calls.js';
 import { readContent } from '../api/content.js';
-import { pause } from '../api/nodes.js';
+import { backoff, pause } from '../api/retry.js';
 import { contentOf, previewKey, remember, remembered } from './files.js';
 import { inert } from './formats.js';
 import { MAX_AUTOMATIC_BYTES } from './previews.js';
@@ -89,7 +89,7 @@ export async function downloadWithRetries({ nodes, model }, file, options = {}) 
     const content = await download(nodes, file, model().me?.token, options);
     if (content !== undefined) return content;
     options.onOutage?.();
-    await pause(Math.min(MAX_BACKOFF, 500 * 2 ** tries));
+    await pause(backoff(tries, 1000, MAX_BACKOFF));
     while (model().link.phase === 'offline' && !options.signal?.aborted) await pause(500);
   }
   return null;

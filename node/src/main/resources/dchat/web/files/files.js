@@ -1,7 +1,7 @@
 // @ts-check
 /** Files on their way to the cluster. Their contents never enter the model, only what it has to show. */
 
-import { paceOf, pause } from '../api/nodes.js';
+import { Retry } from '../api/retry.js';
 import { MOST_STORED, newId } from '../composer/outbox.js';
 import { drawn } from './photos.js';
 import { read, write } from '../storage/store.js';
@@ -143,32 +143,30 @@ export async function upload(nodes, attached, token, report) {
   if (typeof file === 'string') return localOutcome(400, { detail: file });
   const content = await contentOf(file.id);
   if (!content) return missing(file);
-  for (let sent = 0, tries = 0, began = 0; sent < content.size;) {
+  for (let sent = 0, retry = new Retry(nodes), began = 0; sent < content.size;) {
     const session = token();
     if (!session) return OBSOLETE;
     // Each slice costs a round trip between the nodes. By default, proxies take 1 MiB.
-    const large = sent >= 4 * SLICE && !(sent % (2 * SLICE)) && !tries && Date.now() - began < 2000;
+    const large = sent >= 4 * SLICE && !(sent % (2 * SLICE)) && !retry.failures && Date.now() - began < 2000;
     began = Date.now();
     const slice = await content.slice(sent, sent + (large ? 2 : 1) * SLICE).arrayBuffer().catch(() => null);
     if (!slice) return missing(file);
     const call = sent ? api.continueFile(file.id, sent) : api.beginFile(file.id, file.name, content.size);
-    const node = nodes.after(nodes.current, tries % nodes.all.length);
-    const answer = await sendOnce(nodes, call, { token: session, node, content: new Blob([slice], { type: file.type }), longest: LONGEST });
+    const answer = await sendOnce(nodes, call, { token: session, node: retry.node(), content: new Blob([slice], { type: file.type }), longest: LONGEST });
     if (answer.ok) {
-      tries = 0;
+      retry = new Retry(nodes);
       sent = answer.data.received;
       report(sent);
     } else if (answer.code === 'storage-full' || !answer.passing) return answer;
-    else await pause(Math.max(answer.wait, paceOf(tries++, nodes.all.length)));
+    else await retry.wait(retry.failed(answer));
   }
   const preview = file.preview && (await contentOf(previewKey(file.id)));
   if (!preview) return localOutcome(200);
   // These attempts outlast an election. If they fail, the file is sent without a preview.
-  for (let tries = 0, began = Date.now(); token() && tries < nodes.all.length + 6; tries++) {
-    const node = nodes.after(nodes.current, tries % nodes.all.length);
-    const { passing, code } = await sendOnce(nodes, api.putPreview(file.id), { token: token(), node, content: preview, longest: PREVIEW_TIMEOUT });
-    if (!passing || code === 'upgrade-under-way' || Date.now() - began >= PREVIEW_TIMEOUT) break;
-    await pause(paceOf(tries, nodes.all.length));
+  for (const retry = new Retry(nodes), began = Date.now(); token() && retry.failures < nodes.all.length + 7;) {
+    const answer = await sendOnce(nodes, api.putPreview(file.id), { token: token(), node: retry.node(), content: preview, longest: PREVIEW_TIMEOUT });
+    if (!answer.passing || answer.code === 'upgrade-under-way' || Date.now() - began >= PREVIEW_TIMEOUT) break;
+    await retry.wait(retry.failed(answer));
   }
   return localOutcome(200);
 }

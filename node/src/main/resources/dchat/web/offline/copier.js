@@ -129,7 +129,7 @@ export class Copier {
     const now = Date.now();
     if (this.isChanged && Math.abs(now - this.savedAt) >= SAVE_EVERY) this.save();
     if (this.isReading || Math.abs(now - this.restsSince) < REST) return;
-    if (model.link.phase === 'offline' || model.link.phase === 'electing') return;
+    if (model.link.phase === 'offline' || model.link.phase === 'electing' || this.world.nodes.isBusy()) return;
     // The stream leaves out a room until the reader joins it again.
     const isCurrent = (/** @type {Chat} */ { key, joinIndex }) =>
       this.parts.get(key)?.isStale === false && this.parts.get(key)?.joinIndex === joinIndex;

@@ -57,7 +57,7 @@ export class Reloader {
   }
 
   async check() {
-    if (Date.now() < this.dueAt || !this.isCalm()) return;
+    if (Date.now() < this.dueAt || !this.isCalm() || this.world.nodes.isBusy()) return;
     this.dueAt = Date.now() + CHECK_EVERY;
     const wanted = await this.difference();
     const last = wanted && this.last?.states.includes(wanted) ? this.last : null;

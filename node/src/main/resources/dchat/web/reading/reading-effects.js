@@ -6,6 +6,7 @@
  * @import { Key } from '../state/conversation.js'
  */
 
+import { longBackoff } from '../api/retry.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE } from '../api/client.js';
 import { requests } from '../page/requests.js';
@@ -14,7 +15,6 @@ import { keyIn } from '../state/conversation.js';
 
 /** Several events that change the counts often come together. */
 const TOGETHER = 150;
-const RETRY = 5000;
 
 /**
  * @param {import('../page/requests.js').World & {markers: import('../messages/markers.js').Markers}} world
@@ -33,7 +33,7 @@ export function readingEffects(world, spread) {
   let changes = 0;
 
   /** @param {number} delay */
-  function recount(delay) {
+  function recount(delay, failures = 0) {
     if (Date.now() + delay >= due) return;
     clearTimeout(timer);
     due = Date.now() + delay;
@@ -44,7 +44,7 @@ export function readingEffects(world, spread) {
       const answer = model().me?.token ? await ask(api.unread(), { after }) : OBSOLETE;
       if (answer.ok && before === changes)
         dispatch({ type: 'unread', ...answer.data, pending: markers.after(answer.data.cursor) });
-      else if (answer.passing) recount(RETRY + spread());
+      else if (answer.passing) recount(longBackoff(failures) + spread(), failures + 1);
     }, delay);
   }
 
@@ -113,9 +113,10 @@ export function readingEffects(world, spread) {
 
     'read-items'({ chat, messages }) {
       const { me, cursor: upTo } = model();
+      let failures = 0;
       async function attempt() {
         if (me?.token === model().me?.token && (await readItems({ chat, messages, upTo })))
-          setTimeout(() => inTurn(attempt), RETRY);
+          setTimeout(() => inTurn(attempt), longBackoff(failures++));
       }
       inTurn(attempt);
     },

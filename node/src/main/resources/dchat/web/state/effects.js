@@ -18,6 +18,7 @@ import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
+import { longBackoff } from '../api/retry.js';
 import { isLimited } from '../accounts/limited.js';
 /** @import { Key } from './conversation.js' */
 
@@ -27,9 +28,6 @@ const LONGEST_SPREAD = 10_000;
 
 /** An import changes many names. */
 const NAMES_PAUSE = 5000;
-
-/** The stream reports a room's change only once, so a failed request for its settings is repeated after this time. */
-const RETRY = 5000;
 
 /**
  * @param {{
@@ -115,7 +113,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     },
 
     async search({ text, before }) {
-      const answer = await get(api.search(text, before));
+      const answer = await get(api.search(text, before), { lane: 'bulk' });
       if (answer === OBSOLETE) return;
       const withMatches = (message, i) => ({ ...message, matches: { ...answer.data.matches?.[i], searched: message.text } });
       const found = answer.ok ? inLines(answer.data.messages.map(withMatches)) : [];
@@ -129,22 +127,23 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       if (answer !== OBSOLETE) dispatch({ type: 'quoted', index, since, answer });
     },
 
-    async 'find-room'({ chat }) {
+    /** The stream reports a room's change only once, so a failed request for its settings is repeated. */
+    async 'find-room'({ chat, failures = 0 }) {
       const answer = await readPage(api.room(conversationOf(chat).name));
       if (answer) dispatch({ type: 'room-found', asked: chat, room: answer.ok ? answer.data : null, since: answer.since });
-      if (answer?.passing) setTimeout(() => model().chats[chat] && commands['find-room']({ chat }), RETRY + spread());
+      if (answer?.passing) setTimeout(() => model().chats[chat] && commands['find-room']({ chat, failures: failures + 1 }), longBackoff(failures) + spread());
     },
 
-    rooms: () => soon('rooms', async () => {
+    rooms: ({ failures = 0 }) => soon('rooms', async () => {
       const answer = await readPage(api.rooms(model().personal ? { unread: false } : {}));
       if (answer?.ok) dispatch({ type: 'rooms', rooms: answer.data.rooms, since: answer.since });
-      if (answer?.passing) setTimeout(() => model().started && commands.rooms({}), RETRY);
+      if (answer?.passing) setTimeout(() => model().started && commands.rooms({ failures: failures + 1 }), longBackoff(failures));
     }),
 
     policy: () => soon('policy', () => load(api.policy())),
 
     /** Reads what people are called, and how they look. */
-    people() {
+    people({ failures = 0 }) {
       const known = model().data[PEOPLE];
       if (readingNames && known) return;
       clearTimeout(readingNames);
@@ -156,7 +155,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
         // An outdated list would hide that somebody external is in a room.
         const answer = await readPage(api.people());
         if (!answer || askedAt !== namesAt) return;
-        if ((answer.passing || (answer.applied || cursor) < cursor) && model().link.phase !== 'offline') setTimeout(commands.people, NAMES_PAUSE);
+        if ((answer.passing || (answer.applied || cursor) < cursor) && model().link.phase !== 'offline') setTimeout(() => commands.people({ failures: failures + 1 }), longBackoff(failures));
         const latest = answer.ok ? answer.data : model().data[PEOPLE] && { ...model().data[PEOPLE], outdated: answer.reason };
         const wasFull = model().data[PEOPLE]?.people && !isLimited(model());
         if (latest) set({ data: { ...model().data, [PEOPLE]: latest } });
@@ -166,12 +165,9 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
 
     deliver: () => outbox.deliver(),
 
-    /** Typing is a good moment to find out whether the node still answers. */
-    check: sometimes(1500, () => nodes.check()),
-
     /** Sent once, without retries, because others see it only for a moment. */
     typing: sometimes(3000, ({ chat, thread }) => {
-      if (token()) sendOnce(nodes, api.typing(chat, thread), { token: token() });
+      if (token() && !nodes.isBusy()) sendOnce(nodes, api.typing(chat, thread), { token: token() });
     }),
 
     active: sometimes(60_000, () => sendOnce(nodes, api.reportActive(), { token: token() })),
@@ -181,7 +177,6 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       if (nodes.learn(urls)) keep('nodes', urls);
       reach.learned(urls);
     },
-    'find-ready-node': () => nodes.moveToReady(),
     'know-cluster': ({ id }) => id && keep('cluster', id),
 
     restart,

@@ -221,7 +221,6 @@ function cluster(model, { leader, term, node, nodes: members, publicNodes, clust
     [
       { do: 'know-nodes', nodes, ...(publicNodes && { named: true }) },
       ...(other ? [{ do: 'restart' }] : []),
-      ...(stale ? [{ do: 'find-ready-node' }] : []),
       // This node may be late, or the chat was restored from a backup.
       ...(leader && commitIndex < model.cursor ? [{ do: 'check-position' }] : []),
     ],

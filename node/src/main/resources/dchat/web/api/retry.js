@@ -1,0 +1,70 @@
+// @ts-check
+/** The rule for all retries: pauses and timeouts grow until a success, and `Retry-After` is honoured. */
+
+const MAX_PAUSE = 4000;
+export const MAX_TIMEOUT = 30_000;
+
+/** @param {number} millis */
+export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
+
+/** Returns a pause with jitter, because pages fail together. @param {number} failures before the latest one */
+export const backoff = (failures, first = 100, max = MAX_PAUSE) =>
+  Math.min(max, first * 1.4 ** failures) * (0.5 + Math.random() / 2);
+
+/** Returns the pause before a background request starts over, after it has failed on all nodes. */
+export const longBackoff = (failures = 0) => backoff(failures, 5000, MAX_TIMEOUT);
+
+/** @param {number} timeouts how many there were in a row @param {number} first */
+export const timeoutAfter = (timeouts, first) => Math.min(MAX_TIMEOUT, first * 2 ** timeouts);
+
+/** @param {Response} response */
+export const retryAfter = ({ headers }) => Number(headers.get('Retry-After')) * 1000 || 0;
+
+/** Chooses the node and the time for each attempt at one request. Make a new one after a success. */
+export class Retry {
+  steps = 0;
+  /** @type {Map<string, number>} */ notBefore = new Map();
+
+  /** @param {import('./nodes.js').Nodes} nodes */
+  constructor(nodes, failures = 0) {
+    this.nodes = nodes;
+    this.failures = failures;
+    this.start = nodes.current;
+  }
+
+  /** Begins an attempt, and returns its node. */
+  node() {
+    this.recovery = this.nodes.recovery;
+    return this.next();
+  }
+
+  /** When the page moves, the attempts start over at its new node. @returns {string} */
+  next() {
+    if (this.start !== this.nodes.current) [this.start, this.steps] = [this.nodes.current, 0];
+    const order = this.nodes.all.map((_, more) => this.nodes.after(this.start, this.steps + more));
+    const [node] = order.sort((a, b) => this.blockedFor(a) - this.blockedFor(b));
+    // Don't queue behind a message's copy, because its node may be frozen.
+    return node !== this.start && this.nodes.queueOf(node).isFull('message') ? this.start : node;
+  }
+
+  /** Notes a failure, and returns the pause. @param {import('./nodes.js').Answer} answer */
+  failed({ status, data, wait, node }) {
+    const { all } = this.nodes;
+    // An election is over sooner than the header can express. Rate limits hold on every node.
+    if (wait > 1000 || data?.code !== 'no-quorum')
+      for (const one of status === 429 ? all : [node]) this.notBefore.set(one, Date.now() + wait);
+    this.steps++;
+    return ++this.failures < all.length ? 20 : backoff(this.failures - all.length - 1);
+  }
+
+  /** Returns what is left of a node's `Retry-After`. */
+  blockedFor(node = this.next()) {
+    return Math.max(0, (this.notBefore.get(node) ?? 0) - Date.now());
+  }
+
+  /** Waits for the next attempt. A recovery since the last one began ends the pause. @param {number} millis @param {string} [node] */
+  async wait(millis, node) {
+    if (millis && (await Promise.race([pause(millis), this.recovery ?? this.nodes.recovery]))) this.steps = 0;
+    while (this.blockedFor(node)) await pause(this.blockedFor(node));
+  }
+}

@@ -1,0 +1,202 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { COMMON, NODES } from './simulation/sockets.js';
+import { openPage } from './simulation/transport.js';
+
+/** Runs a scenario with several seeds. All times are virtual. */
+function scenario(name, setting, check) {
+  test(name, async () => {
+    for (let seed = 1; seed <= 10; seed++) await check(await openPage(seed, setting));
+  });
+}
+
+const atMost = (value, limit) => assert.ok(value <= limit, `${value} is above ${limit}`);
+const untilStored = (net, text) => net.run(60_000, () => net.stored.has(text));
+const to = (requests, pattern) => requests.filter(({ path }) => pattern.test(path));
+
+for (const slow of [[0], [0, 1, 2]]) {
+  scenario(`late answers of ${slow.length} nodes add no load, and the stream stays`, {}, async (page) => {
+    page.chat();
+    const usual = await page.during(30_000);
+    assert.ok(to(usual.requests, /typing/).length);
+    for (const at of slow) page.net.set(at, { delay: 2500 });
+    const { requests, connections, streams } = await page.during(30_000);
+    assert.deepEqual(streams, []);
+    atMost(requests.length, 1.5 * usual.requests.length);
+    atMost(connections, 6);
+    atMost(5, page.net.stored.size);
+  });
+}
+
+for (const [name, setting] of Object.entries({ 'a standby': {}, 'no standby': { age: 1000 } })) {
+  for (const [fault, election, stored, live] of [
+    [{ down: true }, 0, 100, 100],
+    [{ down: true }, 500, 800, 600],
+    [{ frozen: true }, 0, 800, 3500],
+    [{ frozen: true }, 1000, 1400, 3500],
+    [{ leader: null }, 0, 100, 1200],
+  ]) {
+    const title = `one name, ${name}: failover from ${JSON.stringify(fault)} with ${election} ms of election`;
+    scenario(title, { ...setting, origin: COMMON }, async ({ net, say, isLiveSince }) => {
+      const began = net.now;
+      net.set(0, fault);
+      for (const at of election ? [1, 2] : []) {
+        net.set(at, { leader: null });
+        setTimeout(() => net.set(at), election);
+      }
+      const text = say();
+      atMost(await net.run(60_000, () => isLiveSince(began)), live);
+      await untilStored(net, text);
+      atMost(net.stored.get(text) - began, stored);
+    });
+  }
+}
+
+scenario('behind a late request, reads queue, typing is skipped, and a message goes first', {}, async (page) => {
+  const { net, nodes } = page;
+  net.setAll({ delay: 2500 });
+  nodes.ask('GET', '/v1/saved');
+  await net.run(500);
+  const before = net.connections.length;
+  const reads = Array.from({ length: 8 }, () => nodes.ask('GET', '/v1/saved'));
+  page.type();
+  atMost(await untilStored(net, page.say()), 2600);
+  await net.run(12_000);
+  atMost(net.connections.length - before, 2);
+  assert.deepEqual(to(net.requests, /typing/), []);
+  for (const read of reads) assert.equal((await read).status, 200);
+});
+
+scenario('uploads and slow searches hold up neither messages nor typing', {}, async (page) => {
+  const { net, nodes } = page;
+  net.setAll({ slowPath: /files|search/ });
+  for (const text of 'abc') {
+    nodes.attempt('PUT', `/v1/files/${text}`, { content: new Blob([text]), longest: 60_000 });
+    page.run({ do: 'search', text });
+  }
+  await net.run(1000);
+  page.type();
+  atMost(await untilStored(net, page.say('#ops')), 50);
+  assert.equal(to(net.requests, /typing/).length, 1);
+});
+
+for (const fault of [{ deaf: true }, { status: 503 }]) {
+  scenario(`a node whose stream works is left in the end: ${JSON.stringify(fault)}`, {}, async (page) => {
+    page.chat();
+    page.net.set(0, fault);
+    assert.equal((await page.during(12_000)).streams.length, 0);
+    assert.equal(page.net.stored.size, 1);
+    assert.equal((await page.during(40_000)).streams.length, 1);
+  });
+}
+
+scenario('a node that is catching up is left', {}, async ({ net, during }) => {
+  net.set(0, { behind: 800 });
+  assert.equal((await during(1200)).streams.length, 1);
+});
+
+scenario('a message bypasses a node that refuses new connections', { origin: COMMON }, async (page) => {
+  page.net.set(0, { stopping: true });
+  const text = page.say();
+  assert.deepEqual((await page.during(100)).streams, []);
+  assert.equal(to(page.net.requests, /chat/).length, 2);
+  assert.ok(page.net.stored.has(text));
+});
+
+scenario('after an outage, the page also tries the server that failed first', { origin: COMMON }, async (page) => {
+  page.net.setAll({ down: true });
+  await page.net.run(30_000);
+  const began = page.net.now;
+  page.net.set(0);
+  atMost(await page.net.run(60_000, () => page.isLiveSince(began)), 16_000);
+});
+
+scenario('a copy that is stuck at a frozen standby holds up no retry', {}, async ({ net, nodes, say }) => {
+  net.set(NODES.indexOf(nodes.standby.node), { frozen: true });
+  net.set(0, { delay: 900, status: 504, retryAfter: 0 });
+  setTimeout(() => net.set(0), 910);
+  atMost(await untilStored(net, say()), 1000);
+});
+
+scenario('a message is not rejected while its copy may be stored', {}, async ({ net, nodes }) => {
+  net.setAll({ delay: 1000 });
+  net.set(0, { delay: 1000, status: 403 });
+  const answer = nodes.attempt('POST', '/chat', { body: { text: 'hi' }, lane: 'message' });
+  await net.run(2000);
+  assert.equal((await answer).status, 200);
+});
+
+scenario('a page stays with a node whose heartbeats are known to be late', {}, async ({ net, during }) => {
+  net.setAll({ heartbeat: 4500, delay: 2500 });
+  await net.run(15_000);
+  net.set(1);
+  assert.deepEqual((await during(60_000)).streams, []);
+});
+
+scenario('timeouts grow until a very slow node can answer', {}, async ({ net, say }) => {
+  net.setAll({ delay: 12_000 });
+  atMost(await untilStored(net, say()), 30_000);
+});
+
+scenario('a handshake keeps its place in a queue', {}, async ({ net, during, isLiveSince }) => {
+  const began = net.now;
+  net.setAll({ down: true });
+  for (const at of [1, 2]) net.set(at, { handshake: 8000 });
+  assert.equal((await during(8000)).connections, 1);
+  await net.run(100);
+  assert.ok(isLiveSince(began));
+});
+
+scenario('a page that has just moved opens no connection for typing', { spread: 4000 }, async (page) => {
+  page.net.set(0, { down: true });
+  await page.net.run(1);
+  setInterval(page.type, 500);
+  assert.equal((await page.during(4900)).connections, 0);
+  assert.ok(to((await page.during(20_000)).requests, /typing/).length);
+});
+
+scenario('a page that has used its standby waits for its turn', { spread: 4000 }, async ({ net, nodes, during }) => {
+  net.set(0, { down: true });
+  assert.equal((await during(3000)).streams.length, 1);
+  net.set(NODES.indexOf(nodes.current), { down: true });
+  assert.equal((await during(499)).streams.length, 0);
+  assert.equal((await during(4100)).streams.length, 1);
+});
+
+scenario('a leader that was replaced is no standby', {}, async ({ net, nodes }) => {
+  const { node } = nodes.standby;
+  net.setAll({ leader: 'n0' });
+  await net.run(1);
+  assert.equal(nodes.standby.isAt(node), node !== NODES[2]);
+});
+
+scenario('Retry-After holds for the node that sent it', {}, async ({ net, say, during }) => {
+  net.setAll({ down: true });
+  net.setAll({ status: 503, streamStatus: 503, retryAfter: 5 });
+  say();
+  const { streams } = await during(4900);
+  for (const sent of [streams, to(net.requests, /chat/)])
+    assert.deepEqual(sent.map(({ node }) => node).sort(), ['n0', 'n1', 'n2']);
+});
+
+scenario('a waiting message leaves as soon as there is a leader again', {}, async ({ net, say }) => {
+  net.setAll({ leader: null });
+  const text = say();
+  await net.run(60_000);
+  net.setAll();
+  atMost(await untilStored(net, text), 50);
+});
+
+test('a crowd returns from an outage gradually', async () => {
+  const delays = [];
+  for (let seed = 1; seed <= 40; seed++) {
+    const { net, isLiveSince } = await openPage(seed, { spread: 8000, age: 1000 });
+    net.setAll({ down: true });
+    await net.run(60_000);
+    const began = net.now;
+    net.setAll();
+    delays.push(await net.run(60_000, () => isLiveSince(began)));
+  }
+  atMost(delays.filter((delay) => delay < 2000).length, 24);
+  atMost(Math.max(...delays), 8100);
+});
