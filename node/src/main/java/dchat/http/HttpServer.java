@@ -156,7 +156,7 @@ public final class HttpServer {
                 setup.tls().isPresent(), Runtime.getRuntime().availableProcessors()),
             settings.events().heartbeatInterval());
     var stopping = new AtomicBoolean();
-    var web = new WebEndpoint(context, sites, setup.tls().isPresent());
+    var web = new WebEndpoint(context, sites, setup.tls().isPresent(), stopping::get);
     var routes = Routes.all(system, context, setup, clusterEvents, stopping::get);
     var listener =
         new HttpListener(

@@ -83,6 +83,7 @@ final class NodeParts {
   private final ActorRef<QuarantineWatch.Command> quarantine;
   private Optional<NodeMetrics> metrics = Optional.empty();
   private Optional<StatusWatch> watched = Optional.empty();
+  private Optional<ActorRef<RaftActor.Command>> replica = Optional.empty();
 
   /** Starts the parts that don't depend on the members. */
   NodeParts(
@@ -183,6 +184,7 @@ final class NodeParts {
     verifying.complete(verification);
     ActorRef<RaftActor.Command> raft =
         spawnRaft(bootstrap, journal, verification.stateMachine(), status, measured);
+    replica = Optional.of(raft);
     Presence presence = PresenceStart.start(context, settings, status, connections, systemSetup);
     context.spawn(
         ObserverCleanup.create(raft, status, settings.forgetObserversAfter()),
@@ -250,7 +252,10 @@ final class NodeParts {
   void onHttpListens(HttpServer server) {
     shutdownTasks.finishRequests(server, settings.drainFor(), settings.finishRequestsWithin());
     shutdownTasks.handOverStreams(
-        server, this::status, settings.stopWithin().minus(settings.finishRequestsWithin()));
+        server,
+        replica.orElseThrow(),
+        watched.orElseThrow(),
+        settings.stopWithin().minus(settings.finishRequestsWithin()));
     context
         .getLog()
         .info(

@@ -34,7 +34,9 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  */
 final class ShutdownTasks {
   private static final Duration LEAVE_WITHIN = Duration.ofSeconds(1);
-  private static final Duration TRANSFER_AGAIN_AFTER = Duration.ofSeconds(2);
+
+  /** For the phases after the last request. */
+  private static final Duration CLOSING = Duration.ofSeconds(3);
 
   private final ActorSystem<?> system;
   private final CoordinatedShutdown shutdown;
@@ -61,22 +63,6 @@ final class ShutdownTasks {
                 .exceptionally(silent -> within)
                 .thenCompose(timeout -> transfer(raft, timeout))
                 .handle((reply, failure) -> Done.done()));
-    // That transfer may fail, or this node may win an election while it hands over its streams.
-    // Clients can't follow a redirect to it then. A follower ignores the request.
-    var transfer = new RaftActor.TransferLeadership(Optional.empty(), system.ignoreRef());
-    shutdown.addTask(
-        CoordinatedShutdown.PhaseServiceUnbind(),
-        "avoid-leadership",
-        () -> {
-          system
-              .scheduler()
-              .scheduleWithFixedDelay(
-                  TRANSFER_AGAIN_AFTER,
-                  TRANSFER_AGAIN_AFTER,
-                  () -> raft.tell(transfer),
-                  system.executionContext());
-          return CompletableFuture.completedFuture(Done.done());
-        });
   }
 
   /** Waiting longer than an election timeout would make no sense. */
@@ -117,12 +103,24 @@ final class ShutdownTasks {
   }
 
   /**
-   * Sends the readers to the other nodes gradually, if the stop is planned and there are others.
+   * Sends the readers to the other nodes gradually, if the stop is planned.
    *
    * @param within counts from the beginning of the shutdown, because earlier phases may take long
    */
-  void handOverStreams(HttpServer server, Supplier<RaftStatus> status, Duration within) {
+  void handOverStreams(
+      HttpServer server,
+      ActorRef<RaftActor.Command> raft,
+      Supplier<RaftStatus> status,
+      Duration within) {
+    var handOver =
+        new StreamHandOver(
+            status,
+            () -> raft.tell(new RaftActor.TransferLeadership(Optional.empty(), system.ignoreRef())),
+            CompletableFuture.delayedExecutor(
+                StreamHandOver.CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS));
     var begunNanos = new AtomicLong(System.nanoTime());
+    Supplier<Duration> left =
+        () -> within.minus(CLOSING).minusNanos(System.nanoTime() - begunNanos.get());
     shutdown.addTask(
         MemberUpkeep.PHASE,
         "note-the-time",
@@ -135,8 +133,7 @@ final class ShutdownTasks {
         "hand-streams-over",
         () ->
             shutdown.getShutdownReason().filter(StopReason.Asked.class::isInstance).isPresent()
-                    && status.get().membership().members().size() > 1
-                ? server.handOver(within.minusNanos(System.nanoTime() - begunNanos.get()))
+                ? handOver.run(() -> server.handOver(left.get()))
                 : CompletableFuture.completedFuture(Done.done()));
   }
 

@@ -75,6 +75,12 @@ class WebEndpointTest extends HttpTest {
   }
 
   @Test
+  void a_stopping_node_does_not_offer_itself_as_a_standby() {
+    node.server.drain();
+    assertThat(preflight("http://127.0.0.1:9001").header("X-DChat-Node")).isEmpty();
+  }
+
+  @Test
   void files_that_the_page_refers_to_are_immutable() {
     Matcher script = Pattern.compile("src=\"(/web/[^\"]+)\"").matcher(node.get("/").body());
     assertThat(script.find()).isTrue();

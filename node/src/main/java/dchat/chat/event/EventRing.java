@@ -121,6 +121,9 @@ final class EventRing<F> {
    * events here, for a stream that resumes after a position.
    */
   long staleUpTo(long after, StreamScope scope) {
+    if (summaries.isEmpty()) {
+      return staleUpTo;
+    }
     long stale = staleUpTo;
     boolean hasReply = false;
     for (int i = firstAfter(Math.max(after, stale)); i < size; i++) {

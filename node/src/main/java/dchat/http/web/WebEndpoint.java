@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +51,7 @@ public final class WebEndpoint {
   private final Supplier<RaftStatus> status;
   private final Sites sites;
   private final boolean encrypted;
+  private final BooleanSupplier stopping;
   private final Executor blocking;
 
   /** Loaded when the first browser connects, to keep the node's start short. */
@@ -58,7 +60,8 @@ public final class WebEndpoint {
   /**
    * @param encrypted whether clients use HTTPS
    */
-  public WebEndpoint(Context context, Sites sites, boolean encrypted) {
+  public WebEndpoint(Context context, Sites sites, boolean encrypted, BooleanSupplier stopping) {
+    this.stopping = stopping;
     this.context = context;
     settings = context.settings();
     status = context.services().consensus()::status;
@@ -112,6 +115,7 @@ public final class WebEndpoint {
     boolean isCurrent =
         now.leader().isPresent()
             && !now.isCatchingUp()
+            && !stopping.getAsBoolean()
             && context.services().wrongTables().isEmpty();
     return HttpResponse.create()
         .addHeaders(
