@@ -126,6 +126,17 @@ scenario('a message is not rejected while its copy may be stored', {}, async ({ 
   assert.equal((await answer).status, 200);
 });
 
+scenario('a node that is known to be slow gets time to answer', {}, async ({ net, nodes }) => {
+  net.set(1, { delay: 1300 });
+  nodes.probes.probe(NODES[1]);
+  await net.run(3000);
+  nodes.attempt('GET', '/v1/saved');
+  await net.run(100);
+  const answer = nodes.attempt('GET', '/v1/saved', { node: NODES[1] });
+  await net.run(2000);
+  assert.equal((await answer).status, 200);
+});
+
 scenario('a page stays with a node whose heartbeats are known to be late', {}, async ({ net, during }) => {
   net.setAll({ heartbeat: 4500, delay: 2500 });
   await net.run(15_000);

@@ -16,6 +16,7 @@ const MAX_BACKOFF = 4000;
  * @prop {number} failures     of probes since then
  * @prop {number} timeouts     how many of these got no answer in time
  * @prop {number} retryAt
+ * @prop {number} [latency]    of this node, so that one that is known to be slow doesn't count as frozen
  * @prop {string | null} [id]  of the node that last answered a probe at this URL
  * @prop {Promise<number | null> | null} probe
  */
@@ -47,7 +48,8 @@ export class Probes {
 
   /** Notes an answer. It may have taken long for other reasons, so it can only lower the latency. @param {string} node @param {number} millis */
   answered(node, millis) {
-    Object.assign(this.healthOf(node), { answeredAt: Date.now(), failures: 0, timeouts: 0, retryAt: 0 });
+    const latency = Math.min(this.healthOf(node).latency ?? 0, millis);
+    Object.assign(this.healthOf(node), { latency, answeredAt: Date.now(), failures: 0, timeouts: 0, retryAt: 0 });
     this.latency = Math.min(this.latency, millis);
   }
 
@@ -71,7 +73,7 @@ export class Probes {
       health.id = headers.get('X-DChat-Node');
       const millis = Date.now() - began;
       this.answered(node, millis);
-      this.latency = Math.min(MAX_LATENCY, millis);
+      this.latency = health.latency = Math.min(MAX_LATENCY, millis);
       return millis;
     } catch {
       if (stop.signal.aborted) health.timeouts++;
@@ -93,7 +95,8 @@ export class Probes {
     if (Math.abs(began - health.answeredAt) < this.suspiciousAfter()) return false;
     const own = this.probe(node);
     const overtaken = async () => {
-      const late = await Promise.race([own.then(() => false), pause(HEAD_START + this.latency * 1.5).then(() => true)]);
+      const latency = Math.max(this.latency, health.latency ?? 0);
+      const late = await Promise.race([own.then(() => false), pause(HEAD_START + latency * 1.5).then(() => true)]);
       if (!late) return;
       const answers = others.map(async (other) => (await this.probe(other)) ?? Promise.reject(other));
       await Promise.any(answers).then(pause, () => own);
