@@ -53,3 +53,17 @@ test('a node that has just started may refuse the page for a moment', async () =
 test('the node that sent the page is trusted, even if it has just failed', async () => {
   assert.deepEqual(await look({ movedAway: true, members: [OWN, NAME] }), []);
 });
+
+test('a node that has answered is probed again only after an hour', async (t) => {
+  t.mock.timers.enable({ apis: ['Date'] });
+  globalThis.document = { addEventListener() {} };
+  const fetch = t.mock.method(globalThis, 'fetch', async () => new Response('OK'));
+  const { Reach } = await import('./api/reach.js');
+  const reach = new Reach({ nodes: new Nodes(NAME, [OWN]), model: () => ({ hidden: [] }), dispatch: assert.fail });
+  reach.first = new Set([NAME, OWN]);
+  for (let minute = 0; minute <= 60; minute++) {
+    await reach.look();
+    t.mock.timers.tick(60_000);
+  }
+  assert.equal(fetch.mock.callCount(), 2);
+});

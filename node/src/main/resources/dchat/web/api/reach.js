@@ -10,6 +10,9 @@ import { sendOnce } from './client.js';
 
 const AGAIN = 60_000;
 
+/** If every page probed every node each minute, a restarted node would get handshakes from all of them at once. */
+const PROVEN_FOR = 3_600_000;
+
 /** A node that has just started may not know yet which pages belong to its chat, and one that has just failed still counts as up. */
 const ACQUAINTED = 10_000;
 
@@ -75,6 +78,7 @@ export class Reach {
 
   /** @param {string} node */
   async answers(node) {
-    return (await this.nodes.probes.probe(node)) !== null;
+    const { probes } = this.nodes;
+    return Date.now() - probes.healthOf(node).answeredAt < PROVEN_FOR || (await probes.probe(node)) !== null;
   }
 }

@@ -35,6 +35,7 @@ final class Route {
   private final List<Pool> pools;
   private final int origin;
   private final Set<Integer> suspects = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> reached = ConcurrentHashMap.newKeySet();
   private volatile CountDownLatch recovery = new CountDownLatch(1);
   private volatile int current;
   private volatile int standby = NONE;
@@ -112,6 +113,7 @@ final class Route {
 
   /** An answer from the stream's node leaves a spare connection. */
   synchronized void answered(int node) {
+    reached.add(node);
     answeredAt = node == current ? System.currentTimeMillis() : answeredAt;
     settledAt = node == current && !leader.isEmpty() ? 0 : settledAt;
   }
@@ -226,8 +228,8 @@ final class Route {
       reachDueAt = now + REACH_INTERVAL;
       // At the page's own node, this stands for its check for a new version.
       IntStream.range(0, size())
-          .filter(i -> i != node || i == origin)
-          .forEach(i -> probe(i, "/health"));
+          .filter(i -> i == origin || i != node && !reached.contains(i))
+          .forEach(i -> probe(i, "/health").thenApply(ok -> ok && reached.add(i)));
     }
   }
 
