@@ -49,7 +49,7 @@ spec:
           type: RuntimeDefault
       automountServiceAccountToken: true
       # Longer than preStop and dchat.node.stop-within together.
-      terminationGracePeriodSeconds: 80
+      terminationGracePeriodSeconds: 140
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname

@@ -24,7 +24,7 @@ dchat {
 
     # When there are fewer replicas, a stopping pod keeps voting until the leader has removed it. The
     # same time lets it move a crowd of clients slowly, which sets the pace of a rolling update.
-    stop-within = 70 s
+    stop-within = 130 s
 
     log-format = json
   }

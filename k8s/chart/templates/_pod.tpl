@@ -22,7 +22,7 @@ spec:
   {{- include "dchat.podSettings" $ | nindent 2 }}
   automountServiceAccountToken: {{ $votes }}
   # Longer than preStop and dchat.node.stop-within together.
-  terminationGracePeriodSeconds: 80
+  terminationGracePeriodSeconds: 140
   {{- if and $votes $.Values.onePerMachine }}
   affinity:
     podAntiAffinity:

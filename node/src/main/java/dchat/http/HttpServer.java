@@ -55,7 +55,7 @@ public final class HttpServer {
   private static final Duration REQUEST_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
   /** A node that has just started can take new readers at this pace. */
-  private static final Duration HAND_OVER_EACH = Duration.ofMillis(100);
+  private static final Duration HAND_OVER_EACH = Duration.ofMillis(200);
 
   private final HttpListener listener;
   private final List<Tcp.ServerBinding> bindings;

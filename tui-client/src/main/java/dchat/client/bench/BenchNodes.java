@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Nodes started for a measurement, which may kill them. */
 final class BenchNodes implements Victims {
   private static final long START_NANOS = 120_000_000_000L;
-  private static final long STOP_SECONDS = 120;
+  private static final long STOP_SECONDS = 180;
   private static final long LOOK_EVERY_MILLIS = 50;
 
   private final DemoCluster cluster;
