@@ -23,7 +23,7 @@ import java.util.zip.ZipInputStream;
 public final class OldData {
   /** The commits whose folders every later version can open. */
   public static final List<String> VERSIONS =
-      List.of("592d0f0", "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65");
+      List.of("592d0f0", "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0");
 
   /** The commits whose data also has a webhook and refused requests. */
   public static final List<String> SINCE_0_3_0 = VERSIONS.subList(2, VERSIONS.size());
@@ -69,9 +69,16 @@ public final class OldData {
           case "224c263" -> "2026-12-27T14:31:00Z";
           case "68bc6cf" -> "2026-12-30T07:47:00Z";
           case "3b85a65" -> "2026-12-31T08:19:00Z";
+          case "44c0db0" -> "2027-01-01T13:54:00Z";
           case SSO_AND_ALERTS -> "2026-12-27T19:12:00Z";
           default -> throw new IllegalArgumentException("no data of " + version);
         });
+  }
+
+  /** Returns a version's backup. An incremental one has its files in {@code dchat-files}. */
+  public static Path backup(String version) {
+    Path full = Path.of("src/test/resources/compat", version + ".backup");
+    return Files.exists(full) ? full : full.resolveSibling(version + ".incremental");
   }
 
   /** Writes the folders of all nodes into {@code folder}, and returns what readers saw. */

@@ -12,12 +12,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What programs, scripts and configurations of versions 0.2.0 to 0.6.0 rely on: names of commands,
+ * What programs, scripts and configurations of versions 0.2.0 to 0.7.0 rely on: names of commands,
  * settings, routes, fields, events and metrics. Later versions may add to them but not remove any.
  */
 public final class PromisedInterface {
   private static final List<JsonNode> RELEASES =
-      List.of(read("4f279f9"), read("3020de5"), read("224c263"), read("68bc6cf"), read("3b85a65"));
+      List.of(
+          read("4f279f9"),
+          read("3020de5"),
+          read("224c263"),
+          read("68bc6cf"),
+          read("3b85a65"),
+          read("44c0db0"));
 
   private PromisedInterface() {}
 

@@ -21,6 +21,7 @@ import dchat.chat.command.RoomCommand;
 import dchat.chat.command.SharedFile;
 import dchat.chat.command.ThreadRef;
 import dchat.chat.command.WebhookCommand;
+import dchat.compat.OldData;
 import dchat.node.config.CommandRunner;
 import dchat.node.restore.RestoreCommand;
 import dchat.storage.DataFolder;
@@ -291,10 +292,10 @@ class ExportCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65"})
+  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0"})
   void the_backups_of_earlier_releases_are_exported_like_their_restored_chats(String version)
       throws IOException {
-    Path old = Path.of("src/test/resources/compat/" + version + ".backup");
+    Path old = OldData.backup(version);
     Path data = folder.resolve("restored");
     String[] arguments = {old.toString(), "--data", data.toString()};
     var restore = new RestoreCommand(System.out);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Restores the backups that versions 0.2.0 to 0.6.0 have made of their {@link OldData}. */
+/** Restores the backups that versions 0.2.0 to 0.7.0 have made of their {@link OldData}. */
 @Tag("gate")
 class OldBackupTest {
   /** A restore empties or changes these. */
@@ -32,7 +32,7 @@ class OldBackupTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65"})
+  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0"})
   void an_old_backup_becomes_the_same_chat_as_an_upgraded_folder(String version) throws Exception {
     List<OldData.Seen> seen = OldData.unpack(version, folder);
     Path upgraded = folder.resolve("node1");
@@ -41,10 +41,7 @@ class OldBackupTest {
     var output = new ByteArrayOutputStream();
     var out = new PrintStream(output, true, UTF_8);
     String[] arguments = {
-      "src/test/resources/compat/" + version + ".backup",
-      "--data",
-      restored.toString(),
-      "--keep-tokens"
+      OldData.backup(version).toString(), "--data", restored.toString(), "--keep-tokens"
     };
 
     assertThat(CommandRunner.run("restore", new RestoreCommand(out), arguments, out))
@@ -91,9 +88,7 @@ class OldBackupTest {
     Path restored = folder.resolve("restored");
     var output = new ByteArrayOutputStream();
     var out = new PrintStream(output, true, UTF_8);
-    String[] arguments = {
-      "src/test/resources/compat/" + version + ".backup", "--data", restored.toString()
-    };
+    String[] arguments = {OldData.backup(version).toString(), "--data", restored.toString()};
 
     assertThat(CommandRunner.run("restore", new RestoreCommand(out), arguments, out)).isZero();
 
