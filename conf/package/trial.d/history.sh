@@ -148,9 +148,15 @@ lose_two_servers() {
   boot 1
   on 1 "$(join_command 3) --start-over"
   create_records
-  ! backup_files -name '*.incremental' | grep . || fail 'the upgrade has changed the kind of backup'
-  on 5 'echo DCHAT_BACKUP_OPTIONS=--incremental >> /etc/default/dchat'
   check_everything 5 3 1
+  ! backup_files -name '*.backup' | grep . || fail 'the upgrade or the restore has changed the kind of backup'
+
+  step 'Switch to full backups, and back'
+  on 5 'echo DCHAT_BACKUP_OPTIONS=--incremental=false >> /etc/default/dchat'
+  check_backups 5
+  grep -q '[.]backup$' "$WORK/last-backup" || fail 'the switch to full backups has no effect'
+  on 5 'sed -i s/--incremental=false/--incremental/ /etc/default/dchat'
+  check_backups 5
   grep -q '[.]incremental$' "$WORK/last-backup" || fail 'the switch to incremental backups has no effect'
 }
 
