@@ -143,6 +143,10 @@
         <configuration>
           <!-- VirtualTime schedules virtual threads itself. -->
           <argLine>--add-opens=java.base/java.lang=ALL-UNNAMED ${jvm.flags} ${jvm.locale} ${jvm.short-lived} ${jvm.test-memory}</argLine>
+          <environmentVariables>
+            <!-- Commands store the nodes that they discover. Keep those out of the developer's home. -->
+            <XDG_STATE_HOME>${project.build.directory}/test-state</XDG_STATE_HOME>
+          </environmentVariables>
         </configuration>
         <executions>
           <execution>

@@ -53,7 +53,7 @@ final class ChatCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     boolean terminal = ScreenChat.isPossible();
     NameFile names = NameFile.of(System.getenv());
-    try (ClusterClient client = nodes.connect()) {
+    try (ClusterClient client = nodes.connectLazily()) {
       ChatSession session =
           new ChatSession(
               client,

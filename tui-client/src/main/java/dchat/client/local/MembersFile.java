@@ -2,61 +2,52 @@ package dchat.client.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * Remembers where the members of a cluster are, so that their state can be shown while the node
- * that is usually asked is away.
+ * Stores the members that were last discovered through the given URLs. It is only a cache: if
+ * concurrent processes lose an entry, the next discovery writes it again.
  */
 public final class MembersFile {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final Path file;
+  private final String key;
 
-  public MembersFile(Path file) {
-    this.file = file;
+  /** A cluster's id and the URLs of its nodes. */
+  public record Members(String chat, List<URI> nodes) {}
+
+  /** Uses the {@link StateFolder}. Older clients keep {@code members.json} there, without ids. */
+  public MembersFile(Map<String, String> environment, List<URI> given) {
+    file = StateFolder.of(environment).resolve("nodes.json");
+    key = given.stream().map(URI::toString).sorted().collect(Collectors.joining(","));
   }
 
-  /** Returns the file in the {@link StateFolder}. */
-  public static MembersFile of(Map<String, String> environment) {
-    return new MembersFile(StateFolder.of(environment).resolve("members.json"));
-  }
-
-  /** Returns the members of the cluster that was last asked at one of these addresses. */
-  public List<URI> read(List<URI> asked) {
-    List<URI> members = new ArrayList<>();
-    JsonNode known = content();
-    for (URI node : asked) {
-      known
-          .path(node.toString())
-          .forEach(member -> ClusterClient.parseAddress(member.asText()).ifPresent(members::add));
-    }
-    return members.stream().distinct().toList();
+  /** Returns no nodes if the entry is missing or damaged. */
+  public Members read() {
+    JsonNode entry = content().path(key);
+    var urls = entry.path("nodes").valueStream().map(JsonNode::asText);
+    return new Members(
+        entry.path("chat").asText(),
+        urls.flatMap(url -> ClusterClient.parseAddress(url).stream()).toList());
   }
 
   /** Stores the members if possible. */
-  public void write(List<URI> asked, List<URI> members) {
-    ObjectNode known = content();
-    ObjectNode next = known.deepCopy();
-    for (URI node : asked) {
-      ArrayNode list = next.putArray(node.toString());
-      members.forEach(member -> list.add(member.toString()));
-    }
-    if (next.equals(known)) {
-      return;
-    }
+  public void write(Members members) {
+    ObjectNode all = content();
+    ObjectNode entry = all.putObject(key).put("chat", members.chat());
+    members.nodes().forEach(node -> entry.withArray("nodes").add(node.toString()));
     try {
       PrivateFile.createFolder(file.getParent());
-      PrivateFile.write(file, next.toPrettyString() + "\n");
+      PrivateFile.write(file, all.toPrettyString() + "\n");
     } catch (IOException e) {
       // Without this file, only the given nodes are asked.
     }

@@ -44,6 +44,7 @@ final class Access {
     Optional<Session> session = sessions.apply(client.session().map(Session::name).or(() -> name));
     require(session.isPresent(), "Not signed in. " + ToolException.SIGN_IN);
     client.use(session);
+    client.addresses().recall();
     knowsNodes = knowsNodes || client.survey(Duration.ofSeconds(2)).best().isPresent();
     List<Room> rooms = new ArrayList<>(unwrap(client.library().rooms(false)));
     rooms.addAll(unwrap(client.library().rooms(true)));

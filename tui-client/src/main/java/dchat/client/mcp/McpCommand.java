@@ -39,10 +39,8 @@ public final class McpCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     // The SDK would warn that the client has no logging backend.
     System.setProperty("slf4j.internal.verbosity", "ERROR");
-    // Only the given addresses select a session, not those that a node reports later.
-    try (ClusterClient given = nodes.connect();
-        ClusterClient client = nodes.connect()) {
-      var access = new Access(client, name.given(), who -> NameOption.session(who, given), rooms);
+    try (ClusterClient client = nodes.connectLazily()) {
+      var access = new Access(client, name.given(), who -> NameOption.session(who, client), rooms);
       var posting =
           Optional.of(new Posting(timeout.value(), InstantSource.system()))
               .filter(any -> allowsPosting);

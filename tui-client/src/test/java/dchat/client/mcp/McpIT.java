@@ -98,6 +98,12 @@ class McpIT {
         assertThat(ann.call("read", "conversation", "@bob").findValuesAsText("text"))
             .containsExactly("done");
       }
+
+      try (var restarted = new OfficialClient(folder, leader.url(), "--name=ann")) {
+        assertThat(restarted.call("read", "conversation", "@bob").findValuesAsText("text"))
+            .as("although its only given node is still down")
+            .containsExactly("done");
+      }
     }
   }
 

@@ -132,8 +132,11 @@ public final class Addresses {
 
   /** Uses the confirmed nodes. The rest stay excluded, even if a member lists them later. */
   public void admit(List<URI> saved, Predicate<URI> isConfirmed) {
-    unconfirmed = saved.stream().filter(isConfirmed.negate()).toList();
-    setMembers(saved);
+    List<URI> confirmed = saved.stream().filter(isConfirmed).toList();
+    // A client that starts offline confirms none, and must still learn them from a given node.
+    unconfirmed =
+        confirmed.isEmpty() ? List.of() : saved.stream().filter(isConfirmed.negate()).toList();
+    setMembers(confirmed);
   }
 
   private void setMembers(List<URI> told) {

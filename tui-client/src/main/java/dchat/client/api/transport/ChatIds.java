@@ -18,6 +18,7 @@ import java.util.function.Supplier;
  */
 public final class ChatIds {
   private static final String HEADER = "X-DChat-Cluster";
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(4);
 
   private final Supplier<HttpClient> http;
   private final Duration patience;
@@ -37,6 +38,23 @@ public final class ChatIds {
     HttpRequest request =
         Routes.request(node.resolve("/v1/cluster")).timeout(timeout).GET().build();
     return learn(node, Failures.requireTunnel(http.get().send(request, TextBody.of(request))));
+  }
+
+  /** Learns a node's chat without sending a token. Returns why the node isn't ready, or empty. */
+  public Optional<String> probe(URI node) {
+    forget(node);
+    HttpRequest request = Routes.request(node.resolve("/ready")).timeout(PROBE_TIMEOUT).build();
+    try {
+      var response = Failures.requireTunnel(http.get().send(request, TextBody.of(request)));
+      learn(node, response);
+      // A reverse proxy may hide this route, so only server errors count.
+      return Optional.of("isn't ready").filter(any -> response.statusCode() >= 500);
+    } catch (IOException e) {
+      return Optional.of(Failures.describe(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of("interrupted");
+    }
   }
 
   public Optional<String> learn(URI node, HttpResponse<?> response) {

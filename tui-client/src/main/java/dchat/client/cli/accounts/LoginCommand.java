@@ -185,6 +185,8 @@ public final class LoginCommand implements Callable<Integer> {
               + "; set XDG_STATE_HOME to a folder of yours",
           ExitCode.FAILED);
     }
+    client.use(Optional.of(session));
+    nodes.discover(client);
     return Answers.succeed(spec, "signed in as " + session.name());
   }
 

@@ -13,12 +13,9 @@ import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;
 import dchat.client.cli.common.OutputOption;
-import dchat.client.local.MembersFile;
 import dchat.client.text.PlainFormat;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -79,17 +76,8 @@ public final class ClusterCommand implements Runnable {
     public Integer call() {
       PrintWriter out = spec.commandLine().getOut();
       try (ClusterClient client = nodes.connectAsUser(Optional.empty(), adminToken.token())) {
-        List<URI> asked = nodes.addresses();
-        MembersFile members = MembersFile.of(System.getenv());
         // The first answers may contain further members, which are asked as well.
-        if (client.survey(PATIENCE).replies().isEmpty()) {
-          List<URI> others = new ArrayList<>(members.read(asked));
-          others.removeAll(asked);
-          if (!others.isEmpty()) {
-            Answers.complain(spec, client.reasons() + "; asking the other members");
-            client.remember(others);
-          }
-        }
+        client.survey(PATIENCE);
         Survey survey = client.surveyAll(PATIENCE);
         if (survey.replies().isEmpty() && survey.refusals().isEmpty()) {
           survey = client.surveyAll(SLOW_TIMEOUT);
@@ -98,7 +86,6 @@ public final class ClusterCommand implements Runnable {
         if (best.isEmpty()) {
           return Answers.fail(spec, reason(survey, client), ExitCode.NO_LEADER);
         }
-        members.write(asked, survey.addresses());
         if (output.isJson()) {
           return printJson(client, survey, best.get().node());
         }

@@ -31,7 +31,7 @@ final class ClusterReady implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     long deadline = System.nanoTime() + timeout.value().toNanos();
-    try (ClusterClient client = nodes.connect()) {
+    try (ClusterClient client = nodes.connectLazily()) {
       while (true) {
         List<String> reasons = new ArrayList<>();
         for (URI node : nodes.addresses()) {

@@ -44,7 +44,8 @@ public final class NameOption {
    * Empty if that user isn't signed in.
    */
   public static Optional<Session> session(Optional<String> given, ClusterClient client) {
-    SessionFolder sessions = SessionFolder.of(System.getenv(), client::nodes);
+    // Only the given addresses select a session, not those that a node has reported.
+    SessionFolder sessions = SessionFolder.of(System.getenv(), client.settings()::seeds);
     return given
         .or(NameOption::fromEnvironment)
         .map(sessions::read)

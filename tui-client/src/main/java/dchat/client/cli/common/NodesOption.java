@@ -3,11 +3,13 @@ package dchat.client.cli.common;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
+import dchat.client.local.MembersFile;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
@@ -40,6 +42,7 @@ public final class NodesOption {
 
   @Mixin private TrustOption trust;
 
+  /** Connects to the given nodes or, if none is ready, also to those of an earlier run. */
   public ClusterClient connect() {
     return connect(Optional.empty());
   }
@@ -48,9 +51,31 @@ public final class NodesOption {
    * @param adminToken for changes to the cluster
    */
   ClusterClient connect(Optional<String> adminToken) {
-    return new ClusterClient(
-        ClientSettings.of(
-            addresses(), publicAddress(System.getenv()), trust.context(), adminToken));
+    ClusterClient client =
+        create(adminToken, why -> Answers.complain(spec, why + "; asking the other members"));
+    client.addresses().recall();
+    return client;
+  }
+
+  /** Returns a client at once. It falls back only when its event stream or the caller asks. */
+  public ClusterClient connectLazily() {
+    return create(Optional.empty(), why -> {});
+  }
+
+  private ClusterClient create(Optional<String> adminToken, Consumer<String> notes) {
+    Optional<URI> publicUrl = publicAddress(System.getenv());
+    var client =
+        new ClusterClient(ClientSettings.of(addresses(), publicUrl, trust.context(), adminToken));
+    var file = new MembersFile(System.getenv(), addresses());
+    client.addresses().keepIn(new RememberedNodes(client, file, notes));
+    return client;
+  }
+
+  /** Asks the node that has accepted a command for the members, unless some are stored. */
+  public void discover(ClusterClient client) {
+    if (new MembersFile(System.getenv(), addresses()).read().nodes().isEmpty()) {
+      client.addresses().leader().ifPresent(client::refresh);
+    }
   }
 
   /**

@@ -154,7 +154,11 @@ public final class Send implements Callable<Integer> {
               conversation,
               text);
       return switch (place(new ThreadLookup(client, patience), line)) {
-        case Outcome.Done(Say placed) -> tell(send(client, placed, patience), line);
+        case Outcome.Done(Say placed) -> {
+          int code = tell(send(client, placed, patience), line);
+          nodes.discover(client);
+          yield code;
+        }
         case Outcome.Failed<Say> failed -> explain(failed, line);
       };
     }

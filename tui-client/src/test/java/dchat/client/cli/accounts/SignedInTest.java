@@ -144,6 +144,45 @@ class SignedInTest {
         .contains("refused; asking the other members", "leader node1, term 3");
   }
 
+  @ParameterizedTest
+  @CsvSource({"login ann", "send general first"})
+  void a_script_falls_back_with_its_session_after_one_command(String first) throws Exception {
+    dchatReading("a password\n", first.split(" "));
+    cluster.node(0).stop();
+    cluster.node(1).respond("/chat", "{\"index\":7}");
+    assertThat(dchat("send", "general", "second")).contains("committed 7");
+    assertThat(cluster.node(1).lastAuthorization()).startsWith("Bearer ");
+  }
+
+  @Test
+  void commands_about_one_node_do_not_fall_back() throws Exception {
+    dchat("send", "general", "first");
+    cluster.node(0).stop();
+    cluster.lead(1);
+    assertThat(dchat("cluster", "ready", "--timeout=1ms")).contains("isn't ready");
+    assertThat(dchat("backup", "--local", state.resolve("copy").toString())).contains("refused");
+    assertThat(cluster.node(1).answeredWith(200)).isZero();
+  }
+
+  @Test
+  void a_remembered_node_does_not_select_a_session() throws Exception {
+    more = Map.of("DCHAT_NODES", cluster.node(1).url().toString());
+    dchat("cluster", "status");
+    cluster.node(1).stop();
+    cluster.node(0).respond("/chat", "{\"index\":7}");
+    assertThat(dchat("send", "general", "as a guest")).contains("committed 7");
+    assertThat(cluster.node(0).lastAuthorization()).isEmpty();
+  }
+
+  @Test
+  void a_guest_can_start_the_chat_while_the_given_node_is_down() throws Exception {
+    dchatReading("first\n", "chat", "--name", "guest");
+    cluster.node(0).stop();
+    cluster.lead(1);
+    dchatReading("second\n", "chat", "--name", "guest");
+    assertThat(cluster.log()).extracting(ChatEvent::text).contains("first", "second");
+  }
+
   @Test
   void a_message_is_sent_under_the_saved_name() throws Exception {
     assertThat(dchat("send", "general", "done")).startsWith("committed 1");

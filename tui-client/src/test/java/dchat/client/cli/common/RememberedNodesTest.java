@@ -1,0 +1,154 @@
+package dchat.client.cli.common;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.fake.FakeCluster;
+import dchat.client.fake.PatientClient;
+import dchat.client.local.MembersFile;
+import dchat.client.local.MembersFile.Members;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks which remembered nodes a new client may use. */
+class RememberedNodesTest {
+  private final FakeCluster cluster = new FakeCluster(3);
+  private final List<URI> urls = cluster.urls();
+  private final List<ClusterClient> clients = new ArrayList<>();
+  private URI given = urls.getFirst();
+  @TempDir private Path state;
+
+  @AfterEach
+  void stop() {
+    clients.forEach(ClusterClient::close);
+    cluster.close();
+  }
+
+  @Test
+  void the_others_get_no_request_while_the_given_node_is_ready() {
+    start().refresh(given);
+    assertThat(start().nodes()).containsExactly(given);
+    assertThat(cluster.node(1).answeredWith(200)).isZero();
+  }
+
+  @Test
+  void commands_start_at_a_ready_node_if_the_given_one_is_not() {
+    start().refresh(given);
+    cluster.node(0).catchUpAfter(1);
+    cluster.node(1).catchUpAfter(1);
+    ClusterClient client = start();
+    assertThat(client.nodes()).isEqualTo(urls);
+    assertThat(client.addresses().leader()).hasValue(urls.get(2));
+  }
+
+  @Test
+  void another_cluster_on_a_remembered_port_is_excluded_although_members_list_that_port() {
+    try (var other = new FakeCluster(1)) {
+      other.serveAnotherChat("other");
+      List<URI> listed = List.of(given, other.node(0).url(), urls.get(1));
+      file().write(new Members(cluster.chat(), listed));
+      cluster.node(0).stop();
+      ClusterClient client = start();
+      assertThat(client.nodes()).containsExactly(given, urls.get(1));
+      client.addresses().learn(listed);
+      assertThat(client.nodes()).containsExactly(given, urls.get(1));
+      assertThat(client.addresses().knows(other.node(0).url())).as("redirects").isFalse();
+    }
+  }
+
+  @Test
+  void a_new_chat_at_the_given_address_ends_the_fallback_to_the_old_one() {
+    try (var old = new FakeCluster(1)) {
+      file().write(new Members(old.chat(), old.urls()));
+      cluster.serveAnotherChat("new");
+      cluster.node(0).catchUpAfter(1);
+      assertThat(start().nodes()).containsExactly(given);
+      cluster.node(0).stop();
+      assertThat(start().nodes()).containsExactly(given);
+    }
+  }
+
+  @Test
+  void https_never_falls_back_to_http() {
+    cluster.node(0).stop();
+    given = URI.create(given.toString().replace("http:", "https:"));
+    file().write(new Members(cluster.chat(), urls));
+    assertThat(start().nodes()).containsExactly(given);
+  }
+
+  @Test
+  void removed_nodes_are_forgotten_even_while_the_given_node_is_down() {
+    try (var removed = new FakeCluster(1)) {
+      file().write(new Members(cluster.chat(), List.of(removed.node(0).url(), urls.get(1))));
+      cluster.node(0).stop();
+      start().refresh(urls.get(1));
+      assertThat(start().nodes()).isEqualTo(urls);
+    }
+  }
+
+  @Test
+  void a_client_that_confirmed_no_node_can_still_recall_or_learn_them() {
+    start().refresh(given);
+    String chat = cluster.chat();
+    cluster.node(0).stop();
+    cluster.serveAnotherChat("other");
+    ClusterClient recalling = start();
+    ClusterClient learning = start();
+    assertThat(recalling.addresses().recall()).isFalse();
+    cluster.serveAnotherChat(chat);
+    assertThat(recalling.addresses().recall()).isTrue();
+    learning.addresses().learn(urls);
+    assertThat(learning.nodes()).isEqualTo(urls);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "[1]", "{\"URL\":", "{\"URL\":{\"nodes\":[\"://\",{}]}}"})
+  void a_damaged_file_is_replaced(String content) throws IOException {
+    Path folder = Files.createDirectory(state.resolve("dchat"));
+    Files.writeString(folder.resolve("nodes.json"), content.replace("URL", given.toString()));
+    start().refresh(given);
+    assertThat(file().read()).isEqualTo(new Members(cluster.chat(), urls));
+  }
+
+  @Test
+  void a_client_works_without_a_writable_folder() throws IOException {
+    Files.createFile(state.resolve("dchat"));
+    assertThat(start().refresh(given)).isPresent();
+  }
+
+  @Test
+  void concurrent_writers_never_mix_their_entries() {
+    List<Members> entries = urls.stream().map(u -> new Members("" + u, List.of(u))).toList();
+    file().write(entries.getFirst());
+    IntStream.range(0, 12)
+        .<Runnable>mapToObj(i -> () -> file().write(entries.get(i % entries.size())))
+        .map(write -> CompletableFuture.runAsync(write, task -> new Thread(task).start()))
+        .toList()
+        .forEach(CompletableFuture::join);
+    assertThat(file().read()).isIn(entries);
+  }
+
+  private MembersFile file() {
+    return new MembersFile(Map.of("XDG_STATE_HOME", state.toString()), List.of(given));
+  }
+
+  private ClusterClient start() {
+    ClusterClient client = PatientClient.of(List.of(given));
+    clients.add(client);
+    client.addresses().keepIn(new RememberedNodes(client, file(), note -> {}));
+    client.addresses().recall();
+    return client;
+  }
+}
