@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,20 @@ public final class OldData {
   public static Path backup(String version) {
     Path full = Path.of("src/test/resources/compat", version + ".backup");
     return Files.exists(full) ? full : full.resolveSibling(version + ".incremental");
+  }
+
+  /**
+   * Rolls a node's unpacked tables back to the index of the version's backup. The folders of 0.7.0
+   * have one more entry, which records that the backup was stored.
+   */
+  public static void rollBackToBackup(String version, Path node) throws SQLException {
+    if (version.equals("44c0db0")) {
+      try (var chat = DriverManager.getConnection("jdbc:sqlite:" + node.resolve("chat.db"));
+          var sql = chat.createStatement()) {
+        sql.execute("DELETE FROM chat_backup");
+        sql.execute("UPDATE chat_applied SET log_index = 367, applied_at = 1798811575539");
+      }
+    }
   }
 
   /** Writes the folders of all nodes into {@code folder}, and returns what readers saw. */

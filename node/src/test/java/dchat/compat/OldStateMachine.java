@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Enumeration;
 import java.util.List;
+import javax.sql.DataSource;
 
 /** Runs the state machine of {@link OldJar} in this process, as {@code node0} of {@code test}. */
 public final class OldStateMachine implements AutoCloseable {
@@ -30,11 +31,14 @@ public final class OldStateMachine implements AutoCloseable {
             (proxy, method, arguments) -> null);
     chat =
         (AutoCloseable)
-            classes.create(
-                "chat.ChatStateMachine",
-                classes.call("storage.Database", "writer", database),
-                classes.call("storage.Database", "reader", database),
-                listener);
+            classes
+                .named("chat.ChatStateMachine")
+                .getConstructor(
+                    DataSource.class, DataSource.class, classes.named("chat.ChatListener"))
+                .newInstance(
+                    classes.call("storage.Database", "writer", database),
+                    classes.call("storage.Database", "reader", database),
+                    listener);
   }
 
   /** Applies one entry as a batch, and returns its encoded result. */

@@ -35,6 +35,7 @@ class OlderSnapshotTest {
   @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0"})
   void it_replaces_the_present_state_on_both_databases(String version) throws Exception {
     OldData.unpack(version, folder);
+    OldData.rollBackToBackup(version, folder.resolve("node1"));
     BackupFile backup = BackupFile.check(OldData.backup(version));
     try (var data = DataFolder.open(folder.resolve("node1"), new Identity("node1", "dchat"));
         var upgraded = new ChatFixture(data);

@@ -36,6 +36,7 @@ class OldBackupTest {
   void an_old_backup_becomes_the_same_chat_as_an_upgraded_folder(String version) throws Exception {
     List<OldData.Seen> seen = OldData.unpack(version, folder);
     Path upgraded = folder.resolve("node1");
+    OldData.rollBackToBackup(version, upgraded);
     DataFolder.open(upgraded, new Identity("node1", "dchat")).close();
     Path restored = folder.resolve("restored");
     var output = new ByteArrayOutputStream();
