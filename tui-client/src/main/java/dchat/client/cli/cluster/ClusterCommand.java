@@ -84,6 +84,9 @@ public final class ClusterCommand implements Runnable {
         }
         Optional<ClusterStatus> best = survey.state();
         if (best.isEmpty()) {
+          if (!survey.refusals().isEmpty() && client.adminTokens().isGiven()) {
+            Answers.complain(spec, client.reasons());
+          }
           return Answers.fail(spec, reason(survey, client), ExitCode.NO_LEADER);
         }
         if (output.isJson()) {
