@@ -28,11 +28,12 @@ class PromisedCommandsTest {
   void every_command_and_option_still_exists(String commit) throws IOException {
     Path release = PROMISED.resolve(commit + ".interface.json");
     JsonNode commands = new ObjectMapper().readTree(release.toFile()).required("commands");
+    CommandLine root = Main.commandLine();
     for (Map.Entry<String, JsonNode> promised : commands.properties()) {
       if (OF_THE_NODE.contains(promised.getKey())) {
         continue;
       }
-      CommandLine command = Main.commandLine();
+      CommandLine command = root;
       for (String name : promised.getKey().split(" ")) {
         if (!name.isEmpty()) {
           assertThat(command.getSubcommands()).containsKey(name);
