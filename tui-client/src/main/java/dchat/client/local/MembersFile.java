@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.cluster.RememberedNodes.Members;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,9 +22,6 @@ public final class MembersFile {
 
   private final Path file;
   private final String key;
-
-  /** A cluster's id and the URLs of its nodes. */
-  public record Members(String chat, List<URI> nodes) {}
 
   /** Uses the {@link StateFolder}. Older clients keep {@code members.json} there, without ids. */
   public MembersFile(Map<String, String> environment, List<URI> given) {

@@ -5,6 +5,7 @@ import static dchat.client.mcp.ToolException.unwrap;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
+import dchat.client.api.cluster.RememberedNodes;
 import dchat.client.api.rooms.Room;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ final class Access {
     Optional<Session> session = sessions.apply(client.session().map(Session::name).or(() -> name));
     require(session.isPresent(), "Not signed in. " + ToolException.SIGN_IN);
     client.use(session);
-    client.addresses().recall();
+    RememberedNodes.fallBack(client);
     knowsNodes = knowsNodes || client.survey(Duration.ofSeconds(2)).best().isPresent();
     List<Room> rooms = new ArrayList<>(unwrap(client.library().rooms(false)));
     rooms.addAll(unwrap(client.library().rooms(true)));

@@ -84,7 +84,7 @@ public final class ClusterCommand implements Runnable {
         }
         Optional<ClusterStatus> best = survey.state();
         if (best.isEmpty()) {
-          if (!survey.refusals().isEmpty() && client.adminTokens().isGiven()) {
+          if (!survey.refusals().isEmpty() && client.settings().adminToken().isPresent()) {
             Answers.complain(spec, client.reasons());
           }
           return Answers.fail(spec, reason(survey, client), ExitCode.NO_LEADER);

@@ -3,6 +3,7 @@ package dchat.client.cli.common;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
+import dchat.client.api.cluster.RememberedNodes;
 import dchat.client.local.MembersFile;
 import java.net.URI;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class NodesOption {
   ClusterClient connect(Optional<String> adminToken) {
     ClusterClient client =
         create(adminToken, why -> Answers.complain(spec, why + "; asking the other members"));
-    client.addresses().recall();
+    RememberedNodes.fallBack(client);
     return client;
   }
 
@@ -67,14 +68,14 @@ public final class NodesOption {
     var client =
         new ClusterClient(ClientSettings.of(addresses(), publicUrl, trust.context(), adminToken));
     var file = new MembersFile(System.getenv(), addresses());
-    client.addresses().keepIn(new RememberedNodes(client, file, notes));
+    RememberedNodes.attach(client, file.read(), file::write, notes);
     return client;
   }
 
-  /** Asks the node that has accepted a command for the members, unless some are stored. */
+  /** Discovers the members after a command, unless some are stored. */
   public void discover(ClusterClient client) {
     if (new MembersFile(System.getenv(), addresses()).read().nodes().isEmpty()) {
-      client.addresses().leader().ifPresent(client::refresh);
+      RememberedNodes.discover(client);
     }
   }
 

@@ -1,12 +1,12 @@
-package dchat.client.cli.common;
+package dchat.client.api.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.cluster.RememberedNodes.Members;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.PatientClient;
 import dchat.client.local.MembersFile;
-import dchat.client.local.MembersFile.Members;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -147,7 +147,7 @@ class RememberedNodesTest {
   private ClusterClient start() {
     ClusterClient client = PatientClient.of(List.of(given));
     clients.add(client);
-    client.addresses().keepIn(new RememberedNodes(client, file(), note -> {}));
+    RememberedNodes.attach(client, file().read(), file()::write, note -> {});
     client.addresses().recall();
     return client;
   }

@@ -1,10 +1,8 @@
-package dchat.client.cli.common;
+package dchat.client.api.cluster;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.transport.Addresses;
 import dchat.client.api.transport.Failures;
-import dchat.client.local.MembersFile;
-import dchat.client.local.MembersFile.Members;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -17,19 +15,39 @@ import java.util.function.Consumer;
  * Falls back on the nodes that an earlier run discovered, if no given node is ready. Each must
  * first report the same cluster id, because its address may have been reused. Thread-safe.
  */
-final class RememberedNodes implements Addresses.Store {
+public final class RememberedNodes implements Addresses.Store {
   private final ClusterClient client;
   private final List<URI> given;
-  private final MembersFile file;
+  private final Consumer<Members> writer;
   private final Consumer<String> notes;
   private volatile Members stored;
 
-  RememberedNodes(ClusterClient client, MembersFile file, Consumer<String> notes) {
+  /** A cluster's id and the URLs of its nodes. */
+  public record Members(String chat, List<URI> nodes) {}
+
+  private RememberedNodes(
+      ClusterClient client, Members stored, Consumer<Members> writer, Consumer<String> notes) {
     this.client = client;
     this.given = client.settings().seeds();
-    this.file = file;
+    this.stored = stored;
+    this.writer = writer;
     this.notes = notes;
-    stored = file.read();
+  }
+
+  /** Gives a client the stored members. {@code notes} receives the reason for each fallback. */
+  public static void attach(
+      ClusterClient client, Members stored, Consumer<Members> writer, Consumer<String> notes) {
+    client.addresses().keepIn(new RememberedNodes(client, stored, writer, notes));
+  }
+
+  /** Falls back now if that is needed. An event stream does so by itself. */
+  public static void fallBack(ClusterClient client) {
+    client.addresses().recall();
+  }
+
+  /** Asks the node that has accepted a command for the members. */
+  public static void discover(ClusterClient client) {
+    client.addresses().leader().ifPresent(client::refresh);
   }
 
   @Override
@@ -37,7 +55,7 @@ final class RememberedNodes implements Addresses.Store {
     var next = new Members(givenChat(), nodes);
     if (!next.equals(stored)) {
       stored = next;
-      file.write(next);
+      writer.accept(next);
     }
   }
 
