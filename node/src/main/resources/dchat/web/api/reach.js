@@ -79,6 +79,8 @@ export class Reach {
   /** @param {string} node */
   async answers(node) {
     const { probes } = this.nodes;
-    return Date.now() - probes.healthOf(node).answeredAt < PROVEN_FOR || (await probes.probe(node)) !== null;
+    // The first probe also tells which server is behind this name.
+    const { id, answeredAt } = probes.healthOf(node);
+    return (id !== undefined && Date.now() - answeredAt < PROVEN_FOR) || (await probes.probe(node)) !== null;
   }
 }
