@@ -4,12 +4,16 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.transport.Addresses;
 import dchat.client.api.transport.Failures;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Falls back on the nodes that an earlier run discovered, if no given node is ready. Each must
@@ -66,23 +70,55 @@ public final class RememberedNodes implements Addresses.Store {
     if (others.isEmpty()) {
       return;
     }
-    Map<URI, String> failures = new ConcurrentHashMap<>();
-    var ready = new CompletableFuture<URI>();
-    CompletableFuture.anyOf(ready, probe(given, failures, ready::complete)).join();
-    if (!givenChat().equals(known.chat())) {
-      // The user means the chat that is now at the given URL, even if the old one still runs.
-      save(List.of());
-    } else if (!ready.isDone()) {
-      probe(others, failures, node -> {}).join();
-      Optional<String> chat = Optional.of(known.chat());
-      client.addresses().admit(others, node -> client.chatAt(node).equals(chat));
-      // Start commands at a ready node, because the given one may hang.
-      client.nodes().stream()
-          .filter(node -> !failures.containsKey(node))
-          .findFirst()
-          .ifPresent(client.addresses()::leaderIs);
-      notes.accept(Failures.show(given.getFirst()) + " " + failures.get(given.getFirst()));
+    var first = new Probes(given, node -> true);
+    awaitBriefly(first.ready, first.all);
+    if (isSettled(first, known)) {
+      return;
     }
+    Predicate<URI> isSameChat = node -> client.chatAt(node).equals(Optional.of(known.chat()));
+    var rest = new Probes(others, isSameChat);
+    CompletableFuture.anyOf(first.ready, rest.answered, rest.all).join();
+    awaitBriefly(first.ready, CompletableFuture.allOf(first.all, rest.all));
+    if (isSettled(first, known)) {
+      return;
+    }
+    client.addresses().admit(others, isSameChat);
+    // A distant node may still answer.
+    Consumer<URI> admitLate =
+        node -> {
+          if (isSameChat.test(node)) {
+            client.addresses().admit(others, isSameChat);
+          }
+        };
+    rest.each.forEach(probe -> probe.thenAccept(admitLate));
+    // Start commands at a node that answers, because the given one may hang.
+    Stream.of(rest.ready, rest.answered)
+        .filter(CompletableFuture::isDone)
+        .map(CompletableFuture::join)
+        .filter(client.nodes()::contains)
+        .findFirst()
+        .ifPresent(client.addresses()::leaderIs);
+    String why = first.failures.getOrDefault(given.getFirst(), "doesn't answer");
+    notes.accept(Failures.show(given.getFirst()) + " " + why);
+  }
+
+  /** Returns whether the given nodes make a fallback unnecessary or wrong. */
+  private boolean isSettled(Probes ofGiven, Members known) {
+    boolean isReady = ofGiven.ready.isDone();
+    if (givenChat().equals(known.chat())) {
+      return isReady;
+    }
+    // The user means the chat that is now at the given URL, even if the old one still runs.
+    save(List.of());
+    return true;
+  }
+
+  /** A frozen node must not delay every command by a probe's timeout. */
+  private void awaitBriefly(CompletableFuture<?>... any) {
+    Duration timeout = client.settings().attemptTimeout().dividedBy(8);
+    CompletableFuture.anyOf(any)
+        .completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS)
+        .join();
   }
 
   /** Returns the chat that a given node has reported, otherwise the stored one. */
@@ -90,14 +126,32 @@ public final class RememberedNodes implements Addresses.Store {
     return given.stream().flatMap(n -> client.chatAt(n).stream()).findFirst().orElse(stored.chat());
   }
 
-  private CompletableFuture<Void> probe(
-      List<URI> nodes, Map<URI, String> failures, Consumer<URI> ready) {
-    Consumer<URI> probe =
-        n ->
-            client.chats().probe(n).ifPresentOrElse(f -> failures.put(n, f), () -> ready.accept(n));
-    return CompletableFuture.allOf(
-        nodes.stream()
-            .map(n -> CompletableFuture.runAsync(() -> probe.accept(n), Thread::startVirtualThread))
-            .toArray(CompletableFuture[]::new));
+  /** Probes nodes in parallel. Only those that pass the filter count as answering or ready. */
+  private final class Probes {
+    final CompletableFuture<URI> answered = new CompletableFuture<>();
+    final CompletableFuture<URI> ready = new CompletableFuture<>();
+    final Map<URI, String> failures = new ConcurrentHashMap<>();
+    final List<CompletableFuture<URI>> each;
+    final CompletableFuture<Void> all;
+
+    Probes(List<URI> nodes, Predicate<URI> filter) {
+      each =
+          nodes.stream()
+              .map(
+                  n ->
+                      CompletableFuture.supplyAsync(
+                          () -> probe(n, filter), Thread::startVirtualThread))
+              .toList();
+      all = CompletableFuture.allOf(each.toArray(CompletableFuture[]::new));
+    }
+
+    private URI probe(URI node, Predicate<URI> filter) {
+      Optional<String> failure = client.chats().probe(node);
+      if (filter.test(node)) {
+        failure.ifPresentOrElse(why -> failures.put(node, why), () -> ready.complete(node));
+        answered.complete(node);
+      }
+      return node;
+    }
   }
 }

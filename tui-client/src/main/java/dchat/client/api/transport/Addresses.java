@@ -131,11 +131,13 @@ public final class Addresses {
   }
 
   /** Uses the confirmed nodes. The rest stay excluded, even if a member lists them later. */
-  public void admit(List<URI> saved, Predicate<URI> isConfirmed) {
+  public synchronized void admit(List<URI> saved, Predicate<URI> isConfirmed) {
     List<URI> confirmed = saved.stream().filter(isConfirmed).toList();
     // A client that starts offline confirms none, and must still learn them from a given node.
     unconfirmed =
-        confirmed.isEmpty() ? List.of() : saved.stream().filter(isConfirmed.negate()).toList();
+        confirmed.isEmpty()
+            ? List.of()
+            : saved.stream().filter(n -> !confirmed.contains(n)).toList();
     setMembers(confirmed);
   }
 

@@ -2,15 +2,22 @@ package dchat.client.api.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.cluster.RememberedNodes.Members;
+import dchat.client.fake.Eventually;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.PatientClient;
 import dchat.client.local.MembersFile;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +84,26 @@ class RememberedNodesTest {
       assertThat(start().nodes()).containsExactly(given);
       cluster.node(0).stop();
       assertThat(start().nodes()).containsExactly(given);
+    }
+  }
+
+  @Test
+  void a_slow_node_is_not_awaited_but_admitted_when_it_answers() throws IOException {
+    try (var slow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      URI url = URI.create("http://127.0.0.1:" + slow.getLocalPort());
+      file().write(new Members(cluster.chat(), List.of(urls.get(1), url)));
+      cluster.node(0).stop();
+      var client = new ClusterClient(ClientSettings.of(List.of(given)));
+      clients.add(client);
+      RememberedNodes.attach(client, file().read(), file()::write, note -> {});
+      client.addresses().recall();
+      assertThat(client.nodes()).containsExactly(given, urls.get(1));
+      try (Socket probe = slow.accept()) {
+        String answer = "HTTP/1.1 204 OK\r\nX-DChat-Cluster: " + cluster.chat() + "\r\n\r\n";
+        probe.getOutputStream().write(answer.getBytes(StandardCharsets.US_ASCII));
+        Eventually.eventually(
+            Duration.ofSeconds(20), () -> assertThat(client.nodes()).contains(url));
+      }
     }
   }
 
