@@ -211,3 +211,38 @@ test('a crowd returns from an outage gradually', async () => {
   atMost(delays.filter((delay) => delay < 2000).length, 24);
   atMost(Math.max(...delays), 8100);
 });
+
+scenario('addresses that have never answered get little patience', {}, async ({ net, nodes, isLiveSince }) => {
+  net.setAll({ down: true });
+  net.setAll({ frozen: true });
+  net.set(0);
+  for (const node of NODES.slice(1)) nodes.probes.nodes.delete(node);
+  const began = net.now;
+  atMost(await net.run(90_000, () => isLiveSince(began)), 8000);
+});
+
+scenario('a tab moves with the tab that it follows', {}, ({ nodes, connection }) => {
+  connection.tabs.follows = true;
+  connection.deliver([], NODES[1]);
+  assert.equal(nodes.current, NODES[1]);
+});
+
+scenario('reads leave a frozen node although only one other works', {}, async ({ net, nodes }) => {
+  net.setAll({ frozen: true });
+  net.set(NODES.indexOf(nodes.standby.node));
+  const statuses = [];
+  for (let i = 0; i < 5; i++) {
+    nodes.ask('GET', '/v1/saved').then(({ status }) => statuses.push(status));
+    await net.run(450);
+  }
+  await net.run(3000);
+  assert.deepEqual(statuses, Array(5).fill(200));
+});
+
+scenario('uploads do not hold up a search', {}, async ({ net, nodes, run, during }) => {
+  net.setAll({ slowPath: /files|search/ });
+  for (const id of 'ab') nodes.attempt('PUT', `/v1/files/${id}`, { content: new Blob([id]), longest: 60_000 });
+  run({ do: 'search', text: 'a' });
+  await during(1000);
+  assert.equal(to(net.requests, /search/).length, 1);
+});

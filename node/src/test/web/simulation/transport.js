@@ -69,5 +69,5 @@ export async function openPage(seed, { origin = NODES[0], spread = 0, age = 40_0
   connection.tabs.lead();
   connection.run();
   await net.run(age + net.dice.below(2000));
-  return { net, nodes, written, run, say, type, chat, during, isLiveSince };
+  return { net, nodes, connection, written, run, say, type, chat, during, isLiveSince };
 }

@@ -94,6 +94,8 @@ const push = pushes(world);
 const indicate = indicators(current);
 const accountCalls = () => [...(model.me?.token ? [api.me(), api.saved()] : []), api.policy()];
 const connection = new Connection(world, (complete) => {
+  // Only after a failure do other pages ask at the same time.
+  const turn = nodes.settledAt === Infinity ? connection.stagger() : 0;
   run({ do: 'deliver' });
   // It may have been opened while no node answered.
   if (model.started) Object.values(model.panes).forEach(({ chat }) => run({ do: 'open', chat }));
@@ -105,7 +107,7 @@ const connection = new Connection(world, (complete) => {
     if (isStale(api.people())) run({ do: 'people' });
     // One after the other, because each parallel request would need a TLS handshake.
     for (const call of accountCalls().filter(isStale)) await load(call);
-  }, me?.token && me === model.me && !model.started ? 1000 : connection.stagger());
+  }, me?.token && me === model.me && !model.started ? 1000 : turn);
 });
 
 /** The ids of the files that are being downloaded to be saved. */

@@ -83,7 +83,9 @@ export class Connection {
   deliver(events, node) {
     const { nodes } = this;
     const now = Date.now();
-    if (now - this.heardAt > QUIET) this.lateAt = now;
+    if (this.tabs.follows && nodes.all.includes(node)) nodes.current = node;
+    // Without a crowd, the gap of a failover says nothing about the new node.
+    if (now - this.heardAt > QUIET && (this.spread || this.openedAt < now)) this.lateAt = now;
     this.receivedAt = this.heardAt = now;
     this.openedAt = Math.min(this.openedAt, now);
     if (nodes.settledAt === Infinity) nodes.settledAt = now + SETTLING + 4 * this.stagger();
@@ -138,6 +140,7 @@ export class Connection {
       if (wait === null || (signal.aborted && signal.reason !== LEFT)) continue;
       nodes.moveOn(node);
       nodes.standby.suspects.add(node);
+      if (nodes.current !== node) nodes.queueOf(node).release();
       if (this.wasOnline) this.expectStream();
       nodes.stream.hasLeader = false;
       nodes.queueOf(nodes.current).wasLate = true;
@@ -152,17 +155,19 @@ export class Connection {
     }
   }
 
-  /** Spares the current node all probes until its stream delivers or times out. */
+  /** Spares the current node all probes until its stream delivers or times out, unless this browser may be unable to reach it. */
   expectStream() {
-    Object.assign(this.nodes.stream, { node: this.nodes.current, trustedUntil: Infinity });
+    const { current, origin, probes, stream } = this.nodes;
+    const isReachable = current === origin || probes.healthOf(current).answeredAt > -Infinity;
+    Object.assign(stream, { node: current, trustedUntil: isReachable ? Infinity : 0 });
   }
 
   /** All clients of a node lose it at the same moment. Messages are sent without this pause. */
   async awaitTurn() {
     const now = Date.now();
-    const { phase, since } = this.model().link;
+    const { phase, since, stale } = this.model().link;
     // A page that leaves a node without a leader has waited already.
-    const turn = Math.min((phase === 'electing' ? since : now) + this.wait, this.heardAt + LATEST_TURN);
+    const turn = Math.min((phase === 'electing' || stale ? since : now) + this.wait, this.heardAt + LATEST_TURN);
     const left = Math.max(0, turn - now);
     this.wait = 0;
     if (left) await pause(left);

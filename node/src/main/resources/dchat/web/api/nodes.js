@@ -98,6 +98,7 @@ export class Nodes {
   recovered() {
     this.failedAt = [];
     this.left = [];
+    this.failures = 0;
     this.wake(true);
     this.recovery = new Promise((resolve) => (this.wake = resolve));
   }
@@ -167,7 +168,8 @@ export class Nodes {
 
   /** @param {string} node */
   async hangs(node) {
-    const others = this.all.filter((other) => other !== node && !this.trusts(other));
+    // After a failover, the stream's node may be the only one left to compare with.
+    const others = this.all.filter((other) => other !== node && (this.standby.suspects.has(node) || !this.trusts(other)));
     // The stream may deliver while the probes are under way.
     return !this.trusts(node) && (await this.probes.hangs(node, others)) && !this.trusts(node);
   }

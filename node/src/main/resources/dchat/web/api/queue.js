@@ -5,8 +5,9 @@
  * @typedef {keyof typeof LIMITS} Lane
  */
 
-/** Together with the stream, these are the browser's six connections. Uploads and searches are `bulk`. */
-const LIMITS = { message: 1, normal: 2, bulk: 2 };
+/** Uploads are `bulk`. They and searches take long anyway, so they never count as late. */
+const LIMITS = { message: 1, normal: 2, bulk: 2, search: 1 };
+const isSlow = (/** @type {Lane} */ lane) => lane === 'bulk' || lane === 'search';
 
 export class Queue {
   /** @type {Set<{lane: Lane, lateAt: number}>} */ running = new Set();
@@ -27,7 +28,7 @@ export class Queue {
   run(lane, lateAfter, send) {
     return new Promise((resolve) => {
       const start = () => {
-        const request = { lane, lateAt: lane === 'bulk' ? Infinity : Date.now() + lateAfter };
+        const request = { lane, lateAt: isSlow(lane) ? Infinity : Date.now() + lateAfter };
         this.running.add(request);
         const end = () => {
           this.running.delete(request);
@@ -41,9 +42,15 @@ export class Queue {
     });
   }
 
+  /** Lets the waiting requests notice that the page has left this node. */
+  release() {
+    for (const next of this.waiting) next.start();
+    this.waiting.clear();
+  }
+
   advance() {
     for (const next of this.waiting) {
-      if (this.isFull(next.lane) && (next.lane === 'bulk' || this.wasLate || this.isLate())) continue;
+      if (this.isFull(next.lane) && (isSlow(next.lane) || this.wasLate || this.isLate())) continue;
       this.waiting.delete(next);
       next.start();
     }

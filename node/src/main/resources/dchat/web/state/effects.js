@@ -113,7 +113,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     },
 
     async search({ text, before }) {
-      const answer = await get(api.search(text, before), { lane: 'bulk' });
+      const answer = await get(api.search(text, before), { lane: 'search' });
       if (answer === OBSOLETE) return;
       const withMatches = (message, i) => ({ ...message, matches: { ...answer.data.matches?.[i], searched: message.text } });
       const found = answer.ok ? inLines(answer.data.messages.map(withMatches)) : [];
