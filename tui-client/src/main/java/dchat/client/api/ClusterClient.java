@@ -311,7 +311,7 @@ public final class ClusterClient implements AutoCloseable {
   /** Sends a request that changes nothing to the first node that answers. */
   public Outcome<Reply> askAnyNode(Request request) {
     try {
-      return new Delivery(this, request, Duration.ZERO, progress -> {}).toAnyNode();
+      return new Delivery(this, request, Home.TIMEOUT, progress -> {}).toAnyNode();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Outcome.Unavailable<>("interrupted");
@@ -455,13 +455,6 @@ public final class ClusterClient implements AutoCloseable {
   /** Returns what a record means, or empty if this client doesn't know its type. */
   public Optional<ChatEvent> event(JsonNode record) {
     return Json.event(record, session().map(Session::name).orElse(""));
-  }
-
-  /**
-   * Adds members that an earlier survey has found, for when none of the configured nodes answers.
-   */
-  public void remember(List<URI> members) {
-    addresses.learn(members);
   }
 
   /** Returns every known node, the configured ones first. */

@@ -127,8 +127,13 @@ public final class JdkStubs {
     Collections.shuffle(list, CLUSTER.get().random);
   }
 
-  /** Resolves {@code node0.test} to one node, and any other name to all. */
+  /** Resolves {@code node0.test} to one node, and {@code chat.test} to all. */
   public static InetAddress[] getAllByName(String host) throws UnknownHostException {
+    if (host.startsWith("balancer") || host.startsWith("private")) {
+      return new InetAddress[] {
+        address(host.startsWith("private") ? VirtualCluster.NOWHERE : VirtualCluster.BALANCER)
+      };
+    }
     return host.startsWith("node")
         ? new InetAddress[] {address(host.charAt(4) - '0')}
         : new InetAddress[] {address(0), address(1), address(2)};

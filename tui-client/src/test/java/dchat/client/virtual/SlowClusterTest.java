@@ -29,9 +29,14 @@ class SlowClusterTest {
   // These include refused connections, and minutes in which all nodes fail in changing ways.
   private static final int MAX_REQUESTS_PER_MINUTE = 240;
   private static final int MAX_CONNECTIONS_PER_MINUTE = 160;
+
+  /** Only these cost a node a handshake. */
+  private static final int MAX_ACCEPTED_PER_NODE_AND_MINUTE = 60;
+
   private static final long MAX_RECOVERY_MILLIS = 30_000;
 
   private static final URI COMMON_NAME = URI.create("http://chat.test");
+  private static final URI BALANCER = URI.create("http://balancer.test");
   private static final URI FIRST_NODE = URI.create("http://node0.test");
 
   @TempDir private Path folder;
@@ -71,6 +76,12 @@ class SlowClusterTest {
     assertThat(busiestMinute(cluster.connections))
         .as("connections, seed %d", seed)
         .isLessThanOrEqualTo(MAX_CONNECTIONS_PER_MINUTE);
+    for (VirtualNode node : cluster.nodes) {
+      var accepted = cluster.accepted.stream().filter(load -> load.target().equals(node.id));
+      assertThat(busiestMinute(accepted.toList()))
+          .as("accepted by %s, seed %d", node.id, seed)
+          .isLessThanOrEqualTo(MAX_ACCEPTED_PER_NODE_AND_MINUTE);
+    }
     assertThat(recovery).as("recovery, seed %d", seed).isLessThanOrEqualTo(MAX_RECOVERY_MILLIS);
     assertThat(List.copyOf(cluster.stored)).as("order, seed %d", seed).isEqualTo(written);
   }
@@ -187,6 +198,111 @@ class SlowClusterTest {
   }
 
   @Test
+  void a_message_leaves_its_dead_connection_when_the_stream_is_back() {
+    cluster.hasPrivateUrls = true;
+    openTerminal(BALANCER);
+    cluster.nodes.forEach(node -> node.become(State.FROZEN));
+    chat(1);
+    heal(node(1));
+    heal(node(2));
+    cluster.millisUntil(this::hasMoved);
+    assertThat(cluster.millisUntil(() -> cluster.stored.containsAll(written))).isLessThan(600);
+  }
+
+  @Test
+  void a_stream_that_the_node_ends_aborts_no_request() {
+    cluster.hasPrivateUrls = true;
+    openTerminal(BALANCER);
+    node(0).delayByPath.put("/v1/search", 5_000L);
+    cluster.client.type("/search fish\n");
+    cluster.time.pass(1_000);
+    node(0).become(State.FLAPPING);
+    heal(node(0));
+    cluster.time.pass(5_000);
+    assertThat(requests("/v1/events")).hasSize(1);
+    assertThat(cluster.connections)
+        .filteredOn(load -> load.target().equals(cluster.nowhere.id))
+        .hasSize(3);
+    assertThat(requests("/v1/search")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DEAD, 1000", "FROZEN, 3000"})
+  void a_late_message_is_repeated_through_the_balancer(State privateUrls, long toStore) {
+    cluster.hasPrivateUrls = true;
+    cluster.nowhere.state = privateUrls;
+    openTerminal(BALANCER, 1_000);
+    node(0).delayByPath.put("/chat", 15_000L);
+    cluster.time.after(100, node(0).delayByPath::clear);
+    assertThat(millisToStore("hello")).isLessThan(toStore);
+  }
+
+  @Test
+  void late_messages_to_two_rooms_both_use_the_standby() {
+    openTerminal(FIRST_NODE);
+    node(0).delayByPath.put("/chat", 15_000L);
+    cluster.client.type("one\n/join ops\ntwo\n");
+    assertThat(cluster.millisUntil(() -> cluster.stored.size() == 2)).isLessThan(1_000);
+  }
+
+  @Test
+  void one_needless_copy_does_not_delay_the_next() {
+    openTerminal(FIRST_NODE);
+    cluster.nodes.forEach(node -> node.delayMillis = 800);
+    millisToStore("one");
+    cluster.nodes.forEach(this::heal);
+    cluster.time.pass(1_000);
+    node(0).delayByPath.put("/chat", 15_000L);
+    assertThat(millisToStore("two")).isLessThan(1_000);
+  }
+
+  @Test
+  void a_timeout_at_one_node_does_not_lengthen_the_wait_at_another() {
+    openTerminal(FIRST_NODE);
+    cluster.nodes.forEach(node -> node.become(node == node(0) ? State.DEAD : State.FROZEN));
+    cluster.time.after(1_000, () -> heal(node(0)));
+    assertThat(cluster.millisUntil(() -> !requests("node0 /v1/events").isEmpty()))
+        .isLessThan(4_500);
+  }
+
+  @Test
+  void queued_requests_expire() {
+    openTerminal(FIRST_NODE);
+    cluster.nodes.forEach(node -> node.delayByPath.put("/v1/search", 15_000L));
+    cluster.client.type("/search fish\n\033".repeat(10));
+    // A read is tried twice: with a minimum index, and without.
+    cluster.time.pass(50_000);
+    resetCounts();
+    cluster.time.pass(60_000);
+    assertThat(requests("node0 /v1/search")).isEmpty();
+  }
+
+  @Test
+  void an_address_that_refuses_is_replaced_after_a_long_outage_too() {
+    for (int seed = 0; seed < 6; seed++) {
+      restart(seed);
+      cluster.hasPrivateUrls = true;
+      openTerminal(COMMON_NAME, 1_000);
+      cluster.nodes.forEach(node -> node.become(State.DEAD));
+      cluster.time.pass(60_000);
+      heal(node(1));
+      heal(node(2));
+      // Two of the stream's longest pauses: one before the refusal, and one after it.
+      assertThat(cluster.millisUntil(this::hasMoved)).isLessThan(16_000);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FROZEN", "CUT_OFF"})
+  void an_idle_terminal_leaves_a_failed_node_and_stays_with_the_next(State fault) {
+    openTerminal(FIRST_NODE);
+    node(0).become(fault);
+    assertThat(cluster.millisUntil(this::hasMoved)).isLessThan(3_500);
+    cluster.time.pass(30_000);
+    assertThat(requests("/v1/events")).hasSize(1);
+  }
+
+  @Test
   void slow_searches_queue_and_hold_up_no_message() {
     openTerminal(FIRST_NODE);
     cluster.nodes.forEach(node -> node.delayByPath.put("/v1/search", 15_000L));
@@ -286,6 +402,7 @@ class SlowClusterTest {
   private void resetCounts() {
     cluster.requests.clear();
     cluster.connections.clear();
+    cluster.accepted.clear();
   }
 
   /** Writes a message every ten seconds. */

@@ -19,6 +19,10 @@ public final class VirtualCluster implements AutoCloseable {
 
   static final long ELECTION_MILLIS = 500;
 
+  // Addresses, after those of the nodes.
+  static final int BALANCER = 3;
+  static final int NOWHERE = 4;
+
   private static final ClassLoader CLIENT = new RedirectingLoader();
 
   /** The client, whose own types belong to another class loader. */
@@ -43,15 +47,21 @@ public final class VirtualCluster implements AutoCloseable {
       IntStream.range(0, 3).mapToObj(i -> new VirtualNode(this, i)).toList();
   final List<Load> requests = new ArrayList<>();
   final List<Load> connections = new ArrayList<>();
+  final List<Load> accepted = new ArrayList<>();
   final Set<String> stored = new LinkedHashSet<>();
   final Client client;
   Optional<VirtualNode> leader = Optional.of(nodes.getFirst());
   long spreadMillis;
+  boolean hasPrivateUrls;
+
+  /** Where private URLs lead. It is dead or frozen. */
+  final VirtualNode nowhere = new VirtualNode(this, NOWHERE);
 
   private final List<Thread> threads = new ArrayList<>();
 
   VirtualCluster(long seed) {
     random = Random.from(new SplittableRandom(seed));
+    nowhere.state = VirtualNode.State.DEAD;
     JdkStubs.CLUSTER.set(this);
     try {
       client =
@@ -64,6 +74,19 @@ public final class VirtualCluster implements AutoCloseable {
 
   void start(Runnable program) {
     threads.add(time.start(program));
+  }
+
+  /** Returns the node that gets a new connection. The balancer prefers the first healthy one. */
+  VirtualNode nodeAt(int address) {
+    return switch (address) {
+      case BALANCER ->
+          nodes.stream()
+              .filter(node -> node.votes() && node.accepts())
+              .findFirst()
+              .orElse(nodes.getFirst());
+      case NOWHERE -> nowhere;
+      default -> nodes.get(address);
+    };
   }
 
   void record(List<Load> loads, String target) {

@@ -74,9 +74,12 @@ final class VirtualHttp extends HttpClient {
   @Override
   public <T> CompletableFuture<HttpResponse<T>> sendAsync(
       HttpRequest request, BodyHandler<T> handler) {
-    VirtualNode node = nodeAt(request.uri());
+    int address = addressOf(request.uri());
+    Optional<VirtualNode> pooled = reuse(request.uri().getHost(), address);
+    VirtualNode node = pooled.orElseGet(() -> cluster.nodeAt(address));
     var result = new CompletableFuture<HttpResponse<T>>();
-    CompletableFuture<Void> connected = connect(request.uri().getHost(), node, result);
+    CompletableFuture<Void> connected =
+        pooled.isPresent() ? CompletableFuture.completedFuture(null) : connect(node, result);
     Runnable expire =
         () ->
             result.completeExceptionally(
@@ -96,33 +99,35 @@ final class VirtualHttp extends HttpClient {
     return result;
   }
 
-  private VirtualNode nodeAt(URI url) {
+  private int addressOf(URI url) {
     try {
       var address =
           routes.select(url).getFirst().address() instanceof InetSocketAddress chosen
               ? chosen.getAddress()
               : JdkStubs.getByName(url.getHost());
-      return cluster.nodes.get(address.getAddress()[3]);
+      return address.getAddress()[3];
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private CompletableFuture<Void> connect(
-      String host, VirtualNode node, CompletableFuture<?> exchange) {
+  private Optional<VirtualNode> reuse(String host, int address) {
     pool.removeIf(idle -> idle.life != idle.node.life || time.millis() - idle.since > 30_000);
-    var reusable =
-        pool.reversed().stream()
-            .filter(idle -> idle.node == node && idle.host.equals(host))
-            .findFirst();
-    if (reusable.filter(pool::remove).isPresent()) {
-      return CompletableFuture.completedFuture(null);
-    }
+    return pool.reversed().stream()
+        .filter(idle -> idle.host.equals(host))
+        .filter(idle -> address == VirtualCluster.BALANCER || idle.node == cluster.nodeAt(address))
+        .findFirst()
+        .filter(pool::remove)
+        .map(Idle::node);
+  }
+
+  private CompletableFuture<Void> connect(VirtualNode node, CompletableFuture<?> exchange) {
     cluster.record(cluster.connections, node.id);
     var connected = new CompletableFuture<Void>();
-    if (node.state == VirtualNode.State.DEAD || node.state == VirtualNode.State.DRAINING) {
+    if (!node.accepts()) {
       time.after(1, () -> exchange.completeExceptionally(new ConnectException()));
     } else {
+      cluster.accepted.add(cluster.connections.getLast());
       node.later(node.handshakeMillis, exchange, () -> connected.complete(null));
     }
     return connected;

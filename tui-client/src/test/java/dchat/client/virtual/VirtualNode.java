@@ -65,7 +65,11 @@ final class VirtualNode {
   }
 
   String url() {
-    return "http://" + id + ".test";
+    return (cluster.hasPrivateUrls ? "http://private-" : "http://") + id + ".test";
+  }
+
+  boolean accepts() {
+    return state != State.DEAD && state != State.DRAINING;
   }
 
   boolean votes() {

@@ -11,6 +11,7 @@ import dchat.client.api.transport.Json;
 import dchat.client.api.transport.LongAnswer;
 import dchat.client.api.transport.Routes;
 import dchat.client.api.transport.StreamBody;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -24,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,8 +94,8 @@ public final class EventStream implements AutoCloseable {
   /** How long to let the current node's other clients go first if it fails. */
   private Duration turn = Duration.ZERO;
 
-  /** Doubles with each timeout, because a new attempt starts at the end of a busy node's queue. */
-  private int timeoutFactor = 1;
+  /** A timeout doubles its node's factor, because a new attempt starts at the end of the queue. */
+  private final Map<URI, Integer> timeoutFactors = new HashMap<>();
 
   /** When each node's {@code Retry-After} ends. */
   private final Map<URI, Long> retryAtNanos = new ConcurrentHashMap<>();
@@ -187,7 +189,7 @@ public final class EventStream implements AutoCloseable {
         }
         cluster.home().ifPresent(Home::streamEnded);
         if (wasStable()) {
-          timeoutFactor = 1;
+          timeoutFactors.clear();
           briefStreams = 0;
           backoff.reset();
           failures.clear();
@@ -231,7 +233,9 @@ public final class EventStream implements AutoCloseable {
    */
   private void awaitTurn(URI next) throws InterruptedException {
     if (turn.isPositive() && !addresses.isConnected(next)) {
-      timeoutFactor = Math.max(timeoutFactor, MAX_TIMEOUT_FACTOR / 2);
+      addresses
+          .all()
+          .forEach(node -> timeoutFactors.merge(node, MAX_TIMEOUT_FACTOR / 2, Math::max));
       wakeUps.tryAcquire(turn.toMillis(), TimeUnit.MILLISECONDS);
       turn = Duration.ZERO;
     }
@@ -296,12 +300,22 @@ public final class EventStream implements AutoCloseable {
       }
     } catch (IOException e) {
       if (e instanceof HttpTimeoutException) {
-        timeoutFactor = Math.min(2 * timeoutFactor, MAX_TIMEOUT_FACTOR);
+        timeoutFactors.put(node, Math.min(2 * timeoutFactor(node), MAX_TIMEOUT_FACTOR));
+      }
+      if (liveSince.isPresent() && !(e instanceof EOFException || startsOver || changesScope)) {
+        cluster.home().ifPresent(Home::streamBroke);
+      }
+      if (cluster.home().filter(Home::hasReachedStandby).isEmpty()) {
+        cluster.routes().failed(node, e);
       }
       return decoder.position().isEmpty() ? Failures.describe(e) : Failures.afterAnswers(e);
     } finally {
       open.set(Optional.empty());
     }
+  }
+
+  private int timeoutFactor(URI node) {
+    return timeoutFactors.getOrDefault(node, 1);
   }
 
   /** A node's answer to the request for a stream. */
@@ -341,7 +355,7 @@ public final class EventStream implements AutoCloseable {
         cluster.http(),
         request.build(),
         EventStream::opening,
-        settings.patience().multipliedBy(timeoutFactor));
+        settings.patience().multipliedBy(timeoutFactor(node)));
   }
 
   /**
@@ -349,7 +363,7 @@ public final class EventStream implements AutoCloseable {
    * there.
    */
   private void identify(URI node) throws IOException, InterruptedException {
-    Duration timeout = cluster.settings().attemptTimeout().multipliedBy(timeoutFactor);
+    Duration timeout = cluster.settings().attemptTimeout().multipliedBy(timeoutFactor(node));
     Optional<String> id = cluster.chats().ask(node, timeout);
     cluster.expect(id);
     if (!cluster.chat().equals(id)) {

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -241,6 +242,8 @@ public final class Delivery {
     boolean isHome = homeNode().equals(Optional.of(node));
     var lane = new Lane(Addresses.origin(node), request.is(Request.Trait.MESSAGE));
     CompletableFuture<Answer> answer = enqueue(lane, chat, isHome ? Home.TIMEOUT : timeout);
+    long limit = longer(left(), timeout).plus(LAST_CHANCE).toMillis();
+    answer.completeOnTimeout(new Answer.Unknown("no answer in time"), limit, TimeUnit.MILLISECONDS);
     Optional<Thread> hedge =
         Optional.of(node)
             .filter(any -> isHome && lane.isForMessages())
@@ -277,19 +280,24 @@ public final class Delivery {
   private void hedge(URI late, Optional<String> chat, CompletableFuture<Answer> first) {
     try {
       Thread.sleep(RequestQueue.LATE);
-      URI standby = home.get().standbyFor(late);
-      if (!home.get().hedges.tryNow()) {
-        return;
+      while (!home.get().hedges.tryNow()) {
+        Thread.sleep(settings.firstPause());
       }
+      URI standby = home.get().standbyFor(late);
       mayHaveHappened = true;
       for (int i = 0; i < MAX_HEDGE_ATTEMPTS; i++) {
-        Answer second =
-            await(enqueue(new Lane(standby, !standby.equals(late)), chat, Home.TIMEOUT));
+        boolean isOther = !standby.equals(late);
+        Duration timeout =
+            isOther && !addresses.isConnected(standby) ? patience(standby) : Home.TIMEOUT;
+        Answer second = await(enqueue(new Lane(standby, isOther), chat, timeout));
         if (second instanceof Answer.Certain(Outcome.Done<Reply> done)) {
           home.get().hedges.reset();
           first.complete(second);
         }
-        if (!(second instanceof Answer.Electing || second instanceof Answer.Unknown)) {
+        if (isOther && second instanceof Answer.NotThere) {
+          // Behind a load balancer, the members' own URLs may be unreachable.
+          standby = late;
+        } else if (!(second instanceof Answer.Electing || second instanceof Answer.Unknown)) {
           return;
         }
         Thread.sleep(backoff.next());
@@ -321,19 +329,27 @@ public final class Delivery {
       timeouts.merge(Addresses.origin(node), 1, Integer::sum);
       return new Answer.Unknown("no answer in " + timeout.toMillis() + " ms");
     } catch (ConnectException | NoRouteToHostException e) {
-      // Even if the stream works, because a stopping node refuses new connections.
-      cluster.routes().doubt(node);
-      cluster.chats().forget(node);
+      failed(node, e);
       return new Answer.NotThere(Failures.describe(e));
     } catch (SSLException e) {
       return Failures.cameBeforeRequest(e)
           ? new Answer.NotThere(Failures.describe(e))
           : new Answer.Unknown("connection lost");
     } catch (IOException e) {
-      cluster.chats().forget(node);
+      failed(node, e);
       return Failures.isFromRelay(e)
           ? new Answer.NotThere(Failures.describe(e))
           : new Answer.Unknown("connection lost");
+    }
+  }
+
+  private void failed(URI node, IOException e) {
+    cluster.chats().forget(node);
+    // A stopping node refuses connections while its stream works.
+    if (home.filter(Home::hasReachedStandby).isEmpty()) {
+      cluster.routes().failed(node, e);
+    } else if (Routes.isRefusal(e)) {
+      cluster.routes().doubt(node);
     }
   }
 

@@ -24,7 +24,7 @@ public final class Home {
   final RequestQueue queue = new RequestQueue();
 
   /** Makes second copies of messages rare while they don't help. */
-  final Backoff hedges = new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(1));
+  final Backoff hedges = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
   private final Addresses addresses;
 
@@ -35,7 +35,9 @@ public final class Home {
   private volatile Optional<URI> standby = Optional.empty();
   private volatile boolean isChecking;
   private volatile int misses;
+  private volatile boolean hasReachedStandby;
   private volatile boolean isOpen;
+  private volatile boolean isBroken;
   private volatile boolean hasLeader;
   private volatile boolean keepsFailing;
 
@@ -44,12 +46,18 @@ public final class Home {
   }
 
   public void streamOpened(Routes.Place next) {
-    Optional<Routes.Place> left = place.filter(last -> !last.equals(next));
+    Optional<Routes.Place> left = place.filter(last -> isBroken || !last.equals(next));
     place = Optional.of(next);
     isOpen = true;
+    isBroken = false;
     failingSinceNanos.clear();
     keepsFailing = false;
     left.ifPresent(last -> queue.abort(last.node()));
+  }
+
+  /** Pending requests may be on dead connections too, even if the same URL works again. */
+  public void streamBroke() {
+    isBroken = true;
   }
 
   public void streamEnded() {
@@ -101,10 +109,16 @@ public final class Home {
           .thenAccept(
               answer -> {
                 misses = answer.best().isPresent() ? 0 : misses + 1;
+                hasReachedStandby |= misses == 0;
                 standby = Optional.of(misses == 0 ? next : others.get((at + 1) % others.size()));
                 isChecking = false;
               });
     }
+  }
+
+  /** Returns whether a member's own URL has worked, so that the common name isn't the only way. */
+  public boolean hasReachedStandby() {
+    return hasReachedStandby;
   }
 
   /** Returns whether to skip requests that nobody waits for. */

@@ -7,8 +7,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.Socket;
@@ -51,6 +53,7 @@ public final class Routes extends ProxySelector implements AutoCloseable {
 
   // Each probe costs a handshake, which would delay a busy node or an election further.
   private final Backoff choices = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(20));
+  private final Backoff refusals = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
   private final Backoff races = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(40));
 
   /** Creates the routes to the configured nodes. Looks nothing up yet. */
@@ -118,8 +121,28 @@ public final class Routes extends ProxySelector implements AutoCloseable {
 
   /** Chooses the address of a node again, in the background. */
   public void doubt(URI url) {
+    chooseAgain(url, choices);
+  }
+
+  /** Chooses again soon if the connection was refused, because that server is dead or stopping. */
+  public void failed(URI url, IOException e) {
+    if (isRefusal(e)) {
+      chooseAgain(url, refusals);
+    }
+  }
+
+  static boolean isRefusal(IOException e) {
+    return e instanceof ConnectException
+        || e instanceof NoRouteToHostException
+        || Failures.isFromRelay(e);
+  }
+
+  private void chooseAgain(URI url, Backoff pauses) {
     URI node = Addresses.origin(url);
-    if (chosen.containsKey(node) && choices.tryNow() && choosing.add(node)) {
+    if (chosen.containsKey(node) && pauses.tryNow() && choosing.add(node)) {
+      if (pauses != choices) {
+        choices.postpone(Duration.ZERO);
+      }
       Thread.startVirtualThread(
           () -> {
             choose(node);
