@@ -193,7 +193,7 @@ class NodeSettingsTest {
             + " 127.0.0.1:10000",
         "dchat.node.peers = 'n1=127.0.0.1:10000' | but that is the address of this node, node0",
         "dchat.node.log-format = xml | must be text or json",
-        "dchat.node { drain-for = 10 s } | stop-within must be longer",
+        "dchat.node { drain-for = 18 s } | stop-within must be longer",
         "dchat.node.tls-reload-every = 0 | dchat.node.tls-reload-every must be positive",
         "dchat.node.join = '127.0.0.1:9000' | dchat.node.join contains only this node itself",
         "dchat.node.join = 'ftp://a:1' | 'ftp://a:1' isn't the URL of a node",
