@@ -89,7 +89,8 @@ class MonitoringTest {
     String document = Manifests.text(Path.of("docs", "operate", "monitoring.md"));
     String section = document.substring(document.indexOf("\n## Metrics"));
     Set<String> described =
-        Pattern.compile("`((?:raft|http|ready|verification|warnings|file)[a-z_]*)(?:\\{[a-z,]+})?`")
+        Pattern.compile(
+                "`((?:raft|http|ready|overloaded|verification|warnings|file)[a-z_]*)(?:\\{[a-z,]+})?`")
             .matcher(section)
             .results()
             .map(found -> "dchat_" + found.group(1))
