@@ -207,7 +207,10 @@ public final class HealthWatch {
 
   private String trouble(RaftStatus status) {
     String slow = "";
-    if (status.role() == RaftStatus.Role.RECOVERING) {
+    if (services.jobs().isStopping()) {
+      // It may still vote for minutes, but stopping another node now isn't safe.
+      slow = "it is stopping.";
+    } else if (status.role() == RaftStatus.Role.RECOVERING) {
       slow = "it is reading its journal.";
     } else if (status.isCatchingUp()) {
       slow = "it is catching up.";

@@ -62,6 +62,11 @@ public final class Jobs {
         first, pause, guarded, ExecutionContext.fromExecutor(executor));
   }
 
+  /** Returns whether the node's shutdown has begun. */
+  public boolean isStopping() {
+    return stopping.getAsBoolean();
+  }
+
   /** Records a failure. A job calls this for asynchronous work that outlives its run. */
   public synchronized void failed(String name, Throwable failure) {
     LOG.debug("background job '{}' failed", name, failure);

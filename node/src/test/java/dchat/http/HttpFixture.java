@@ -111,6 +111,7 @@ public final class HttpFixture implements AutoCloseable {
   final AtomicReference<CompletionStage<Verdict>> verdict =
       new AtomicReference<>(CompletableFuture.completedFuture(Verdict.VERIFIED));
 
+  volatile boolean isStopping;
   volatile boolean diskIsAlmostFull;
   final AtomicReference<Optional<String>> diskFailure = new AtomicReference<>(Optional.empty());
 
@@ -223,7 +224,7 @@ public final class HttpFixture implements AutoCloseable {
             new Jobs(
                 kit.system().scheduler(),
                 () -> TimeUnit.MILLISECONDS.toNanos(nowMillis),
-                () -> false),
+                () -> isStopping),
             new Overload(),
             Optional::empty,
             clock);

@@ -15,6 +15,18 @@ import org.junit.jupiter.api.Test;
 @Tag("gate")
 class WarningsTest extends HttpTest {
   @Test
+  void health_does_not_count_on_a_stopping_node() throws Exception {
+    start().isStopping = true;
+    Await.until(
+        "health reports it",
+        Duration.ofSeconds(30),
+        () -> {
+          node.watch.look();
+          return node.watch.health().toString().contains("it is stopping");
+        });
+  }
+
+  @Test
   void an_overloaded_node_gives_advice_and_passes_its_probes() throws Exception {
     start();
     Await.until(
