@@ -87,6 +87,10 @@ final class Wire {
       whole = unwrap(engine.get(), buffer, text);
     }
     keep(buffer);
+    if (engine.get().isInboundDone()) {
+      // A node sends no FIN after TLS's last record, so a selector wouldn't report the end.
+      channel.shutdownInput();
+    }
     return text.toString();
   }
 
