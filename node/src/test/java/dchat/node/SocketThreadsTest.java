@@ -58,8 +58,8 @@ class SocketThreadsTest {
   void a_busy_connection_lets_work_from_other_threads_take_its_turn() throws Exception {
     var served = new CompletableFuture<Integer>();
     var turns = new AtomicInteger();
-    clients
-        .dispatcher()
+    // Connections are served by the node's pool, which has one thread here.
+    node.dispatcher()
         .execute(
             new Runnable() {
               @Override
@@ -68,7 +68,7 @@ class SocketThreadsTest {
                   busy.acquireUninterruptibly();
                 }
                 if (turns.get() < 1_000) {
-                  clients.dispatcher().execute(this);
+                  node.dispatcher().execute(this);
                 }
               }
             });
