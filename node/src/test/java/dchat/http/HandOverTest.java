@@ -43,6 +43,15 @@ class HandOverTest extends HttpTest {
         crowd.getLast().nextCluster();
       }
       assertThat(node.server.handOver(Duration.ofMillis(200))).succeedsWithin(TIMEOUT);
+      EventReader reader = crowd.getLast();
+      EventReader.Event last = reader.nextCluster();
+      for (var event = reader.next(); event.isPresent(); event = reader.next()) {
+        last = event.get();
+      }
+      assertThat(last.data().fieldNames())
+          .toIterable()
+          .contains("leader")
+          .doesNotContain("reconnectSpreadMillis");
       assertThatThrownBy(this::connect).isInstanceOf(ConnectException.class);
       for (String path : List.of("/v1/rooms", "/v1/events")) {
         String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n";

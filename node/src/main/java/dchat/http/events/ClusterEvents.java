@@ -59,6 +59,9 @@ public final class ClusterEvents {
   interface Listener {
     void onClusterEvent(ByteString frame);
 
+    /** The stream must send this last event, and end. */
+    void onHandOver(ByteString frame);
+
     /** The stream must end, because the server is stopping or this node was removed. */
     void onClose();
   }
@@ -84,17 +87,16 @@ public final class ClusterEvents {
 
   /** Returns the current state as an event. */
   ByteString frame() {
+    return frame(spread.millis(listening()));
+  }
+
+  private ByteString frame(long spreadMillis) {
     return EventFrames.cluster(
         status.get(),
         chat.get().clusterId(),
         atRisk.getAsBoolean(),
         publicUrls.get(),
-        spreadMillis());
-  }
-
-  /** During a hand-over, this node sets the pace, so a client has no reason to wait. */
-  private long spreadMillis() {
-    return handingOver ? 0 : spread.millis(listening());
+        spreadMillis);
   }
 
   void add(Listener listener) {
@@ -157,7 +159,8 @@ public final class ClusterEvents {
       sentAtNanos = System.nanoTime();
       if (!listeners.isEmpty()) {
         ByteString frame =
-            EventFrames.cluster(now, clusterId, state.isAtRisk(), publicUrls.get(), spreadMillis());
+            EventFrames.cluster(
+                now, clusterId, state.isAtRisk(), publicUrls.get(), spread.millis(listening()));
         listeners.forEach(listener -> listener.onClusterEvent(frame));
       }
     }
@@ -171,15 +174,16 @@ public final class ClusterEvents {
   public CompletableFuture<Done> closeGradually(Duration within) {
     handingOver = true;
     List<Listener> open = List.copyOf(listeners);
-    ByteString frame = frame();
+    long needed = spread.millis(open.size());
+    // At this pace, a client needn't wait. It learns that last, because the node may stop sooner.
+    long spreadMillis = within.toMillis() >= needed ? 0 : needed;
     for (int i = 0; i < open.size(); i++) {
       Listener listener = open.get(i);
-      listener.onClusterEvent(frame);
       system
           .scheduler()
           .scheduleOnce(
               within.multipliedBy(i + 1).dividedBy(open.size()),
-              listener::onClose,
+              () -> listener.onHandOver(frame(spreadMillis)),
               system.executionContext());
     }
     return ended

@@ -118,6 +118,8 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
 
   private record Failed(Throwable cause) implements Message {}
 
+  private record HandedOver(ByteString frame) implements Message {}
+
   private record Closed() implements Message {}
 
   private final class Logic extends GraphStageLogic implements ClusterEvents.Listener {
@@ -131,6 +133,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
 
     private Optional<ByteString> frames = Optional.empty();
     private Optional<ByteString> clusterFrame = Optional.empty();
+    private Optional<ByteString> lastFrame = Optional.empty();
 
     /** Only the latest notice is kept. */
     private Optional<ByteString> typingFrame = Optional.empty();
@@ -178,6 +181,11 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     }
 
     @Override
+    public void onHandOver(ByteString frame) {
+      callback.invoke(new HandedOver(frame));
+    }
+
+    @Override
     public void onClose() {
       callback.invoke(new Closed());
     }
@@ -189,7 +197,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     }
 
     private void on(Message message) {
-      if (!(message instanceof ClusterChanged || message instanceof TypingChanged)) {
+      if (message instanceof Answer || message instanceof SnapshotTaken) {
         // Drop the completed future, because it would keep the answer in memory.
         withdraw = () -> {};
       }
@@ -218,6 +226,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
           LOG.warn("Event stream closed: {}", cause.toString());
           completeStage();
         }
+        case HandedOver(ByteString frame) -> lastFrame = Optional.of(frame);
         case Closed() -> completeStage();
       }
       endIfSessionEnded();
@@ -257,6 +266,9 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
         if (ending) {
           completeStage();
         }
+      } else if (cursor.isPresent() && lastFrame.isPresent()) {
+        push(out, lastFrame.get());
+        completeStage();
       } else if (cursor.isPresent() && clusterFrame.isPresent()) {
         push(out, heldNotices.take().concat(withPosition(clusterFrame.get())));
         clusterFrame = Optional.empty();

@@ -17,6 +17,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterEventsTest {
   private static final Member NODE = Member.voter(new NodeId("node0"), "127.0.0.1:9100");
@@ -57,6 +59,12 @@ class ClusterEventsTest {
     }
 
     @Override
+    public void onHandOver(ByteString frame) {
+      last = frame;
+      onClose();
+    }
+
+    @Override
     public void onClose() {
       lastFrames.add(last.utf8String());
       events.remove(this);
@@ -66,6 +74,20 @@ class ClusterEventsTest {
   @AfterEach
   void stop() {
     kit.shutdownTestKit();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 180})
+  void readers_keep_their_spread_if_a_hand_over_is_too_quick_or_cut_short(int seconds) {
+    for (int i = 0; i < 300; i++) {
+      events.add(new Reader());
+    }
+    ManualTime time = ManualTime.get(kit.system());
+    time.timePasses(Duration.ofSeconds(1));
+    events.closeGradually(Duration.ofSeconds(seconds));
+    time.timePasses(Duration.ofMillis(500));
+    events.close();
+    assertThat(lastFrames).hasSize(300).allMatch(frame -> frame.contains("reconnectSpread"));
   }
 
   @Test
