@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { COMMON, NODES } from './simulation/sockets.js';
+import { BALANCER, COMMON, NODES } from './simulation/sockets.js';
 import { openPage } from './simulation/transport.js';
 
 /** Runs a scenario with several seeds. All times are virtual. */
@@ -172,6 +172,54 @@ scenario('a page that has used its standby waits for its turn', { spread: 4000 }
   net.set(NODES.indexOf(nodes.current), { down: true });
   assert.equal((await during(499)).streams.length, 0);
   assert.equal((await during(4100)).streams.length, 1);
+});
+
+const CROWDED = { spread: 8000, age: 1000 };
+
+/** Lets the stream run for a while without a standby, and then breaks the page's connections. */
+async function disconnect({ net, nodes }, fault) {
+  nodes.standby.dueAt = Infinity;
+  await net.run(10_000);
+  net.set(0, { down: true });
+  net.set(0, fault);
+  return net.now;
+}
+
+scenario('a page whose own connection broke waits for no crowd', CROWDED, async (page) => {
+  const began = await disconnect(page, {});
+  atMost(await page.net.run(60_000, () => page.isLiveSince(began)), 100);
+  assert.equal(page.nodes.current, NODES[0]);
+});
+
+for (const fault of [{ down: true }, { frozen: true }, { leader: null }, { streamStatus: 503 }]) {
+  scenario(`asking the lost node doesn't change a page's turn: ${JSON.stringify(fault)}`, CROWDED, async (page) => {
+    const began = await disconnect(page, fault);
+    const { requests } = await page.during(499);
+    assert.deepEqual(new Set(requests.map(({ node }) => node)), new Set(['n0']));
+    atMost(await page.net.run(60_000, () => page.isLiveSince(began)), 8100);
+  });
+}
+
+scenario('a crowd does not ask a shared address before its turn', { ...CROWDED, origin: COMMON }, async (page) => {
+  await disconnect(page, {});
+  assert.deepEqual((await page.during(499)).requests, []);
+});
+
+scenario('behind a balancer, a hand-over is no outage', { ...CROWDED, origin: BALANCER }, async (page) => {
+  const { net, nodes, connection } = page;
+  for (const node of NODES) nodes.forbid(node);
+  for (let i = 0; i < 4; i++) nodes.ask('GET', '/v1/saved');
+  await net.run(10_000);
+  const { dispatch } = connection;
+  const types = [];
+  connection.dispatch = (message) => types.push(message.type) && dispatch(message);
+  net.spread = 0;
+  net.set(0, { stopping: true, retryAfter: 0 });
+  await net.run(1);
+  const began = net.now;
+  [...net.sockets].find(({ announce }) => announce).close();
+  atMost(await net.run(60_000, () => page.isLiveSince(began)), 200);
+  assert.ok(!types.includes('cut'));
 });
 
 scenario('a leader that was replaced is no standby', {}, async ({ net, nodes }) => {

@@ -6,7 +6,7 @@ const NAME = 'https://chat.example.org';
 const OWN = 'https://10.0.0.10:9000';
 
 /** The browser reports a forbidden request only after it has failed. */
-async function look({ movedAway = false, forbidden = false, refusals = Infinity, members = [NAME, OWN] }) {
+async function look({ movedAway = false, forbidden = false, refusals = Infinity, members = [NAME, OWN], link = {} }) {
   let refused = 0;
   let report = (event) => event;
   globalThis.document = { addEventListener: (type, listener) => (report = listener) };
@@ -24,7 +24,7 @@ async function look({ movedAway = false, forbidden = false, refusals = Infinity,
   const changes = [];
   const reach = new Reach({
     nodes,
-    model: () => ({ hidden: [] }),
+    model: () => ({ hidden: [], link }),
     dispatch: ({ change }) => changes.push({ hidden: change.hidden }),
     wait: async () => {},
   });
@@ -36,6 +36,10 @@ async function look({ movedAway = false, forbidden = false, refusals = Infinity,
 
 test('a node that this browser does not trust is reported', async () => {
   assert.deepEqual(await look({}), [{ hidden: [OWN] }]);
+});
+
+test('a stopping node refuses connections, which says nothing about this browser', async () => {
+  assert.deepEqual(await look({ link: { atRisk: true } }), []);
 });
 
 test('with one name for the chat, the own addresses of the nodes are not missed', async () => {

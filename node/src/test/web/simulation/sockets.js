@@ -6,6 +6,8 @@ import { Network, settle } from './network.js';
 export const NODES = ['n0', 'n1', 'n2'].map((id) => `https://${id}.chat.test`);
 /** Leads to the first node. */
 export const COMMON = 'https://chat.test';
+/** Leads each new connection to the first node that isn't stopping. */
+export const BALANCER = 'https://balancer.test';
 
 const HEALTHY = { handshake: 20, delay: 10, heartbeat: 2000, leader: 'n2' };
 const IDLE_TIMEOUT = 60_000;
@@ -74,6 +76,7 @@ export class Sockets extends Network {
         const response = this.respond(node, { method, path, body, isStream });
         if (isStream && response.ok) return resolve({ ...response, body: this.events(socket) });
         signal.removeEventListener('abort', socket.close);
+        if (isStream && node.state.stopping) this.sockets.delete(socket);
         socket.idleSince = this.now;
         this.release();
         resolve(response);
@@ -84,7 +87,8 @@ export class Sockets extends Network {
   }
 
   connect(origin) {
-    const socket = { origin, node: this.nodes[Math.max(0, NODES.indexOf(origin))] };
+    const balanced = origin === BALANCER && this.nodes.find(({ state }) => !state.stopping);
+    const socket = { origin, node: balanced || this.nodes[Math.max(0, NODES.indexOf(origin))] };
     socket.close = () => {
       this.sockets.delete(socket);
       socket.fail(new TypeError('closed'));
@@ -101,11 +105,12 @@ export class Sockets extends Network {
 
   respond({ id, state }, { method, path, body, isStream }) {
     const lacksLeader = !state.leader && (path === '/ready' || !['GET', 'OPTIONS'].includes(method));
-    const status = (isStream ? state.streamStatus : state.status) ?? (lacksLeader ? 503 : 200);
+    const code = (lacksLeader && 'no-quorum') || (isStream && state.stopping && 'not-ready');
+    const status = (isStream ? state.streamStatus : state.status) ?? (code ? 503 : 200);
     const ok = status === 200;
     const text = path === '/chat' && JSON.parse(body).text;
     if (ok && text && !this.stored.has(text)) this.stored.set(text, this.now);
-    const data = ok ? { messages: [], rooms: [] } : { code: lacksLeader ? 'no-quorum' : 'overloaded' };
+    const data = ok ? { messages: [], rooms: [] } : { code: code || 'overloaded' };
     const headers = new Map(Object.entries({ 'X-DChat-Node': id, 'Retry-After': ok ? 0 : (state.retryAfter ?? 1) }));
     return { status, ok, headers, text: async () => JSON.stringify(data), json: async () => data };
   }

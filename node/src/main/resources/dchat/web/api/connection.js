@@ -34,6 +34,8 @@ const LATEST_TURN = 11_000;
 const BANNED = 15_000;
 /** Tells leaving a node from reopening a stream, even behind a load balancer. */
 const LEFT = 'left';
+/** Stands for a stopping node's refusal, which each of the browser's open connections to it gets once. */
+const STOPPING = -1;
 
 /** The position is in a header, so that the URL and its cached preflight stay valid. @param {import('../state/model.js').Model} model */
 const streamPath = (model) => `/v1/events${query(model.me?.token ? { scope: 'joined', also: visitedRooms(model).join() } : {})}`;
@@ -136,8 +138,11 @@ export class Connection {
       // A page that starts from its cache has to find out quickly whether its node is frozen.
       if (this.wasOnline) this.expectStream();
       const wait = await this.read(node).catch(() => 0);
-      if (wait === null || this.heardAt - this.openedAt >= LASTING) [retry, this.timeouts] = [new Retry(nodes), 0];
+      const hasLasted = this.heardAt - this.openedAt >= LASTING;
+      if (wait === null || hasLasted) [retry, this.timeouts] = [new Retry(nodes), 0];
       if (wait === null || (signal.aborted && signal.reason !== LEFT)) continue;
+      // Read before the move, which aborts the signal.
+      const hasBroken = hasLasted && !signal.aborted;
       nodes.moveOn(node);
       nodes.standby.suspects.add(node);
       if (nodes.current !== node) nodes.queueOf(node).release();
@@ -146,7 +151,8 @@ export class Connection {
       nodes.queueOf(nodes.current).wasLate = true;
       // Until the next attempt, there is no stream that could be silent.
       this.receivedAt = nodes.settledAt = Infinity;
-      if (this.wait && !nodes.standby.isAt(nodes.current)) await this.awaitTurn();
+      if (this.wait && !nodes.standby.isAt(nodes.current)) await this.awaitTurn(hasBroken ? node : '');
+      if (wait === STOPPING && retry.excuse()) continue;
       const millis = retry.failed({ status: 0, data: null, wait, node });
       const isOutage = retry.failures >= Math.max(2, nodes.all.length);
       if (isOutage) this.dispatch({ type: 'cut' });
@@ -162,18 +168,29 @@ export class Connection {
     Object.assign(stream, { node: current, trustedUntil: isReachable ? Infinity : 0 });
   }
 
-  /** All clients of a node lose it at the same moment. Messages are sent without this pause. */
-  async awaitTurn() {
+  /**
+   * All clients of a node lose it at the same moment. Messages are sent without this pause. If that node is still ready, only
+   * this page's connection broke, and it returns at once.
+   *
+   * @param {string} lost the node, unless the page has left it on purpose
+   */
+  async awaitTurn(lost) {
     const now = Date.now();
-    const { phase, since, stale } = this.model().link;
+    const { phase, since, stale, urls } = this.model().link;
     // A page that leaves a node without a leader has waited already.
     const turn = Math.min((phase === 'electing' || stale ? since : now) + this.wait, this.heardAt + LATEST_TURN);
     const left = Math.max(0, turn - now);
-    this.wait = 0;
-    if (left) await pause(left);
+    // A shared address would lead the whole crowd to the survivors.
+    const isOwnAddress = new Set(urls).size > 1 && urls.some((url) => new URL(url).origin === lost);
+    const ready = left && (await Promise.any([pause(left), ...(isOwnAddress ? [this.nodes.ifReady(lost)] : [])]));
+    if (ready !== lost) this.wait = 0;
+    else {
+      this.nodes.current = lost;
+      this.nodes.standby.suspects.delete(lost);
+    }
   }
 
-  /** @param {string} node @returns {Promise<number | null>} how long to avoid the node, or null if it has only refused this reader */
+  /** @param {string} node @returns {Promise<number | null>} how long to avoid the node, STOPPING, or null if it has only refused this reader */
   async read(node) {
     const { me, cursor } = this.model();
     const token = me?.token;
@@ -195,6 +212,7 @@ export class Connection {
     }
     if (!response.ok) {
       const problem = await response.json().catch(() => null);
+      if (problem?.code === 'not-ready' && !retryAfter(response)) return STOPPING;
       const banned = problem?.code === 'banned';
       if (response.status !== 401 && !banned) return Math.min(MAX_TIMEOUT, retryAfter(response));
       if (token === this.model().me?.token) await this.refused(problem?.detail ?? '', banned, response.headers.get('X-DChat-Cluster'));

@@ -138,14 +138,18 @@ export class Nodes {
    */
   async moveToReady(isNeeded = () => true, failures = 0) {
     const stale = this.current;
-    const answers = this.all.filter((node) => node !== stale || this.all.length === 1).map(async (node) => {
-      const { ok } = await fetch(`${node}/ready`, { signal: AbortSignal.timeout(timeoutAfter(failures, LONGEST_UNWATCHED + 4 * this.probes.latency)), cache: 'no-store' });
-      return ok ? node : Promise.reject(node);
-    });
+    const answers = this.all.filter((node) => node !== stale || this.all.length === 1).map((node) => this.ifReady(node, failures));
     const ready = await Promise.any(answers).catch(() => null);
     if (!ready || this.current !== stale || !isNeeded()) return;
     this.current = ready;
     this.onLeave();
+  }
+
+  /** Returns the node if it is ready, and rejects otherwise. @param {string} node */
+  async ifReady(node, failures = 0) {
+    const signal = AbortSignal.timeout(timeoutAfter(failures, LONGEST_UNWATCHED + 4 * this.probes.latency));
+    const { ok } = await fetch(`${node}/ready`, { signal, cache: 'no-store' });
+    return ok ? node : Promise.reject(node);
   }
 
   /**

@@ -66,6 +66,8 @@ export class Reach {
     const hidden = up.map((/** @type {any} */ member) => new URL(member.publicUrl ?? member.http).origin)
       // Meanwhile the browser has told which ones the page may not use.
       .filter((/** @type {string} */ url) => silent.includes(url) && nodes.all.includes(url));
+    // A stopping node refuses connections while it is still up, and that puts a cluster of three at risk.
+    if (hidden.length && model().link.atRisk) return;
     if (hidden.join() !== model().hidden.join()) this.dispatch({ type: 'set', change: { hidden } });
   }
 

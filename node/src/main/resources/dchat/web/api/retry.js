@@ -2,6 +2,8 @@
 /** The rule for all retries: pauses and timeouts grow until a success, and `Retry-After` is honoured. */
 
 const MAX_PAUSE = 4000;
+/** A browser's connections to one address. */
+const POOL_SIZE = 6;
 export const MAX_TIMEOUT = 30_000;
 
 /** @param {number} millis */
@@ -23,6 +25,7 @@ export const retryAfter = ({ headers }) => Number(headers.get('Retry-After')) * 
 /** Chooses the node and the time for each attempt at one request. Make a new one after a success. */
 export class Retry {
   steps = 0;
+  excused = 0;
   /** @type {Map<string, number>} */ notBefore = new Map();
 
   /** @param {import('./nodes.js').Nodes} nodes */
@@ -55,6 +58,11 @@ export class Retry {
       for (const one of status === 429 ? all : [node]) this.notBefore.set(one, Date.now() + wait);
     this.steps++;
     return ++this.failures < all.length ? 20 : backoff(this.failures - all.length - 1);
+  }
+
+  /** Returns whether to overlook a failure that says nothing about the next connection. */
+  excuse() {
+    return this.excused++ < POOL_SIZE;
   }
 
   /** Returns what is left of a node's `Retry-After`. */
