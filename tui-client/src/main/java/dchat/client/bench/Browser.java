@@ -69,17 +69,29 @@ final class Browser implements AutoCloseable {
   /** Sends a request until it succeeds or fails for good, and records the outcome. */
   Optional<Answer> measure(Kind kind, long dueNanos, String call, String body)
       throws InterruptedException {
+    // A page never gives up on a message.
+    boolean isMessage = kind == Kind.WRITE;
+    return measure(
+        kind, dueNanos, request(call, body, isMessage), isMessage ? Long.MAX_VALUE : PATIENCE);
+  }
+
+  /** Sends the request that precedes a mention. Its message fails if the run ends meanwhile. */
+  void checkAudience(String call, String body) throws InterruptedException {
+    measure(Kind.OTHER, System.nanoTime(), request(call, body, true), PATIENCE);
+  }
+
+  private Optional<Answer> measure(Kind kind, long dueNanos, Request request, long patience)
+      throws InterruptedException {
     try {
-      // A page never gives up on a message.
-      boolean isMessage = kind == Kind.WRITE;
-      Answer answer = ask(request(call, body, isMessage), isMessage ? Long.MAX_VALUE : PATIENCE);
+      Answer answer = ask(request, patience);
       measurements.done(kind, dueNanos, System.nanoTime(), 1);
       return Optional.of(answer);
     } catch (IOException e) {
       measurements.failed(kind, e.getMessage(), dueNanos, 1);
       return Optional.empty();
     } catch (InterruptedException e) {
-      measurements.failed(kind, "no outcome by the end", dueNanos, kind == Kind.WRITE ? 1 : 0);
+      measurements.failed(
+          Kind.WRITE, "no outcome by the end", dueNanos, request.isMessage() ? 1 : 0);
       throw e;
     }
   }

@@ -173,14 +173,22 @@ final class EventStreams implements AutoCloseable {
           begin(exchange.stream().get(), exchange.response());
           return;
         }
-        moveOn(exchange.response());
+        moveOn(exchange.response(), false);
       }
     }
 
     /** Chooses the next node and waits, like the browser client's {@code connection.js}. */
-    private void moveOn(Response failure) throws InterruptedException {
+    private void moveOn(Response failure, boolean hasBroken) throws InterruptedException {
       measurements.retried("stream: " + failure.reason(), System.nanoTime());
-      Thread.sleep(route.lost(node));
+      long wait = route.lost(node);
+      if (hasBroken && wait > 0) {
+        route.awaitTurn(wait, node);
+      } else {
+        Thread.sleep(wait);
+      }
+      if (failure.code().equals("not-ready") && retry.excuse()) {
+        return;
+      }
       long pause = retry.failed(node, failure);
       long turn = retry.failures() > nodes.size() + 1 ? route.stagger() : 0;
       Thread.sleep(
@@ -226,13 +234,17 @@ final class EventStreams implements AutoCloseable {
         take(wire.read(buffer));
       } catch (IOException e) {
         wire.close();
-        if (System.currentTimeMillis() - route.silence() - openedAt >= LASTING_MILLIS) {
+        boolean hasLasted =
+            System.currentTimeMillis() - route.silence() - openedAt >= LASTING_MILLIS;
+        boolean hasBroken =
+            hasLasted && route.whyLeft().stream().allMatch(Route.NETWORK_CHANGED::equals);
+        if (hasLasted) {
           retry = new Retry(route);
         }
         Load.start(
             Thread::startVirtualThread,
             () -> {
-              moveOn(Response.none(route.whyLeft().orElse(Connection.describe(e))));
+              moveOn(Response.none(route.whyLeft().orElse(Connection.describe(e))), hasBroken);
               open();
             });
       }

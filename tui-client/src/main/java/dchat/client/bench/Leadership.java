@@ -2,10 +2,15 @@ package dchat.client.bench;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.cluster.Survey;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Knows which node leads. Asks the nodes again whenever a client reports doubts. Thread-safe. */
 final class Leadership {
@@ -20,17 +25,17 @@ final class Leadership {
   private static final Duration PAUSE = Duration.ofMillis(10);
 
   private final ClusterClient cluster;
-  private final Duration patience;
+  private final Supplier<List<Survey.Reply>> replies;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile Optional<Leader> current = Optional.empty();
   private long version;
 
   Leadership(ClusterClient cluster) {
-    this(cluster, PATIENCE);
+    this(cluster, () -> cluster.survey(PATIENCE).replies());
   }
 
-  private Leadership(ClusterClient cluster, Duration patience) {
-    this.patience = patience;
+  private Leadership(ClusterClient cluster, Supplier<List<Survey.Reply>> replies) {
+    this.replies = replies;
     this.cluster = cluster;
   }
 
@@ -39,7 +44,26 @@ final class Leadership {
    * delays no client.
    */
   Leadership fresh() {
-    return new Leadership(cluster, cluster.settings().attemptTimeout());
+    return new Leadership(cluster, this::leadersReply);
+  }
+
+  /** Doesn't wait for the followers, because an overloaded one would postpone the next kill. */
+  private List<Survey.Reply> leadersReply() {
+    var found = new CompletableFuture<List<Survey.Reply>>();
+    Consumer<URI> ask =
+        node ->
+            cluster
+                .refresh(node)
+                .filter(reply -> reply.status().isOfLeader())
+                .ifPresent(reply -> found.complete(List.of(reply)));
+    var asked =
+        cluster.nodes().stream()
+            .map(
+                node ->
+                    CompletableFuture.runAsync(() -> ask.accept(node), Thread::startVirtualThread));
+    CompletableFuture.allOf(asked.toArray(CompletableFuture<?>[]::new))
+        .whenComplete((all, failure) -> found.complete(List.of()));
+    return found.join();
   }
 
   /** Returns the leader, or empty if none is known at {@code deadlineNanos}. */
@@ -83,7 +107,7 @@ final class Leadership {
    * Accepts only the leader's own answer, because a follower may report a leader that has failed.
    */
   private Optional<Leader> ask() {
-    return cluster.survey(patience).replies().stream()
+    return replies.get().stream()
         .filter(r -> r.status().isOfLeader())
         .max(Comparator.comparingLong((Survey.Reply r) -> r.status().term()))
         .map(

@@ -151,7 +151,7 @@ final class People implements Crowd {
     }
     String text = "\"text\":\"" + text(number, draft.mentioned()) + "\"}";
     if (draft.mentioned() != Ledger.NOBODY) {
-      author.ask("POST " + Person.path(room) + "/audience", "{" + text);
+      author.browser().checkAudience("POST " + Person.path(room) + "/audience", "{" + text);
     }
     String body = "{" + fields + "," + text;
     Optional<Browser.Answer> answer = author.browser().measure(Kind.WRITE, dueNanos, call, body);

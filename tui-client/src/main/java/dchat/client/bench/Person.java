@@ -100,7 +100,7 @@ final class Person implements EventStreams.Reader {
       lookWhoIsActive();
       Thread.sleep(activeUsersMillis());
       if (random(MEAN_CONNECTION.toMillis()) < activeUsersMillis()) {
-        browser.route().hangUp("network changed");
+        browser.route().hangUp(Route.NETWORK_CHANGED);
       }
     }
   }
@@ -170,7 +170,7 @@ final class Person implements EventStreams.Reader {
     after(MARKER_SOON_MILLIS, () -> markRead(thread, index));
   }
 
-  void ask(String call, String body) throws InterruptedException {
+  private void ask(String call, String body) throws InterruptedException {
     browser.measure(Kind.OTHER, System.nanoTime(), call, body);
   }
 

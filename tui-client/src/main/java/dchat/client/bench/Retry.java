@@ -1,7 +1,11 @@
 package dchat.client.bench;
 
 import dchat.client.bench.Connection.Response;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -9,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class Retry {
   static final long MAX_TIMEOUT = 30_000;
   private static final long MAX_PAUSE = 4_000;
+  private static final int POOL_SIZE = 6;
 
   private final Route route;
   private final long[] notBefore;
@@ -17,6 +22,7 @@ final class Retry {
   private int steps;
   private int failures;
   private int timeouts;
+  private int excused;
 
   Retry(Route route) {
     this.route = route;
@@ -32,7 +38,16 @@ final class Retry {
     return failures;
   }
 
+  /** Returns whether a stopping node's refusal is free. It refuses each pooled connection once. */
+  boolean excuse() {
+    return excused++ < POOL_SIZE;
+  }
+
   long timeout(long first) {
+    return timeoutAfter(timeouts, first);
+  }
+
+  static long timeoutAfter(int timeouts, long first) {
     return (long) Math.min(MAX_TIMEOUT, first * Math.pow(2, timeouts));
   }
 
@@ -41,8 +56,10 @@ final class Retry {
       start = route.current();
       steps = 0;
     }
-    int step = steps % route.size();
-    return step == 0 ? start : route.others(start).get(step - 1);
+    List<Integer> order = new ArrayList<>(route.others(start));
+    order.addFirst(start);
+    Collections.rotate(order, -steps);
+    return Collections.min(order, Comparator.comparingLong(this::blockedFor));
   }
 
   /** Notes a failure, and returns the pause. */

@@ -2,6 +2,7 @@ package dchat.client.bench;
 
 import dchat.client.api.events.ReconnectPause;
 import dchat.client.bench.Connection.Response;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -9,16 +10,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
  * Decides which node a page uses, like {@code connection.js}, {@code standby.js} and {@code
- * reach.js}. Nodes are positions in the list, and times are in milliseconds. Thread-safe.
+ * reloader.js}. Nodes are positions in the list, and times are in milliseconds. Thread-safe.
  */
 final class Route {
+  /** The one reason for a hang-up that isn't the page's decision. */
+  static final String NETWORK_CHANGED = "network changed";
+
   private static final long QUIET = 2_600;
   private static final long SILENCE = 6_500;
   private static final long TOLERANT_FOR = 30_000;
@@ -26,7 +32,9 @@ final class Route {
   private static final long LATEST_TURN = 11_000;
   private static final long SETTLING = 5_000;
   private static final long STANDBY_REFRESH = 45_000;
-  private static final long REACH_INTERVAL = 60_000;
+  private static final long VERSION_INTERVAL = 60_000;
+  private static final long VERSION_TIMEOUT = 5_000;
+  private static final long READY_TIMEOUT = 3_000;
   private static final long PROBE_TIMEOUT = 20_000;
   private static final long PROBE_HEAD_START = 300;
   private static final long NEVER = Long.MAX_VALUE;
@@ -35,7 +43,7 @@ final class Route {
   private final List<Pool> pools;
   private final int origin;
   private final Set<Integer> suspects = ConcurrentHashMap.newKeySet();
-  private final Set<Integer> reached = ConcurrentHashMap.newKeySet();
+  private final List<Integer> left = new ArrayList<>();
   private volatile CountDownLatch recovery = new CountDownLatch(1);
   private volatile int current;
   private volatile int standby = NONE;
@@ -47,7 +55,7 @@ final class Route {
   private boolean backwards;
   private int searches;
   private long standbyDueAt;
-  private long reachDueAt;
+  private long versionDueAt;
   private long cutOffAt = NEVER;
   private volatile long checkAt;
   private long lateAt;
@@ -113,7 +121,6 @@ final class Route {
 
   /** An answer from the stream's node leaves a spare connection. */
   synchronized void answered(int node) {
-    reached.add(node);
     answeredAt = node == current ? System.currentTimeMillis() : answeredAt;
     settledAt = node == current && !leader.isEmpty() ? 0 : settledAt;
   }
@@ -138,9 +145,9 @@ final class Route {
   }
 
   synchronized void connected(Runnable close) {
-    if (reachDueAt == 0) {
+    if (versionDueAt == 0) {
       heardAt = System.currentTimeMillis();
-      reachDueAt = soon();
+      versionDueAt = soon();
       dropStandby();
     }
     heard();
@@ -171,6 +178,7 @@ final class Route {
     spread = spreadMillis > 0 ? spreadMillis : spread;
     backwards = turn > 0 && Math.random() < 0.5;
     if (leader.isEmpty() && !named.isEmpty()) {
+      left.clear();
       recovery.countDown();
       recovery = new CountDownLatch(1);
     }
@@ -181,7 +189,13 @@ final class Route {
 
   /** Leaves a node whose stream has ended or didn't open. Returns how long others go first. */
   synchronized long lost(int node) {
-    current = current == node && size() > 1 ? others(node).getFirst() : current;
+    if (current == node) {
+      left.addFirst(node);
+      if (left.size() == size()) {
+        left.removeLast();
+      }
+      current = others(node).stream().filter(i -> !left.contains(i)).findFirst().orElse(node);
+    }
     suspects.add(node);
     hangUp = Optional.empty();
     leader = "";
@@ -195,6 +209,16 @@ final class Route {
     return Math.max(0, until - now);
   }
 
+  /** Waits for the page's turn, but returns to the lost node as soon as that reports ready. */
+  void awaitTurn(long millis, int lost) throws InterruptedException {
+    var ready = new Semaphore(0);
+    probe(lost, "/ready", READY_TIMEOUT).thenAccept(ok -> ready.release(ok ? 1 : 0));
+    if (ready.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
+      current = lost;
+      suspects.remove(lost);
+    }
+  }
+
   /** Starts the background requests that are due. */
   synchronized void watch(long now, boolean isBusy) {
     if (hangUp.isEmpty() || size() == 1) {
@@ -206,47 +230,52 @@ final class Route {
       hangUp("node silent");
     } else if (now >= checkAt && now - heard > (now - lateAt < TOLERANT_FOR ? SILENCE : QUIET)) {
       checkAt = NEVER;
-      var own = probe(node, "/health");
+      var own = probe(node, "/health", PROBE_TIMEOUT);
       own.copy()
           .completeOnTimeout(false, PROBE_HEAD_START, TimeUnit.MILLISECONDS)
           .thenAccept(
               ok ->
                   search(
                       ok ? List.of() : others(node),
-                      "/health",
+                      to -> probe(to, "/health", PROBE_TIMEOUT),
                       QUIET,
                       () -> heardAt == heard && answeredAt < now && !own.getNow(false)));
     } else if (now >= checkAt && now - cutOffAt > LEADERLESS + turn) {
       checkAt = NEVER;
+      long timeout = Retry.timeoutAfter(searches, READY_TIMEOUT);
       search(
-          others(node), "/ready", Retry.backoff(searches++, 200, SILENCE), () -> cutOffAt != NEVER);
+          others(node),
+          to -> probe(to, "/ready", timeout),
+          Retry.backoff(searches++, 200, SILENCE),
+          () -> cutOffAt != NEVER);
     }
     if (!leader.isEmpty()) {
       refreshStandby(now);
     }
-    if (now >= reachDueAt && !isBusy) {
-      reachDueAt = now + REACH_INTERVAL;
-      // At the page's own node, this stands for its check for a new version.
-      IntStream.range(0, size())
-          .filter(i -> i == origin || i != node && !reached.contains(i))
-          .forEach(i -> probe(i, "/health").thenApply(ok -> ok && reached.add(i)));
+    if (now >= versionDueAt && !isBusy) {
+      versionDueAt = now + VERSION_INTERVAL;
+      // This stands for the page's check for a new version.
+      probe(origin, "/health", VERSION_TIMEOUT);
     }
   }
 
-  private CompletableFuture<Boolean> probe(int node, String path) {
+  private CompletableFuture<Boolean> probe(int node, String path, long timeout) {
     return CompletableFuture.supplyAsync(
-        () -> pool(node).ask("GET " + path, "", "", PROBE_TIMEOUT).isOk(),
-        Thread::startVirtualThread);
+        () -> pool(node).ask("GET " + path, "", "", timeout).isOk(), Thread::startVirtualThread);
   }
 
   /** Moves to the first node that answers, if that is still needed. */
-  private void search(List<Integer> nodes, String path, long pause, BooleanSupplier isNeeded) {
+  private void search(
+      List<Integer> nodes,
+      IntFunction<CompletableFuture<Boolean>> probe,
+      long pause,
+      BooleanSupplier isNeeded) {
     int from = current;
     var probes =
         nodes.stream()
             .map(
                 to ->
-                    probe(to, path).thenAccept(ok -> move(from, to, ok ? isNeeded : () -> false)));
+                    probe.apply(to).thenAccept(ok -> move(from, to, ok ? isNeeded : () -> false)));
     CompletableFuture.allOf(probes.toArray(CompletableFuture<?>[]::new))
         .thenRun(() -> checkAt = System.currentTimeMillis() + pause);
   }

@@ -128,6 +128,15 @@ class BrowserTest {
   }
 
   @Test
+  void a_page_returns_to_a_node_that_is_still_ready() throws Exception {
+    statusOfNode0.complete(204);
+    route.lost(0);
+    route.awaitTurn(TIMEOUT.toMillis(), 0);
+    assertThat(route.current()).isZero();
+    assertThat(requests).containsExactly("0 GET /ready");
+  }
+
+  @Test
   void a_silent_node_is_left_when_another_one_answers() {
     route.watch(System.currentTimeMillis() + 3_000, true);
     eventually(TIMEOUT, () -> assertThat(hungUp).isTrue());
