@@ -98,8 +98,10 @@ public final class RememberedNodes implements Addresses.Store {
         .filter(client.nodes()::contains)
         .findFirst()
         .ifPresent(client.addresses()::leaderIs);
-    String why = first.failures.getOrDefault(given.getFirst(), "doesn't answer");
-    notes.accept(Failures.show(given.getFirst()) + " " + why);
+    if (rest.answered.isDone()) {
+      String why = first.failures.getOrDefault(given.getFirst(), "doesn't answer");
+      notes.accept(Failures.show(given.getFirst()) + " " + why);
+    }
   }
 
   /** Returns whether the given nodes make a fallback unnecessary or wrong. */

@@ -43,7 +43,8 @@ public final class ChatIds {
   /** Learns a node's chat without sending a token. Returns why the node isn't ready, or empty. */
   public Optional<String> probe(URI node) {
     forget(node);
-    HttpRequest request = Routes.request(node.resolve("/ready")).timeout(PROBE_TIMEOUT).build();
+    Duration timeout = patience.compareTo(PROBE_TIMEOUT) > 0 ? patience : PROBE_TIMEOUT;
+    HttpRequest request = Routes.request(node.resolve("/ready")).timeout(timeout).build();
     try {
       var response = Failures.requireTunnel(http.get().send(request, TextBody.of(request)));
       learn(node, response);

@@ -93,10 +93,7 @@ class RememberedNodesTest {
       URI url = URI.create("http://127.0.0.1:" + slow.getLocalPort());
       file().write(new Members(cluster.chat(), List.of(urls.get(1), url)));
       cluster.node(0).stop();
-      var client = new ClusterClient(ClientSettings.of(List.of(given)));
-      clients.add(client);
-      RememberedNodes.attach(client, file().read(), file()::write, note -> {});
-      client.addresses().recall();
+      ClusterClient client = start();
       assertThat(client.nodes()).containsExactly(given, urls.get(1));
       try (Socket probe = slow.accept()) {
         String answer = "HTTP/1.1 204 OK\r\nX-DChat-Cluster: " + cluster.chat() + "\r\n\r\n";
@@ -104,6 +101,21 @@ class RememberedNodesTest {
         Eventually.eventually(
             Duration.ofSeconds(20), () -> assertThat(client.nodes()).contains(url));
       }
+    }
+  }
+
+  @Test
+  void a_slow_node_is_not_reported_as_down_if_no_other_can_be_reached() throws IOException {
+    try (var slow = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      given = URI.create("http://127.0.0.1:" + slow.getLocalPort());
+      cluster.node(1).stop();
+      var client = new ClusterClient(ClientSettings.of(List.of(given)));
+      clients.add(client);
+      List<String> notes = new ArrayList<>();
+      RememberedNodes.attach(
+          client, new Members(cluster.chat(), List.of(urls.get(1))), members -> {}, notes::add);
+      client.addresses().recall();
+      assertThat(notes).isEmpty();
     }
   }
 
