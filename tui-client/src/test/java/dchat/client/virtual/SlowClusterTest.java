@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Ddchat.seeds=17 -Ddchat.trace=true} prints the requests of one seed.
  */
 @Tag("gate")
+@Isolated("a thread that waits for another test's lock would let the clock run ahead")
 class SlowClusterTest {
   // These include refused connections, and minutes in which all nodes fail in changing ways.
   private static final int MAX_REQUESTS_PER_MINUTE = 240;

@@ -6,7 +6,6 @@ import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.Reply;
 import dchat.client.api.accounts.Accounts;
-import dchat.client.api.transport.RequestQueue.Lane;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -26,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,9 +45,6 @@ public final class Delivery {
   private static final Duration ELECTION = Duration.ofSeconds(1);
 
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
-
-  /** Enough for the election that follows if the late node is a frozen leader. */
-  private static final int MAX_HEDGE_ATTEMPTS = 6;
 
   private static final int MAX_DOUBLINGS = 2;
 
@@ -80,7 +75,7 @@ public final class Delivery {
 
   private int hops;
   private boolean forwarding;
-  private volatile boolean mayHaveHappened;
+  private boolean mayHaveHappened;
   private boolean electing;
   private boolean hasLeft;
   private String lastReason = "";
@@ -239,72 +234,12 @@ public final class Delivery {
     if (home.isEmpty() || !isOrdinary) {
       return attempt(node, chat, timeout, isOrdinary && !hasLeft);
     }
-    boolean isHome = homeNode().equals(Optional.of(node));
-    var lane = new Lane(Addresses.origin(node), request.is(Request.Trait.MESSAGE));
-    CompletableFuture<Answer> answer = enqueue(lane, chat, isHome ? Home.TIMEOUT : timeout);
-    long limit = longer(left(), timeout).plus(LAST_CHANCE).toMillis();
-    answer.completeOnTimeout(new Answer.Unknown("no answer in time"), limit, TimeUnit.MILLISECONDS);
-    Optional<Thread> hedge =
-        Optional.of(node)
-            .filter(any -> isHome && lane.isForMessages())
-            .map(late -> Thread.startVirtualThread(() -> hedge(late, chat, answer)));
-    try {
-      return await(answer);
-    } finally {
-      hedge.ifPresent(Thread::interrupt);
-    }
-  }
-
-  private CompletableFuture<Answer> enqueue(Lane lane, Optional<String> chat, Duration timeout) {
-    URI node = lane.node();
-    RequestQueue.Attempt attempt =
-        () -> {
-          Answer answer = attempt(node, chat, timeout, false);
-          homeNode().filter(node::equals).ifPresent(own -> home.get().answered(request, answer));
-          return answer;
-        };
-    return home.get().queue.submit(lane, request, attempt);
-  }
-
-  private static Answer await(CompletableFuture<Answer> answer) throws InterruptedException {
-    try {
-      return answer.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e.getCause());
-    } finally {
-      answer.cancel(false);
-    }
-  }
-
-  /** Sends a late message through the standby too, because a stream reveals a freeze slowly. */
-  private void hedge(URI late, Optional<String> chat, CompletableFuture<Answer> first) {
-    try {
-      Thread.sleep(RequestQueue.LATE);
-      while (!home.get().hedges.tryNow()) {
-        Thread.sleep(settings.firstPause());
-      }
-      URI standby = home.get().standbyFor(late);
-      mayHaveHappened = true;
-      for (int i = 0; i < MAX_HEDGE_ATTEMPTS; i++) {
-        boolean isOther = !standby.equals(late);
-        Duration timeout =
-            isOther && !addresses.isConnected(standby) ? patience(standby) : Home.TIMEOUT;
-        Answer second = await(enqueue(new Lane(standby, isOther), chat, timeout));
-        if (second instanceof Answer.Certain(Outcome.Done<Reply> done)) {
-          home.get().hedges.reset();
-          first.complete(second);
-        }
-        if (isOther && second instanceof Answer.NotThere) {
-          // Behind a load balancer, the members' own URLs may be unreachable.
-          standby = late;
-        } else if (!(second instanceof Answer.Electing || second instanceof Answer.Unknown)) {
-          return;
-        }
-        Thread.sleep(backoff.next());
-      }
-    } catch (InterruptedException e) {
-      // The first copy has been answered.
-    }
+    var queued =
+        new QueuedAttempt(
+            cluster, request, (to, limit) -> attempt(to, chat, limit, false), this::patience);
+    Answer answer = queued.run(node, timeout, longer(left(), timeout).plus(LAST_CHANCE));
+    mayHaveHappened |= queued.wasCopied();
+    return answer;
   }
 
   /** Sends the request, unless the node serves another chat. */
@@ -319,7 +254,7 @@ public final class Delivery {
     adminToken(node).ifPresent(token -> attempt.header("Authorization", "Bearer " + token));
     // A redirect would make every terminal open a connection to each new leader.
     if (forwarding || home.isPresent() && request.is(Request.Trait.MESSAGE)) {
-      attempt.setHeader("Prefer", "dchat-not-leader=forward");
+      attempt.setHeader("Prefer", Request.FORWARD);
     }
     try {
       return send(node, attempt.build(), mayLeave);
