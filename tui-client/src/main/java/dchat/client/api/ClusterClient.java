@@ -246,7 +246,7 @@ public final class ClusterClient implements AutoCloseable {
   /** Moves a read marker. Gives up soon, because the next move makes up for it. */
   public Outcome<Reply> markRead(String path, Map<String, Long> body) {
     return deliver(
-        Request.command("PUT", path).json(body).as(session()).forwarded(),
+        Request.command("PUT", path).json(body).as(session()),
         settings.attemptTimeout(),
         progress -> {});
   }

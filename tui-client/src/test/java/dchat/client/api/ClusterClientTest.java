@@ -15,7 +15,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -165,13 +164,6 @@ class ClusterClientTest {
     client = client(List.of(tunnel.url()), Optional.empty());
     assertCommittedOnce(send(LONG));
     assertThat(tunnel.requests().getLast().prefer()).isEqualTo("dchat-not-leader=forward");
-  }
-
-  @Test
-  void a_read_marker_needs_no_connection_to_the_leader() {
-    client.markRead("/chat", Map.of("index", 1L));
-    assertThat(cluster.node(0).requests().getFirst().prefer())
-        .isEqualTo("dchat-not-leader=forward");
   }
 
   @Test

@@ -254,7 +254,7 @@ public final class Delivery {
     adminToken(node).ifPresent(token -> attempt.header("Authorization", "Bearer " + token));
     // A redirect would make every terminal open a connection to each new leader.
     if (forwarding || home.isPresent() && request.is(Request.Trait.MESSAGE)) {
-      attempt.setHeader("Prefer", Request.FORWARD);
+      attempt.setHeader("Prefer", "dchat-not-leader=forward");
     }
     try {
       return send(node, attempt.build(), mayLeave);

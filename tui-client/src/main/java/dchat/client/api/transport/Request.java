@@ -37,8 +37,6 @@ public final class Request {
     OPTIONAL
   }
 
-  static final String FORWARD = "dchat-not-leader=forward";
-
   private final String method;
   private final String path;
   private final Map<String, String> headers = new HashMap<>();
@@ -66,11 +64,6 @@ public final class Request {
   public Request body(String type, byte[] bytes) {
     body = BodyPublishers.ofByteArray(bytes);
     return header("Content-Type", type);
-  }
-
-  /** Asks a follower to pass the request on to the leader instead of redirecting. */
-  public Request forwarded() {
-    return header("Prefer", FORWARD);
   }
 
   public Request header(String name, String value) {
