@@ -129,7 +129,9 @@ class ChartTest {
     for (Path root : List.of(copy, Manifests.FOLDER)) {
       for (String overlay : List.of("kind", "production")) {
         var updated = set(kustomize(root.resolve("overlays").resolve(overlay)), "dchat").getSpec();
-        assertThat(updated.template(old.getTemplate())).isEqualTo(old);
+        // The API server lets an update change these two.
+        updated.template(old.getTemplate()).minReadySeconds(old.getMinReadySeconds());
+        assertThat(updated).isEqualTo(old);
       }
     }
   }
