@@ -15,6 +15,15 @@ import java.util.function.LongSupplier;
  * client could hold. Thread-safe.
  */
 final class AdmissionQueue {
+  /**
+   * A turn that waited longer than this admits more. Otherwise, a pool that is half a second behind
+   * would take minutes for the clients of a failed node.
+   */
+  private static final Duration SHORT_TURN = Duration.ofMillis(40);
+
+  /** Handshakes lengthen the next turn, so the growth needs a limit. */
+  private static final int MAX_GROWTH = 16;
+
   private final Executor pool;
   private final int perTurn;
   private final LongSupplier nanoTime;
@@ -43,7 +52,7 @@ final class AdmissionQueue {
       }
       isTurnQueued = true;
     }
-    takeTurn();
+    takeTurn(0);
   }
 
   synchronized void remove(Runnable admit) {
@@ -57,11 +66,13 @@ final class AdmissionQueue {
         : Duration.ofNanos(nanoTime.getAsLong() - waiting.firstEntry().getValue());
   }
 
-  private void takeTurn() {
-    List<Runnable> admitted = next();
+  private void takeTurn(long waitedNanos) {
+    List<Runnable> admitted =
+        next(perTurn * Math.clamp(waitedNanos / SHORT_TURN.toNanos(), 1, MAX_GROWTH));
     if (!admitted.isEmpty()) {
       admitted.forEach(Runnable::run);
-      pool.execute(this::takeTurn);
+      long queuedAt = nanoTime.getAsLong();
+      pool.execute(() -> takeTurn(nanoTime.getAsLong() - queuedAt));
     }
   }
 
@@ -69,9 +80,9 @@ final class AdmissionQueue {
    * Alternates between both ends. In strict order, a long queue would outlast the timeout of every
    * client, including a supervisor's probe.
    */
-  private synchronized List<Runnable> next() {
+  private synchronized List<Runnable> next(int limit) {
     List<Runnable> next = new ArrayList<>();
-    while (next.size() < perTurn && !waiting.isEmpty()) {
+    while (next.size() < limit && !waiting.isEmpty()) {
       next.add((takesNewest ? waiting.pollLastEntry() : waiting.pollFirstEntry()).getKey());
       takesNewest = !takesNewest;
     }

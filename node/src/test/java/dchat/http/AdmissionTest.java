@@ -82,6 +82,21 @@ class AdmissionTest {
   }
 
   @Test
+  void a_slow_pool_admits_more_per_turn_up_to_a_limit() {
+    for (int i = 0; i <= 1000; i++) {
+      arrive(i);
+    }
+    List<Integer> perTurn = new ArrayList<>();
+    for (int millis : List.of(10, 400, 60_000, 10)) {
+      admitted.clear();
+      nanoTime.addAndGet(Duration.ofMillis(millis).toNanos());
+      pool.remove().run();
+      perTurn.add(admitted.size());
+    }
+    assertThat(perTurn).containsExactly(1, 10, 16, 1);
+  }
+
+  @Test
   void the_delay_is_that_of_the_oldest_connection() {
     arrive(0);
     arrive(1);
