@@ -65,8 +65,6 @@ export class Connection {
     /** When this stream first delivered. */
     this.openedAt = Infinity;
     this.timeouts = 0;
-    /** The last spread above 0. A stopping node sends 0, but its crowd still exists after an outage. */
-    this.spread = 0;
     /** How long this page lets others go first if its node fails and it has no standby. */
     this.wait = 0;
     /** Whether the page was online before this stream, so that its other data is current. */
@@ -87,7 +85,7 @@ export class Connection {
     const now = Date.now();
     if (this.tabs.follows && nodes.all.includes(node)) nodes.current = node;
     // Without a crowd, the gap of a failover says nothing about the new node.
-    if (now - this.heardAt > QUIET && (this.spread || this.openedAt < now)) this.lateAt = now;
+    if (now - this.heardAt > QUIET && (nodes.spread || this.openedAt < now)) this.lateAt = now;
     this.receivedAt = this.heardAt = now;
     this.openedAt = Math.min(this.openedAt, now);
     if (nodes.settledAt === Infinity) nodes.settledAt = now + SETTLING + 4 * this.stagger();
@@ -95,7 +93,7 @@ export class Connection {
     if (state) {
       const spread = Math.min(LONGEST_SPREAD, state.data.reconnectSpreadMillis ?? 0);
       this.wait = spread > 0 ? HEAD_START + Math.random() * spread : 0;
-      if (spread > 0) this.spread = spread;
+      if (spread > 0) nodes.spread = spread;
       nodes.backwards = this.wait > 0 && Math.random() < 0.5;
       if (state.data.leader && !nodes.stream.hasLeader) nodes.recovered();
       Object.assign(nodes.stream, { id: state.data.node, hasLeader: Boolean(state.data.leader) });
@@ -108,7 +106,7 @@ export class Connection {
 
   /** Returns a random delay for something that a whole crowd is about to do. */
   stagger() {
-    return Math.random() * this.spread;
+    return Math.random() * this.nodes.spread;
   }
 
   /** Begins with a new snapshot, for example for another person. */

@@ -42,6 +42,8 @@ export class Nodes {
   stream = { node: '', id: '', heardAt: 0, trustedUntil: 0, hasLeader: false };
   /** After a move, optional requests are skipped until this time, or until another request has opened a connection. */
   settledAt = 0;
+  /** The last reconnect spread above 0. A stopping node sends 0, but its crowd still exists after an outage. */
+  spread = 0;
   hedge = new Hedge(this);
   timeouts = 0;
   /** The failures of the last request that gave up. Until a success, the next one continues its backoff. */

@@ -13,6 +13,9 @@ const TIMEOUT = 30_000;
 const SPREAD = 30_000;
 const MIN_DELAY = 5000;
 
+/** A crowd's handshakes would fill one reconnect spread. They aren't urgent, and mostly go to a node that has just started. */
+const CROWD_SPREADS = 20;
+
 export class Standby {
   node = '';
   id = '';
@@ -29,7 +32,7 @@ export class Standby {
 
   reset() {
     this.node = '';
-    this.dueAt = Date.now() + MIN_DELAY + Math.random() * SPREAD;
+    this.dueAt = Date.now() + MIN_DELAY + Math.random() * Math.max(SPREAD, CROWD_SPREADS * this.nodes.spread);
   }
 
   /** Returns whether this node is the standby, and its connection should still be open. @param {string} node */

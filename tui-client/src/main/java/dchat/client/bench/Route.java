@@ -32,6 +32,7 @@ final class Route {
   private static final long LATEST_TURN = 11_000;
   private static final long SETTLING = 5_000;
   private static final long STANDBY_REFRESH = 45_000;
+  private static final int STANDBY_SPREADS = 20;
   private static final long VERSION_INTERVAL = 60_000;
   private static final long VERSION_TIMEOUT = 5_000;
   private static final long READY_TIMEOUT = 3_000;
@@ -83,8 +84,9 @@ final class Route {
             .toList();
   }
 
-  private static long soon() {
-    return System.currentTimeMillis() + ThreadLocalRandom.current().nextLong(5_000, 35_000);
+  private long soon() {
+    long window = Math.max(30_000, STANDBY_SPREADS * spread);
+    return System.currentTimeMillis() + 5_000 + ThreadLocalRandom.current().nextLong(window);
   }
 
   int size() {
