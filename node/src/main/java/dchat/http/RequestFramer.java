@@ -41,6 +41,9 @@ final class RequestFramer {
   private static final Pattern LENGTH = Pattern.compile("[0-9]{1,18}");
   private static final Pattern CHUNK_SIZE = Pattern.compile("(\\p{XDigit}{1,15})[ \t]*+(;.*)?");
 
+  /** A proxy might read a bare CR or LF differently, and so disagree about where the body ends. */
+  private static final Pattern CHUNK_LINE = Pattern.compile("([^\r]*+)\r\n");
+
   private enum Part {
     HEAD,
     BODY,
@@ -172,7 +175,8 @@ final class RequestFramer {
   private ByteString chunks() {
     var data = ByteString.createBuilder().append(data());
     while (remaining == 0 && part != Part.HEAD && lineEnd(0) >= 0) {
-      Optional<Part> next = after(take(lineEnd(0) + 1).decodeString(ISO_8859_1).strip());
+      Matcher line = CHUNK_LINE.matcher(take(lineEnd(0) + 1).decodeString(ISO_8859_1));
+      Optional<Part> next = line.matches() ? after(line.group(1)) : Optional.empty();
       if (next.isEmpty()) {
         return refuse("?");
       }

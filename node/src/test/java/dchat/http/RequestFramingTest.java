@@ -123,11 +123,11 @@ class RequestFramingTest extends HttpTest {
     var text = new StringBuilder("Transfer-Encoding: chunked" + end + end);
     for (int at = 0, size; at < body.length(); at += size) {
       size = 1 + random.nextInt(body.length() - at);
-      text.append("%02X%s%s".formatted(size, random.nextBoolean() ? "" : " ;a=b", end))
+      text.append("%02X%s\r\n".formatted(size, random.nextBoolean() ? "" : " ;a=b"))
           .append(body, at, at + size)
-          .append(end);
+          .append("\r\n");
     }
-    return text + "0" + end + (random.nextBoolean() ? "" : "Digest: a" + end) + end;
+    return text + "0\r\n" + (random.nextBoolean() ? "" : "Digest: a\r\n") + "\r\n";
   }
 
   @Test
@@ -182,6 +182,14 @@ class RequestFramingTest extends HttpTest {
         Named.of("an endless size", "0".repeat(70_000)),
         Named.of("an endless trailer", "0\r\nA: " + "a".repeat(70_000)),
         Named.of("no size", "x\r\n" + LAST),
+        Named.of("a size with a gap", "0 1\r\na\r\n0\r\n\r\n" + LAST),
+        Named.of("LF after a size", "1\na\r\n0\r\n\r\n" + LAST),
+        Named.of("LF after an extension", "1;x\na\r\n0\r\n\r\n" + LAST),
+        Named.of("LF after data that ends in CR", "1\r\n\r\n0\r\n\r\n" + LAST),
+        Named.of("LF after a trailer", "0\r\nA: b\n\r\n" + LAST),
+        Named.of("LF at the end", "0\r\n\n" + LAST),
+        Named.of("a bare CR", "1\r\r\na\r\n0\r\n\r\n" + LAST),
+        Named.of("a space after the data", "1\r\na \r\n0\r\n\r\n" + LAST),
         Named.of("too much data", "1\r\nab\r\n0\r\n\r\n" + LAST));
   }
 
