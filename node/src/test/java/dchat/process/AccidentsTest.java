@@ -96,16 +96,23 @@ class AccidentsTest {
         "the node has counted",
         Duration.ofSeconds(90),
         () -> cluster.node(1).log(1000).contains("has joined again. The chat lacks"));
-    Await.until("health reports the messages", ProcessCluster.TIMEOUT, this::lacksMessages);
+    Await.answer(
+        "health reports the messages",
+        ProcessCluster.TIMEOUT,
+        this::warnings,
+        names -> names.contains("unrecovered:node1"));
     requireAllMessages();
-    Await.until("the warning has ended", ProcessCluster.TIMEOUT, () -> !lacksMessages());
+    Await.answer(
+        "the warning has ended",
+        ProcessCluster.TIMEOUT,
+        this::warnings,
+        names -> !names.contains("unrecovered:node1"));
   }
 
-  private boolean lacksMessages() {
+  private List<String> warnings() {
     return new ApiClient(cluster.http(), TOKEN)
         .json(cluster.node(0), "GET", "/v1/cluster/health", "")
-        .findValuesAsText("name")
-        .contains("unrecovered:node1");
+        .findValuesAsText("name");
   }
 
   @Test

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Waits until a condition holds that another thread or process fulfils. */
@@ -25,18 +27,34 @@ public final class Await {
    * @throws AssertionError if there is no value within that time
    */
   public static <T> T value(String what, Duration within, Supplier<Optional<T>> attempt) {
+    return poll(within, attempt, Optional::isPresent, last -> what).orElseThrow();
+  }
+
+  /**
+   * Asks until an answer is the expected one, and returns it.
+   *
+   * @throws AssertionError with the last answer, if none is accepted within that time
+   */
+  public static <T> T answer(String what, Duration within, Supplier<T> ask, Predicate<T> expected) {
+    return poll(within, ask, expected, last -> what + "; the last answer was " + last);
+  }
+
+  private static <T> T poll(
+      Duration within, Supplier<T> ask, Predicate<T> expected, Function<T, String> describe) {
     long start = System.nanoTime();
     long end = start + within.toNanos();
-    while (System.nanoTime() < end) {
-      Optional<T> value = attempt.get();
-      if (value.isPresent()) {
-        return value.get();
+    T last;
+    do {
+      last = ask.get();
+      if (expected.test(last)) {
+        return last;
       }
       // In a long wait, frequent attempts would take processor time from what is awaited.
       long waited = System.nanoTime() - start;
       LockSupport.parkNanos(Math.clamp(waited / 20, PAUSE_NANOS, LONGEST_PAUSE_NANOS));
-    }
-    throw new AssertionError("timed out after " + within.toSeconds() + " s: " + what);
+    } while (System.nanoTime() < end);
+    throw new AssertionError(
+        "timed out after " + within.toSeconds() + " s: " + describe.apply(last));
   }
 
   static void pause() {

@@ -113,12 +113,11 @@ class CatchUpOnSmallDiskTest {
   }
 
   private JsonNode awaitHealth(NodeProcess node, String state) {
-    return Await.value(
+    return Await.answer(
         "the health is " + state,
         ProcessCluster.TIMEOUT,
-        () ->
-            Optional.of(admin.json(node, "GET", "/v1/cluster/health", ""))
-                .filter(health -> health.path("state").asText().equals(state)));
+        () -> admin.json(node, "GET", "/v1/cluster/health", ""),
+        health -> health.path("state").asText().equals(state));
   }
 
   private static void empty(Path folder) throws IOException {

@@ -105,12 +105,12 @@ class DamagedFilesTest {
     var admin =
         new ApiClient(
             cluster.http(), Files.readString(leader.data().resolve("admin-token")).strip());
-    Await.until(
+    Await.answer(
         "health reports the file that no node can repair",
         ProcessCluster.TIMEOUT,
-        () ->
-            admin
-                .json(leader, "GET", "/v1/cluster/health", "")
+        () -> admin.json(leader, "GET", "/v1/cluster/health", ""),
+        health ->
+            health
                 .findValuesAsText("name")
                 .containsAll(List.of("files:node0", "files:node1", "files:node2")));
   }

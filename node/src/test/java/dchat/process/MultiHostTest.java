@@ -199,10 +199,11 @@ class MultiHostTest {
   }
 
   private static void awaitHealth(ApiClient admin, NodeProcess node, String text) {
-    Await.until(
+    Await.answer(
         "the health contains: " + text,
         ProcessCluster.TIMEOUT,
-        () -> admin.json(node, "GET", "/v1/cluster/health", "").toString().contains(text));
+        () -> admin.json(node, "GET", "/v1/cluster/health", ""),
+        health -> health.toString().contains(text));
   }
 
   /**

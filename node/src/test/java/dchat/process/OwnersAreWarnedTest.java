@@ -48,10 +48,11 @@ class OwnersAreWarnedTest {
 
   private void awaitState(NodeProcess asked, String state, NodeProcess about) {
     int place = CLUSTER.nodes().indexOf(about);
-    Await.until(
+    Await.answer(
         about.id() + " is " + state,
         ProcessCluster.TIMEOUT,
-        () -> health(asked).path("nodes").path(place).path("state").asText().equals(state));
+        () -> health(asked),
+        health -> health.path("nodes").path(place).path("state").asText().equals(state));
   }
 
   private JsonNode health(NodeProcess node) {
