@@ -1,7 +1,6 @@
 package dchat.client.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.transport.Binding;
 import java.util.Optional;
 
 /**
@@ -44,8 +43,6 @@ public record Call<T>(
 
   /** Converts a reply to the answer of this call. */
   public Outcome<T> read(Reply reply) {
-    return answer.isInstance(reply)
-        ? new Outcome.Done<>(answer.cast(reply))
-        : Binding.read(reply.body(), answer);
+    return reply.as(answer);
   }
 }

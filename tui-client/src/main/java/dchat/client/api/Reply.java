@@ -1,6 +1,7 @@
 package dchat.client.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.transport.Binding;
 import java.util.OptionalLong;
 
 /**
@@ -13,6 +14,11 @@ public record Reply(JsonNode body, boolean replayed, OptionalLong applied) {
   /** Creates an answer without a log position. */
   public Reply(JsonNode body, boolean replayed) {
     this(body, replayed, OptionalLong.empty());
+  }
+
+  /** Converts the body to a record whose components are its fields. */
+  public <T> Outcome<T> as(Class<T> type) {
+    return type.isInstance(this) ? new Outcome.Done<>(type.cast(this)) : Binding.read(body, type);
   }
 
   /** Returns the log index of a command. */

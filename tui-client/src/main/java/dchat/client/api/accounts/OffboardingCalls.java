@@ -58,13 +58,4 @@ public final class OffboardingCalls {
     return Call.of("POST", "/v1/bots/" + encoded(name), object().put("token", token))
         .returning(AccountCalls.Bot.class);
   }
-
-  /** Makes an account an owner that can sign in. Needs the admin token. */
-  public static Call<AccountCalls.ResetCode> recover(String name, boolean removeSecondFactor) {
-    return Call.of(
-            "POST",
-            AccountCalls.path(name) + "/recovery",
-            object().put("removeSecondFactor", removeSecondFactor))
-        .returning(AccountCalls.ResetCode.class);
-  }
 }

@@ -1,5 +1,7 @@
 package dchat.client.api.cluster;
 
+import static dchat.client.api.transport.Request.encoded;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Request;
@@ -7,8 +9,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
-/** A request about the cluster that only the admin token permits. Safe to repeat. */
+/** A change that only the admin token permits, so it never carries a session. Safe to repeat. */
 public final class ClusterChange {
   /** A change waits for a majority, so its answer takes longer than a message's. */
   private static final Duration PATIENCE = Duration.ofSeconds(8);
@@ -65,6 +68,14 @@ public final class ClusterChange {
   /** Ends a dispute: this node's tables are right, and those that differ from it are repaired. */
   public static ClusterChange trust(String id) {
     return new ClusterChange(new Request("POST", "/v1/cluster/trust").json(Map.of("node", id)));
+  }
+
+  /** Makes an account an owner that can sign in. The reply is a reset code. */
+  public static ClusterChange recover(String name, boolean removeSecondFactor) {
+    return new ClusterChange(
+        new Request("POST", "/v1/accounts/" + encoded(name) + "/recovery")
+            .json(Map.of("removeSecondFactor", removeSecondFactor))
+            .key(UUID.randomUUID().toString()));
   }
 
   public Request request() {

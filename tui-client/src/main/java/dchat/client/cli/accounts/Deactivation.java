@@ -1,7 +1,9 @@
 package dchat.client.cli.accounts;
 
+import dchat.client.api.Reply;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.OffboardingCalls;
+import dchat.client.api.cluster.ClusterChange;
 import dchat.client.cli.common.Agreement;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
@@ -153,14 +155,19 @@ final class Deactivation {
 
     @Override
     public Integer call() {
-      return api.asAdministrator()
-          .run(
-              OffboardingCalls.recover(name, removeSecondFactor),
-              AccountText::resetCode,
-              code -> {
-                Answers.note(spec, name + " is now an owner");
-                return ExitCode.OK;
-              });
+      return Answers.print(
+          spec, api.send(ClusterChange.recover(name, removeSecondFactor)), this::print);
+    }
+
+    private int print(Reply reply) {
+      return Answers.print(
+          spec,
+          reply.as(AccountCalls.ResetCode.class),
+          code -> {
+            api.print(reply, AccountText.resetCode(code));
+            Answers.note(spec, name + " is now an owner");
+            return ExitCode.OK;
+          });
     }
   }
 }

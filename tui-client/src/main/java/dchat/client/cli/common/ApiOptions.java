@@ -5,6 +5,7 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.Session;
+import dchat.client.api.cluster.ClusterChange;
 import dchat.client.api.files.SharedFile;
 import dchat.client.local.DownloadFolder;
 import java.io.IOException;
@@ -35,7 +36,6 @@ public final class ApiOptions {
   @Mixin private OutputOption output;
 
   private boolean sendsAdminToken = true;
-  private boolean sendsSession = true;
 
   /**
    * Leaves out the admin token, for routes that accept only sessions. Root on a server has that
@@ -43,15 +43,6 @@ public final class ApiOptions {
    */
   public ApiOptions asUser() {
     sendsAdminToken = false;
-    return this;
-  }
-
-  /**
-   * Leaves out the session, for routes that accept only the admin token. With a session, the client
-   * wouldn't look for the token of a node on this machine.
-   */
-  public ApiOptions asAdministrator() {
-    sendsSession = false;
     return this;
   }
 
@@ -87,6 +78,12 @@ public final class ApiOptions {
   public <T> Outcome<T> send(Call<T> call) {
     try (ClusterClient client = connect()) {
       return client.call(call, timeout.value(), new ProgressNotes(spec));
+    }
+  }
+
+  public Outcome<Reply> send(ClusterChange change) {
+    try (ClusterClient client = connect()) {
+      return client.change(change, timeout.value(), new ProgressNotes(spec));
     }
   }
 
@@ -145,12 +142,8 @@ public final class ApiOptions {
 
   /** Connects as the user given by {@code --name}, or as the default user. */
   private ClusterClient connect() {
-    ClusterClient client =
-        nodes.connectAsUser(name.given(), sendsAdminToken ? adminToken.token() : Optional.empty());
-    if (!sendsSession) {
-      client.use(Optional.empty());
-    }
-    return client;
+    return nodes.connectAsUser(
+        name.given(), sendsAdminToken ? adminToken.token() : Optional.empty());
   }
 
   /** Prints a reply as JSON, or as these lines for people, and returns the exit code. */
