@@ -187,16 +187,16 @@ public final class Authenticator {
           new Refusal(Refusal.Reason.SESSION_SUPERSEDED, "Another device took over this session.");
       case BANNED ->
           Bans.refusal(chat.get().moderation(), account.orElseThrow().id(), clock.millis());
-      case REFUSED -> new Refusal(Refusal.Reason.SESSION_ENDED, SingleSignOn.REFUSED);
+      case REFUSED -> new Refusal(Refusal.Reason.SESSION_REVOKED, SingleSignOn.REFUSED);
       case DEACTIVATED ->
           new Refusal(
-              Refusal.Reason.SESSION_ENDED,
+              Refusal.Reason.SESSION_REVOKED,
               chat.get().moderation().isDeactivated(account.orElseThrow().id())
                   ? Refusal.ACCOUNT_IS_DEACTIVATED
                   : "Your account was deactivated for a while. Sign in again.");
       case PASSWORD_RESET ->
           new Refusal(
-              Refusal.Reason.SESSION_ENDED,
+              Refusal.Reason.SESSION_REVOKED,
               "Somebody has set a new password for this account with a reset code from a moderator."
                   + " If it wasn't you, tell an owner of the chat: the audit log shows who made the"
                   + " code.");

@@ -14,6 +14,8 @@ public final class Refusal extends RuntimeException {
   public enum Reason {
     SIGN_IN_REQUIRED,
     SESSION_ENDED,
+    /** The account was deactivated, its password was reset, or its provider refuses it. */
+    SESSION_REVOKED,
     /** Another device took over the session. */
     SESSION_SUPERSEDED,
     BAD_CREDENTIALS,

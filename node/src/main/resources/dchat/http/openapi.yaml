@@ -3066,6 +3066,7 @@ components:
         detail: {type: string}
         field: {type: string}
         id: {type: string, description: "of the rejected command, in Results"}
+        reason: {type: string, description: "with `session-ended`: as in SessionEnded"}
         adminTokenFile:
           type: string
           description: "for clients on the node's machine: the file with the admin token"
@@ -4975,4 +4976,11 @@ components:
     SessionEnded:
       type: object
       required: [code, detail]
-      properties: {code: {type: string}, detail: {type: string}}
+      properties:
+        code: {type: string}
+        detail: {type: string}
+        reason:
+          type: string
+          description: >-
+            with `session-ended`, if known: `signed-out` after a sign-out or expiry, or `revoked` after a deactivation,
+            a password reset or a refusal by the sign-on provider. Show `detail` unless it is `signed-out`

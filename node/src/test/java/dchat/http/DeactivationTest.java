@@ -49,7 +49,7 @@ class DeactivationTest extends HttpTest {
 
     Reply ended = node.get("/v1/accounts/me", "Authorization", "Bearer " + token);
     assertProblem(ended, 401, "session-ended");
-    assertThat(ended.body()).contains("Your account is deactivated");
+    assertThat(ended.body()).contains("Your account is deactivated", "\"reason\":\"revoked\"");
     assertProblem(ask("guest", "POST", "/v1/session", DORA), 403, "deactivated");
     assertProblem(ask("guest", "PUT", "/v1/accounts/dora/password", reset), 401, "bad-credentials");
     assertProblem(ask("ann", "POST", "/v1/accounts/dora/reset", ""), 409, "account-deactivated");

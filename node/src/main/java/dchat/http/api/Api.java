@@ -346,7 +346,7 @@ public final class Api {
 
   private static boolean isNoSession(Throwable failure) {
     return switch (failure) {
-      case Refusal refusal -> refusal.reason() == Refusal.Reason.SESSION_ENDED;
+      case Refusal refusal -> Rejections.of(refusal).type() == ProblemType.SESSION_ENDED;
       case ProblemException unusable -> unusable.problem().type() == ProblemType.SESSION_ENDED;
       default -> false;
     };

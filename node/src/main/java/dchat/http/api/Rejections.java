@@ -317,7 +317,10 @@ public final class Rejections {
         switch (refusal.reason()) {
           case SIGN_IN_REQUIRED -> signInRequired();
           case BANNED -> Problem.of(ProblemType.BANNED, detail);
-          case SESSION_ENDED -> unauthorized(ProblemType.SESSION_ENDED, detail);
+          case SESSION_ENDED ->
+              unauthorized(ProblemType.SESSION_ENDED, detail).withMember("reason", "signed-out");
+          case SESSION_REVOKED ->
+              unauthorized(ProblemType.SESSION_ENDED, detail).withMember("reason", "revoked");
           case SESSION_SUPERSEDED -> unauthorized(ProblemType.SESSION_SUPERSEDED, detail);
           case BAD_CREDENTIALS -> unauthorized(ProblemType.BAD_CREDENTIALS, detail);
           case TOO_MANY_COMMANDS -> Problem.of(ProblemType.TOO_MANY_COMMANDS, detail);

@@ -41,6 +41,7 @@ public final class EventFrames {
     var body = Json.object();
     body.put("code", why.type().code());
     body.put("detail", why.detail());
+    why.more().forEach(body::put);
     return frame(Optional.empty(), "session-ended", Json.bytes(body));
   }
 

@@ -56,8 +56,7 @@ final class EventDecoder {
         onUnknown(frame.id());
         listener.accept(Json.heartbeat(data));
       }
-      case "session-ended" ->
-          throw new SessionOverException(Json.text(data, "code"), Json.text(data, "detail"));
+      case "session-ended" -> throw new SessionOverException(data);
       case "typing", "thread-typing" -> listener.accept(Json.typing(data, reader));
       case "read" -> onPersonal(data, Json.read(data));
       case "preferences" ->

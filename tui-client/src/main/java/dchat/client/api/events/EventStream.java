@@ -181,7 +181,7 @@ public final class EventStream implements AutoCloseable {
           }
         } catch (SessionOverException e) {
           cluster.home().ifPresent(Home::streamEnded);
-          listener.accept(new StreamEvent.SessionOver(reader, e.code(), e.getMessage()));
+          listener.accept(e.event(reader));
           wakeUps.acquire();
           turn = Duration.ZERO;
           round.addFirst(node);
@@ -387,7 +387,7 @@ public final class EventStream implements AutoCloseable {
     Optional<String> code = Json.optional(problem, "code");
     boolean banned = code.filter("banned"::equals).isPresent();
     if (status == 401 && code.isPresent() || banned) {
-      throw new SessionOverException(code.get(), Json.text(problem, "detail"));
+      throw new SessionOverException(problem);
     }
     return new IOException("answered " + status);
   }

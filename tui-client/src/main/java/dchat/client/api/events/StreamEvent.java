@@ -75,8 +75,10 @@ public sealed interface StreamEvent {
    *
    * @param reader the session with which the stream was requested
    * @param code such as {@code session-ended}, {@code sign-in-required} or {@code banned}
+   * @param isSignOut whether the node reports a sign-out or expiry; never before 0.8.0
    */
-  record SessionOver(Optional<Session> reader, String code, String detail) implements StreamEvent {}
+  record SessionOver(Optional<Session> reader, String code, String detail, boolean isSignOut)
+      implements StreamEvent {}
 
   /**
    * The nodes serve a different chat now. A new {@link Snapshot} follows, and the user isn't signed

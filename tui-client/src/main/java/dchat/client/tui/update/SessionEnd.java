@@ -31,22 +31,22 @@ final class SessionEnd {
     // confuse.
     boolean known =
         model.identity().locked().filter(w -> w == why || why == Identity.Why.REQUIRED).isPresent();
-    return current && !known ? lock(model, why, over.detail()) : Step.of(model);
+    return current && !known
+        ? lock(model, why, over.isSignOut() ? "" : over.detail())
+        : Step.of(model);
   }
 
   /**
    * Stops sending until the reader signs in or chooses another name.
    *
-   * @param detail the node's explanation
+   * @param detail the node's explanation, or empty if none is needed
    */
   static Step lock(Model model, Identity.Why why, String detail) {
-    // Only the detail tells a deactivation or a reset password from an ordinary end.
-    boolean isRevoked =
-        why == Identity.Why.ENDED && !detail.isEmpty() && !detail.contains("has ended");
+    boolean mayBeRevoked = why == Identity.Why.ENDED && !detail.isEmpty();
     boolean isBan = why == Identity.Why.BANNED || why == Identity.Why.GUEST_BANNED;
-    String words = isRevoked || isBan ? detail.replaceFirst("\\.$", "") : why.words();
+    String words = mayBeRevoked || isBan ? detail.replaceFirst("\\.$", "") : why.words();
     // The old password may not work, and the detail says what to do.
-    String advice = isRevoked ? "Esc closes the prompt" : remedy(why);
+    String advice = mayBeRevoked ? "Esc closes the prompt" : remedy(why);
     int waiting = model.outbox().waiting();
     String kept = waiting == 0 ? "" : "; your unsent messages are kept";
     QuietHours quiet = model.chat().attention().quietHours();

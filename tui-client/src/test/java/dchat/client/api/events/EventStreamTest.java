@@ -8,6 +8,7 @@ import dchat.client.api.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.transport.Addresses;
+import dchat.client.api.transport.Json;
 import dchat.client.fake.ClosedPort;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
@@ -39,7 +40,7 @@ class EventStreamTest {
 
   @AfterEach
   void stop() {
-    stream.close();
+    Optional.ofNullable(stream).ifPresent(EventStream::close);
     client.close();
     cluster.close();
   }
@@ -92,6 +93,18 @@ class EventStreamTest {
   }
 
   @Test
+  void only_the_reason_marks_an_ordinary_sign_out() {
+    var problem = Json.object().put("code", "session-ended").put("detail", "It has ended.");
+    assertThat(
+            List.of(
+                problem,
+                problem.deepCopy().put("reason", "revoked"),
+                problem.deepCopy().put("reason", "signed-out")))
+        .map(body -> new SessionOverException(body).event(Optional.empty()).isSignOut())
+        .containsExactly(false, false, true);
+  }
+
+  @Test
   void another_chat_gets_neither_the_token_nor_the_position_in_the_log()
       throws InterruptedException {
     client.use(Optional.of(new Session("ann", "a-token", Optional.of("chat-1"))));
@@ -139,12 +152,13 @@ class EventStreamTest {
     assertThat(await(StreamEvent.SessionOver.class::isInstance))
         .isEqualTo(
             new StreamEvent.SessionOver(
-                Optional.of(stale), "session-superseded", "Sign in first."));
+                Optional.of(stale), "session-superseded", "Sign in first.", false));
     client.use(Optional.empty());
     stream.startOver();
     assertThat(await(StreamEvent.SessionOver.class::isInstance))
         .isEqualTo(
-            new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first."));
+            new StreamEvent.SessionOver(
+                Optional.empty(), "sign-in-required", "Sign in first.", false));
     client.use(Optional.of(new Session("ann", "fresh")));
     stream.startOver();
     await(StreamEvent.Snapshot.class::isInstance);

@@ -86,7 +86,8 @@ class LimitedAccountsTest {
   @Test
   void the_end_of_a_limited_session_clears_the_screen() {
     TestClient c = limiting("ann", withHistory());
-    c.stream(new StreamEvent.SessionOver(c.model.identity().signedIn(), "session-ended", ""));
+    c.stream(
+        new StreamEvent.SessionOver(c.model.identity().signedIn(), "session-ended", "", false));
     assertThat(c.screen()).doesNotContain("the price", "bob");
     assertThat(c.model.pane().draft().editor().text()).isEqualTo("half");
   }

@@ -63,7 +63,7 @@ class QuietHoursTest {
     ann.quietHours = Optional.of(quiet);
     ann.connect();
     var session = Optional.of(new Session("ann", "token"));
-    c.stream(new StreamEvent.SessionOver(session, "session-ended", "It has ended."));
+    c.stream(new StreamEvent.SessionOver(session, "session-ended", "It has ended.", true));
 
     assertThat(c.model.identity().locked()).isPresent();
     assertThat(ann.bells()).isEqualTo(isOnCall ? 1 : 0);

@@ -114,7 +114,7 @@ class QuotesTest {
   @Test
   void quotes_end_with_the_session_and_do_not_reach_the_next_person() {
     var late = c.query(c.requests(Request.Quoted.class).getLast()).replied(original("secret"));
-    c.send(late).stream(new StreamEvent.SessionOver(Optional.of(ANN), "session-ended", ""));
+    c.send(late).stream(new StreamEvent.SessionOver(Optional.of(ANN), "session-ended", "", false));
     assertThat(c.screen()).contains(URL + 1).doesNotContain("secret");
     c.signedIn(new Session("eve", "other")).connect().said("carl", "general", URL + 1).send(late);
     assertThat(c.screen()).contains(URL + 1).doesNotContain("secret");

@@ -447,9 +447,10 @@ final class RandomUser {
       case 0 ->
           new Msg.Streamed(
               new StreamEvent.SessionOver(
-                  c.model.identity().signedIn(), "session-superseded", "taken over"));
+                  c.model.identity().signedIn(), "session-superseded", "taken over", false));
       case 1 ->
-          new Msg.Streamed(new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", ""));
+          new Msg.Streamed(
+              new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "", false));
       case 2 -> FoundNames.welcome("ann").replied(new Outcome.Done<>(List.of("ann")));
       case 3 -> new Msg.Streamed(new StreamEvent.Heartbeat("node", Optional.empty(), 2, 0, 0));
       case 4 -> new Msg.Streamed(new StreamEvent.Connecting(URI.create("http://127.0.0.1:9000")));

@@ -46,7 +46,7 @@ class SigningInTest {
   private void superseded() {
     c.stream(
         new StreamEvent.SessionOver(
-            c.model.identity().signedIn(), "session-superseded", "taken over"));
+            c.model.identity().signedIn(), "session-superseded", "taken over", false));
   }
 
   @Test
@@ -164,7 +164,8 @@ class SigningInTest {
   @Test
   void a_password_typed_after_the_end_of_a_session_is_never_posted() {
     c.signedIn(SESSION);
-    c.stream(new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", "It has ended."));
+    c.stream(
+        new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", "It has ended.", true));
     assertThat(c.screen()).contains("your session has ended").contains("password of ann>");
     c.enter(PASSWORD);
     assertThat(last(Cmd.SignIn.class).password().password()).isEqualTo(PASSWORD);
@@ -172,10 +173,18 @@ class SigningInTest {
   }
 
   @Test
+  void without_a_reason_from_an_older_node_its_own_words_are_shown() {
+    String detail = "Your access has ended. Ask an owner.";
+    c.signedIn(SESSION).stream(
+        new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", detail, false));
+    assertThat(c.screen()).contains(detail, "password of ann>");
+  }
+
+  @Test
   void the_reason_for_the_end_of_a_session_is_shown() {
     String reason = "Your account is deactivated.";
     c.signedIn(SESSION).stream(
-        new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", reason));
+        new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", reason, false));
     assertThat(c.screen()).contains(reason).doesNotContain("Your password");
   }
 
@@ -229,7 +238,8 @@ class SigningInTest {
   void a_takeover_is_still_shown_when_guests_are_refused() {
     c.signedIn(SESSION);
     superseded();
-    c.stream(new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first."));
+    c.stream(
+        new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first.", false));
     assertThat(c.statusLine()).startsWith(" SESSION TAKEN OVER");
   }
 
@@ -254,7 +264,7 @@ class SigningInTest {
   void a_banned_user_sees_the_reason_and_keeps_unsent_messages() {
     c.signedIn(SESSION).enter("kept");
     String why = "A moderator has banned you for 9 more minutes. Reason: spam";
-    c.stream(new StreamEvent.SessionOver(Optional.of(SESSION), "banned", why));
+    c.stream(new StreamEvent.SessionOver(Optional.of(SESSION), "banned", why, false));
     assertThat(c.statusLine()).startsWith(" BANNED");
     assertThat(c.lastNote()).startsWith(why).endsWith("/login signs in again");
     assertThat(c.model.outbox().kept()).hasSize(1);
@@ -268,7 +278,7 @@ class SigningInTest {
     c.pass(Duration.ofMinutes(1));
     assertThat(c.sent()).containsExactly("id-1", "id-1");
 
-    c.stream(new StreamEvent.SessionOver(Optional.empty(), "banned", "You are banned."));
+    c.stream(new StreamEvent.SessionOver(Optional.empty(), "banned", "You are banned.", false));
     assertThat(c.statusLine()).startsWith(" BANNED ").doesNotContain("/login");
     c.commands.clear();
     c.pass(Duration.ofMinutes(1));
@@ -280,7 +290,8 @@ class SigningInTest {
   @Test
   void after_the_deletion_of_the_account_no_password_is_asked_for() {
     c.signedIn(SESSION);
-    c.stream(new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", "It has ended."));
+    c.stream(
+        new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", "It has ended.", true));
     assertThat(c.requests()).contains(new Request.Names("ann"));
     c.answer(new Request.Names("ann"), new Outcome.Done<>(List.of("anna")));
     assertThat(c.statusLine()).startsWith(" ACCOUNT DELETED");
@@ -292,7 +303,7 @@ class SigningInTest {
     c.signedIn(SESSION);
     c.stream(
         new StreamEvent.SessionOver(
-            Optional.of(new Session("ann", "older")), "session-superseded", "taken over"));
+            Optional.of(new Session("ann", "older")), "session-superseded", "taken over", false));
     assertThat(c.model.identity().maySend()).isTrue();
   }
 
@@ -393,7 +404,8 @@ class SigningInTest {
 
   @Test
   void without_guests_the_user_has_to_sign_in_and_messages_are_kept() {
-    c.stream(new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first."));
+    c.stream(
+        new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first.", false));
     assertThat(c.lastNote()).endsWith("/register NAME CODE with the code of your invitation");
     c.enter("kept");
     assertThat(c.statusLine()).startsWith(" NOT SIGNED IN (/login, /register)");
@@ -407,10 +419,12 @@ class SigningInTest {
 
   @Test
   void under_another_name_the_client_asks_again_whether_guests_may_read() {
-    c.stream(new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first."));
+    c.stream(
+        new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first.", false));
     c.enter("/name bea");
     assertThat(c.commands).contains(new Cmd.Use("bea", Optional.empty()));
-    c.stream(new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first."));
+    c.stream(
+        new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first.", false));
     assertThat(c.statusLine()).startsWith(" NOT SIGNED IN");
   }
 

@@ -130,7 +130,7 @@ class ViewGoldenTest {
     TestClient c = direct(columns, rows).type("still typing");
     c.stream(
         new StreamEvent.SessionOver(
-            c.model.identity().signedIn(), "session-superseded", "taken over"));
+            c.model.identity().signedIn(), "session-superseded", "taken over", false));
     assertScreen("taken-over-" + columns + "x" + rows, c);
   }
 
