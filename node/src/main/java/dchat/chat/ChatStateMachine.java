@@ -394,7 +394,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     }
     long begunAtMillis = System.currentTimeMillis() - new Random().nextLong(1_800_000);
     try {
-      RestoredAccess access = reopenedTables().snapshots().beginAnew(begunAtMillis, tokens);
+      RestoredAccess access = reopenedTables().snapshots().beginAnew(backup, begunAtMillis, tokens);
       reloadView();
       return access;
     } catch (SQLException e) {

@@ -53,6 +53,7 @@ final class Findings {
                     new SsoCheck(sso),
                     new SettingsChecks.Differences(),
                     new NodeChecks.Repaired(),
+                    new BackupDamage(),
                     new ClusterChecks.Backup()),
                 Stream.of(ofChat))
             .flatMap(some -> some)

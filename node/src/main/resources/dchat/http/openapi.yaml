@@ -206,6 +206,15 @@ paths:
       summary: Record that a backup was checked and stored (administrators)
       description: "`dchat backup` sends this. Owners are warned when the last one is older than 36 hours."
       security: [{admin: []}]
+      requestBody:
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                incident: {type: string, description: "an id for damage in the backup folder; required with `damage`"}
+                damage: {type: string, description: "the owners' warning, shortened to 500 characters; empty to resolve it"}
       responses:
         "200": {$ref: "#/components/responses/Index"}
         "307": {$ref: "#/components/responses/Redirect"}

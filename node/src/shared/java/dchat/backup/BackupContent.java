@@ -5,12 +5,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.zip.InflaterInputStream;
 
@@ -27,6 +29,10 @@ public record BackupContent(
   /** What to do about unusable files if no backup can replace them. */
   public static final String ADVICE =
       "Get them from another copy, or restore with --skip-damaged-files";
+
+  /** What to do about a file that another user has written. */
+  public static final String OWNER_ADVICE =
+      "Run the command as the file's owner, or change the owner with chown -R";
 
   /** The first byte of a chunk that contains a deflated chunk of rows. */
   static final byte DEFLATED = 'Z';
@@ -47,7 +53,7 @@ public record BackupContent(
       }
       var list = new DataInputStream(new ByteArrayInputStream(BackupFormat.lastChunk(path)));
       list.readByte();
-      Path store = StoredFile.folderOf(path.toRealPath().getParent(), list.readUTF());
+      Path store = storeFor(path.toRealPath().getParent(), list.readUTF());
       long bytes = list.readLong();
       List<StoredFile> files = new ArrayList<>();
       while (list.available() > Integer.BYTES) {
@@ -58,6 +64,13 @@ public record BackupContent(
     } catch (IOException e) {
       throw BackupFormat.unreadable(path, e);
     }
+  }
+
+  /** Also looks one level up, because people move the backups they want to keep to a subfolder. */
+  private static Path storeFor(Path folder, String chat) {
+    Path beside = StoredFile.folderOf(folder, chat);
+    Path above = StoredFile.folderOf(folder.resolve("..").normalize(), chat);
+    return Files.notExists(beside) && Files.exists(above) ? above : beside;
   }
 
   static byte[] fileList(String chat, long tableBytes, List<StoredFile> files) throws IOException {
@@ -109,23 +122,35 @@ public record BackupContent(
   /**
    * Passes all rows on, and returns the stored files that are missing or damaged.
    *
-   * @throws UnusableBackup if the backup's own file is damaged
+   * @throws UnusableBackup if the backup's own file is damaged, or access to a file is denied
    */
   public List<StoredFile> check(Consumer<byte[]> chunks) {
     readOwn((chunk, source, position) -> chunks.accept(chunk));
-    return files.stream().filter(file -> !file.isIntactIn(store, chunks)).toList();
+    return failing(file -> file.isIntactIn(store, chunks));
+  }
+
+  private List<StoredFile> failing(Predicate<StoredFile> test) {
+    List<StoredFile> unusable = files.stream().filter(test.negate()).toList();
+    for (StoredFile file : unusable) {
+      Path stored = store.resolve(file.name());
+      // The file may well be intact, so nobody should skip it.
+      if (!Files.notExists(stored) && !Files.isReadable(stored)) {
+        throw BackupFormat.unreadable(stored, new AccessDeniedException(stored.toString()));
+      }
+    }
+    return unusable;
   }
 
   /** Throws {@link UnusableBackup} if a stored file is missing or truncated. Reads none. */
   public void requirePresent() {
-    requireNone(files.stream().filter(file -> !file.isIn(store)).toList(), ADVICE);
+    requireNone(failing(file -> file.isIn(store)), ADVICE);
   }
 
   /** Throws {@link UnusableBackup} with the names of these files, if there are any. */
   public void requireNone(List<StoredFile> unusable, String advice) {
     if (!unusable.isEmpty() && !Files.exists(store)) {
       throw new UnusableBackup(
-          "%s is an incremental backup, and the folder with its shared files is missing: %s. Copy %s beside the backup"
+          "%s is an incremental backup, and the folder with its attachments is missing: %s. Copy %s beside the backup"
               .formatted(path, store, StoredFile.FOLDER));
     }
     if (!unusable.isEmpty()) {

@@ -174,7 +174,8 @@ public final class BackupFormat {
         switch (cause) {
           case EOFException e -> file + " is incomplete";
           case NoSuchFileException e -> "there is no file " + file;
-          case AccessDeniedException e -> "can't read " + file + ": permission denied";
+          case AccessDeniedException e ->
+              "can't read " + file + ": permission denied. " + BackupContent.OWNER_ADVICE;
           default -> "can't read " + file + ": " + cause.getMessage();
         });
   }

@@ -8,25 +8,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Adds the shared files of one chat to a backup folder. */
 public final class FileStore {
-  private static final int DAYS_TO_CHECK_ALL = 29;
+  private static final int BLOCK_BYTES = 4096;
 
-  private static final String CHECK_ALL = "check-all";
-
-  private final boolean checksAll;
   private final String chat;
   private final Path folder;
   private final Runnable afterStep;
@@ -34,52 +31,26 @@ public final class FileStore {
       new TreeSet<>(
           Comparator.comparingLong(StoredFile::index).thenComparingLong(StoredFile::fingerprint));
   private final List<StoredFile> added = new ArrayList<>();
+  private Set<StoredFile> planned = Set.of();
 
   /**
-   * Lists the stored files, and reads a share of them for each day since the last backup.
+   * Lists the stored files.
    *
-   * @param last the day of that backup. So damage that a failed run has found is found again
-   * @param damaged receives each file that has to be fetched again
+   * @param isDamaged selects the files that have to be fetched again
    * @param afterStep runs after each change to the disk, so that tests see what a crash would leave
    */
-  public FileStore(
-      Path backups,
-      String chat,
-      LocalDate last,
-      LocalDate day,
-      Consumer<Path> damaged,
-      Runnable afterStep)
+  public FileStore(Path backups, String chat, Predicate<Path> isDamaged, Runnable afterStep)
       throws IOException {
     this.chat = chat;
     this.afterStep = afterStep;
     folder = StoredFile.folderOf(backups, chat);
     Files.createDirectories(folder, DurableFile.mode(folder, "rwx------"));
-    checksAll = Files.exists(folder.resolve(CHECK_ALL));
-    long shares = checksAll ? DAYS_TO_CHECK_ALL : Math.max(1, day.toEpochDay() - last.toEpochDay());
     try (Stream<Path> paths = Files.list(folder)) {
       paths
+          .filter(isDamaged.negate())
           .flatMap(path -> StoredFile.named(path.getFileName().toString()).stream())
-          .forEach(
-              file -> {
-                boolean isDue =
-                    Math.floorMod(day.toEpochDay() - file.fingerprint(), DAYS_TO_CHECK_ALL)
-                        < shares;
-                if (file.isIn(folder) && (!isDue || file.isIntactIn(folder, chunk -> {}))) {
-                  held.add(file);
-                } else {
-                  damaged.accept(folder.resolve(file.name()));
-                }
-              });
-    }
-  }
-
-  /** Makes the next run read all stored files of this backup's chat. Returns false if it can't. */
-  public static boolean requestCheck(BackupContent backup) {
-    try {
-      DurableFile.replace(backup.store().resolve(CHECK_ALL), "");
-      return true;
-    } catch (IOException missingOrReadOnly) {
-      return false;
+          .filter(file -> file.isIn(folder))
+          .forEach(held::add);
     }
   }
 
@@ -98,6 +69,29 @@ public final class FileStore {
     return Collections.unmodifiableList(added);
   }
 
+  /**
+   * Notes the files of the next backup, and returns the space needed for those that aren't held.
+   */
+  long plan(List<StoredFile> files) {
+    planned = Set.copyOf(files);
+    long growth = 0;
+    long largestReplaced = 0;
+    for (StoredFile file : files) {
+      if (!held.contains(file)) {
+        long replaced = folder.resolve(file.name()).toFile().length();
+        growth += Math.ceilDiv(file.bytes() - replaced, BLOCK_BYTES) * BLOCK_BYTES;
+        largestReplaced = Math.max(largestReplaced, replaced);
+      }
+    }
+    return growth + largestReplaced;
+  }
+
+  /** Returns whether the backup that was last measured needs this file. */
+  public boolean isPlanned(Path file) {
+    return file.startsWith(folder)
+        && StoredFile.named(file.getFileName().toString()).filter(planned::contains).isPresent();
+  }
+
   /** Returns a held file, and cancels its deletion. */
   StoredFile use(long index, long fingerprint) throws IOException {
     var key = new StoredFile(index, fingerprint, 0);
@@ -112,9 +106,6 @@ public final class FileStore {
 
   /** Makes the names of new files durable, after the last one has arrived. */
   void sync() throws IOException {
-    if (checksAll) {
-      Files.deleteIfExists(folder.resolve(CHECK_ALL));
-    }
     Stream.iterate(folder.toAbsolutePath(), Path::getParent)
         .limit(3)
         .forEach(DurableFile::syncFolder);
@@ -124,18 +115,22 @@ public final class FileStore {
   final class Incoming implements AutoCloseable {
     private final long index;
     private final Path path;
-    private final FileChannel channel;
+    private final Optional<FileChannel> channel;
     private final Fingerprint fingerprint = new Fingerprint();
+    private long bytes;
 
-    Incoming(long index) throws IOException {
+    Incoming(long index, boolean isDryRun) throws IOException {
       this.index = index;
       path =
           folder.resolve("%s-%016x.part".formatted(index, ThreadLocalRandom.current().nextLong()));
       channel =
-          FileChannel.open(
-              path,
-              Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-              DurableFile.mode(path, "rw-------"));
+          isDryRun
+              ? Optional.empty()
+              : Optional.of(
+                  FileChannel.open(
+                      path,
+                      Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                      DurableFile.mode(path, "rw-------")));
     }
 
     boolean continuesWith(BackupRow row) {
@@ -146,16 +141,28 @@ public final class FileStore {
       fingerprint.add(part.number(), Fingerprint.checksumOf(part.bytes()));
       byte[] alone = Arrays.copyOfRange(chunk, part.start() - 1, part.end());
       alone[0] = BackupRow.VERSION;
-      Channels.newOutputStream(channel).write(BackupFormat.framed(alone));
+      write(BackupFormat.framed(alone));
       afterStep.run();
+    }
+
+    private void write(byte[] data) throws IOException {
+      bytes += data.length;
+      if (channel.isPresent()) {
+        Channels.newOutputStream(channel.get()).write(data);
+      }
     }
 
     /** Reads the file back and gives it its name, unless the folder already has it. */
     StoredFile finish() throws IOException {
-      Channels.newOutputStream(channel).write(new byte[Integer.BYTES]);
-      var file = new StoredFile(index, fingerprint.value(), channel.size());
+      write(new byte[Integer.BYTES]);
+      var file = new StoredFile(index, fingerprint.value(), bytes);
+      if (channel.isEmpty()) {
+        return file;
+      }
       if (!held.contains(file)) {
-        channel.force(true);
+        channel.get().force(true);
+        // Some network file systems can neither read nor rename a file that is open for writing.
+        channel.get().close();
         file.read(path, (chunk, source, position) -> {});
         Files.move(path, folder.resolve(file.name()), StandardCopyOption.ATOMIC_MOVE);
         held.add(file);
@@ -168,7 +175,11 @@ public final class FileStore {
 
     @Override
     public void close() throws IOException {
-      try (channel) {
+      try {
+        if (channel.isPresent()) {
+          channel.get().close();
+        }
+      } finally {
         Files.deleteIfExists(path);
       }
     }

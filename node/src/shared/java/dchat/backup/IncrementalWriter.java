@@ -7,7 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,43 +21,45 @@ import java.util.zip.DeflaterOutputStream;
  */
 public final class IncrementalWriter {
   private final FileStore store;
-  private final FileChannel file;
-  private final DigestOutputStream out;
+  private final Optional<FileChannel> file;
+  private final MessageDigest digest = BackupFormat.sha256();
   private final Deflater deflater = new Deflater(Deflater.BEST_SPEED);
   private final List<StoredFile> files = new ArrayList<>();
   private Optional<FileStore.Incoming> incoming = Optional.empty();
   private long tableBytes;
+  private long ownBytes;
 
   private interface DiskWork {
     void run() throws IOException;
   }
 
-  /** Creates a writer for one answer. */
-  public IncrementalWriter(FileStore store, FileChannel file) {
+  /** Creates a writer for one answer. Without a file, it writes nothing and only measures. */
+  public IncrementalWriter(FileStore store, Optional<FileChannel> file) {
     this.store = store;
     this.file = file;
-    out = new DigestOutputStream(Channels.newOutputStream(file), BackupFormat.sha256());
   }
 
   /**
    * Receives and checks the answer. Durable on return.
    *
    * @param progress receives the number of bytes so far
+   * @return the size of the backup's own file, plus the space for new files in a dry run
    * @throws IOException if the connection is lost
    * @throws UncheckedIOException if the folder can't be written
    * @throws UnusableBackup if the answer is damaged
    */
-  public void receive(InputStream answer, LongConsumer progress) throws IOException {
+  public long receive(InputStream answer, LongConsumer progress) throws IOException {
     try {
       BackupFormat.read(
           Path.of("the answer"),
           answer,
-          header -> onDisk(() -> out.write(header.encoded(BackupFormat.INCREMENTAL))),
+          header -> onDisk(() -> write(header.encoded(BackupFormat.INCREMENTAL))),
           (chunk, source, position) -> {
             onDisk(() -> add(chunk));
             progress.accept(position + chunk.length);
           });
       onDisk(this::finish);
+      return ownBytes + (file.isEmpty() ? store.plan(files) : 0);
     } finally {
       deflater.end();
       incoming.ifPresent(unfinished -> onDisk(unfinished::close));
@@ -68,7 +70,7 @@ public final class IncrementalWriter {
     if (chunk[0] != BackupRow.VERSION) {
       // The files of 0.3.0 stay among its rows.
       tableBytes += chunk.length;
-      out.write(BackupFormat.framed(chunk));
+      write(BackupFormat.framed(chunk));
       return;
     }
     var tables = new ByteArrayOutputStream();
@@ -83,7 +85,7 @@ public final class IncrementalWriter {
             files.add(store.use(index, fingerprint));
         case BackupRow.Part part -> {
           if (incoming.isEmpty()) {
-            incoming = Optional.of(store.new Incoming(part.file()));
+            incoming = Optional.of(store.new Incoming(part.file(), file.isEmpty()));
           }
           incoming.get().add(part, chunk);
         }
@@ -102,7 +104,7 @@ public final class IncrementalWriter {
     try (var deflating = new DeflaterOutputStream(chunk, deflater, 1 << 16)) {
       tables.writeTo(deflating);
     }
-    out.write(BackupFormat.framed(chunk.toByteArray()));
+    write(BackupFormat.framed(chunk.toByteArray()));
   }
 
   private void finishFile() throws IOException {
@@ -115,9 +117,19 @@ public final class IncrementalWriter {
   private void finish() throws IOException {
     finishFile();
     store.sync();
-    out.write(BackupFormat.framed(BackupContent.fileList(store.chat(), tableBytes, files)));
-    out.write(BackupFormat.end(out.getMessageDigest()));
-    file.force(true);
+    write(BackupFormat.framed(BackupContent.fileList(store.chat(), tableBytes, files)));
+    write(BackupFormat.end(digest));
+    if (file.isPresent()) {
+      file.get().force(true);
+    }
+  }
+
+  private void write(byte[] bytes) throws IOException {
+    digest.update(bytes);
+    ownBytes += bytes.length;
+    if (file.isPresent()) {
+      Channels.newOutputStream(file.get()).write(bytes);
+    }
   }
 
   private static void onDisk(DiskWork work) {

@@ -30,7 +30,8 @@ public record StoredFile(long index, long fingerprint, long bytes) {
     return backups.resolve(FOLDER).resolve(DatedBackup.plain(chat));
   }
 
-  static Optional<StoredFile> named(String name) {
+  /** Returns empty for anything but the name of a complete stored file. */
+  public static Optional<StoredFile> named(String name) {
     Matcher match = ANY_NAME.matcher(name);
     return match.matches() && match.group(3) != null && match.group(4) == null
         ? Optional.of(
@@ -47,7 +48,7 @@ public record StoredFile(long index, long fingerprint, long bytes) {
   }
 
   /** Returns whether it exists with the right size, without reading it. */
-  boolean isIn(Path folder) {
+  public boolean isIn(Path folder) {
     return folder.resolve(name()).toFile().length() == bytes;
   }
 
@@ -73,7 +74,8 @@ public record StoredFile(long index, long fingerprint, long bytes) {
     }
   }
 
-  boolean isIntactIn(Path folder, Consumer<byte[]> chunks) {
+  /** Reads the whole file, and passes each chunk on. */
+  public boolean isIntactIn(Path folder, Consumer<byte[]> chunks) {
     try {
       read(folder.resolve(name()), (chunk, source, position) -> chunks.accept(chunk));
       return true;

@@ -26,11 +26,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.jdbi.v3.core.Jdbi;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -89,15 +89,8 @@ class IncrementalBackupTest {
   }
 
   private Path backUp() throws IOException {
-    var store =
-        new FileStore(
-            folder,
-            "chat",
-            LocalDate.ofEpochDay(night),
-            LocalDate.ofEpochDay(night + 10),
-            damaged::add,
-            () -> {});
-    night += 10;
+    var store = new FileStore(folder, "chat", damaged::remove, () -> {});
+    night++;
     var answer = new ByteArrayOutputStream();
     try (var backup =
         new Backup(
@@ -113,10 +106,16 @@ class IncrementalBackupTest {
     }
     transferred = answer.size() / PART;
     Path file = Files.createFile(folder.resolve(night + ".incremental"));
+    long measured =
+        new IncrementalWriter(store, Optional.empty())
+            .receive(new ByteArrayInputStream(answer.toByteArray()), bytes -> {});
+    assertThat(store.added()).isEmpty();
     try (var out = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      new IncrementalWriter(store, out)
+      new IncrementalWriter(store, Optional.of(out))
           .receive(new ByteArrayInputStream(answer.toByteArray()), bytes -> {});
     }
+    long written = Files.size(file) + store.added().stream().mapToLong(StoredFile::bytes).sum();
+    assertThat(measured).isBetween(written, written + 4096L * store.added().size());
     return file;
   }
 
@@ -191,7 +190,7 @@ class IncrementalBackupTest {
   }
 
   @Test
-  void a_truncated_file_is_repaired_at_once_and_a_flipped_bit_within_a_month() throws Exception {
+  void a_truncated_file_is_repaired_at_once_and_a_flipped_bit_when_it_is_known() throws Exception {
     Path first = backUp();
     Path stored = firstStored(first);
     byte[] good = Files.readAllBytes(stored);
@@ -199,11 +198,9 @@ class IncrementalBackupTest {
     backUp();
     assertThat(stored).hasBinaryContent(good);
     flipBit(stored);
-    for (int i = 0; i < 3; i++) {
-      backUp();
-    }
+    damaged.add(folder.resolve(folder.toRealPath().relativize(stored)));
+    backUp();
     assertThat(stored).hasBinaryContent(good);
-    assertThat(damaged).hasSize(2);
   }
 
   @Test
@@ -211,22 +208,38 @@ class IncrementalBackupTest {
     Path backup = backUp();
     String name = firstStored(backup).getFileName().toString();
     Path alone =
-        Files.copy(backup, Files.createDirectory(folder.resolve("copy")).resolve("a.backup"));
+        Files.copy(
+            backup, Files.createDirectories(folder.resolve("other/copy")).resolve("a.backup"));
     assertThatThrownBy(() -> BackupFile.check(alone))
         .hasMessageContainingAll("is missing", "copy/dchat-files/chat");
+    Files.createSymbolicLink(
+        alone.resolveSibling(StoredFile.FOLDER), folder.resolve(StoredFile.FOLDER));
+    assertThat(BackupFile.check(alone).restoredBytes()).isPositive();
     flipBit(firstStored(backup));
     assertThatThrownBy(() -> BackupFile.check(backup)).hasMessageContainingAll("(1 of 2)", name);
 
     List<String> parts = restoredParts(BackupFile.check(BackupContent.of(backup), true));
-    assertThat(parts).hasSize(6).filteredOn(node.rows("chat_file_part")::contains).hasSize(3);
+    assertThat(parts).hasSize(3).isSubsetOf(node.rows("chat_file_part"));
 
     var out = new ByteArrayOutputStream();
     Path data = folder.resolve("new chat");
     new CommandLine(new RestoreCommand(new PrintStream(out, true, StandardCharsets.UTF_8)))
         .execute(backup.toString(), "--data", data.toString(), "--skip-damaged-files");
     assertThat(out.toString(StandardCharsets.UTF_8))
-        .contains("a.txt (id a)", "--data '" + data + "'")
+        .contains("a.txt (id a) from ann in #general", "--data '" + data + "'")
         .doesNotContain("b.txt");
+    try (var tables = Jdbi.open("jdbc:sqlite:" + data.resolve("chat.db"))) {
+      assertThat(
+              tables
+                  .select("SELECT id FROM chat_file WHERE message <> -1")
+                  .mapTo(String.class)
+                  .list())
+          .containsExactly("b");
+      assertThat(
+              tables.select("SELECT count(*) FROM chat_file_checksum").mapTo(Integer.class).one())
+          .as("no part counts as damaged, which would stop the rotation of backups")
+          .isEqualTo(3);
+    }
   }
 
   @Test

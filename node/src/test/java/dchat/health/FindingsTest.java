@@ -566,6 +566,21 @@ class FindingsTest {
     assertThat(commands).containsExactly("+backup", "-backup");
   }
 
+  @Test
+  void damage_in_a_backup_folder_is_renewed_weekly_and_expires_without_reports() throws Exception {
+    var matter = BackupDamage.report("x", "Broken.", facts("a").stored(), now).opened().getFirst();
+    open.add(new StoredMatter(matter, now, "", List.of()));
+    pass(60);
+    assertThat(health().matters()).containsExactly(matter);
+    assertThat(BackupDamage.report("x", "Broken.", facts("a").stored(), now).ended()).isEmpty();
+    now += Duration.ofDays(8).toMillis();
+    assertThat(health().matters()).contains(matter);
+    assertThat(BackupDamage.report("x", "Broken.", facts("a").stored(), now).ended()).hasSize(1);
+    now += Duration.ofDays(1).toMillis();
+    pass(120);
+    assertThat(commands).containsExactly("~backup-damage/x");
+  }
+
   // --- names
 
   /** Node a has the address 1, and so on. */

@@ -70,6 +70,28 @@ class AdminRoutesTest extends HttpTest {
   }
 
   @Test
+  void damage_in_a_backup_folder_shows_in_the_health_until_that_folder_is_intact()
+      throws Exception {
+    start();
+    assertThat(healthAfter("a", "Monday is broken.")).contains("Monday is broken.");
+    assertThat(healthAfter("b", "")).contains("Monday is broken.");
+    assertThat(healthAfter("a", "Tuesday" + "😀".repeat(600)))
+        .contains("Tuesday")
+        .doesNotContain("Monday");
+    assertThat(healthAfter("a", "")).doesNotContain("backup-damage");
+  }
+
+  private String healthAfter(String incident, String damage) {
+    Reply reply =
+        send(
+            "POST",
+            "/v1/cluster/backup/stored",
+            "{\"incident\":\"%s\",\"damage\":\"%s\"}".formatted(incident, damage));
+    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+    return send("GET", "/v1/cluster/health", "").body();
+  }
+
+  @Test
   void optional_fields_of_a_member_can_be_omitted() throws Exception {
     start();
     assertThat(send("PUT", MEMBER, BODY).status()).isEqualTo(200);

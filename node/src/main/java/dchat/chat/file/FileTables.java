@@ -184,6 +184,28 @@ public record FileTables(Statements sql) {
     sql.update("DELETE FROM chat_file_upload WHERE account = ?", account);
   }
 
+  /**
+   * Erases a file that a backup lacks. Returns its name and origin, unless it was erased before.
+   */
+  public Optional<String> eraseLost(long index) throws SQLException {
+    Optional<String> description =
+        sql.first(
+            """
+            SELECT f.name || ' (id ' || f.id || ') from ' || coalesce(a.name, e.author, 'a webhook')
+              || CASE WHEN f.message = -2 THEN ', an avatar' WHEN f.message = 0 THEN ', not posted'
+                WHEN e.conversation < 0 THEN ' in a direct message'
+                ELSE ' in ' || coalesce('#' || c.name, 'a deleted room') END
+            FROM chat_file f LEFT JOIN chat_account a ON a.id = f.account
+              LEFT JOIN chat_event e ON e.log_index = f.message
+              LEFT JOIN chat_conversation c ON c.id = e.conversation
+            WHERE f.log_index = ? AND f.message <> -1
+            """,
+            row -> row.getString(1),
+            index);
+    erase(sql, "log_index = ?", index);
+    return description;
+  }
+
   private static void erase(Statements sql, String condition, Object... values)
       throws SQLException {
     // Valid ids contain no space, so the client may use this one again.

@@ -5,7 +5,7 @@ import dchat.backup.BackupHeader;
 import dchat.backup.StoredFile;
 import dchat.backup.UnusableBackup;
 import dchat.raft.StateMachine;
-import java.nio.ByteBuffer;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -17,13 +17,8 @@ import java.util.stream.Collectors;
  * nothing.
  */
 public final class BackupFile {
-  // Of chat_file.
-  private static final int ID_COLUMN = 1;
-  private static final int NAME_COLUMN = 6;
-
   private final BackupContent content;
   private final Set<Long> skipped;
-  private final Set<String> skippedNames = new TreeSet<>();
   private final long restoredBytes;
 
   private BackupFile(BackupContent content, List<StoredFile> skipped, long restoredBytes) {
@@ -42,7 +37,7 @@ public final class BackupFile {
   }
 
   /**
-   * @param skipsFiles whether missing or damaged stored files are restored without their bytes
+   * @param skipsFiles whether missing or damaged stored files are left out
    */
   public static BackupFile check(BackupContent content, boolean skipsFiles) {
     long[] bytes = {0};
@@ -59,9 +54,9 @@ public final class BackupFile {
     return restoredBytes;
   }
 
-  /** Returns the names and ids of the files that {@link #writeTo} has skipped. */
-  public List<String> skippedFiles() {
-    return List.copyOf(skippedNames);
+  /** Returns the log indexes of the files that {@link #writeTo} leaves out. */
+  Set<Long> skipped() {
+    return new TreeSet<>(skipped);
   }
 
   public Path path() {
@@ -84,28 +79,22 @@ public final class BackupFile {
 
   private void write(StateMachine.SnapshotWriter writer, byte[] part) {
     try {
-      writer.write(part);
-      if (!skipped.isEmpty()) {
-        SnapshotRows.decode(part).forEach(row -> writeIfSkipped(writer, row));
-      }
+      writer.write(skipped.isEmpty() ? part : withoutSkipped(part));
     } catch (IllegalArgumentException e) {
       throw new UnusableBackup(
           path() + " was written by another version of DChat: " + e.getMessage());
     }
   }
 
-  /** Nodes treat a part with a checksum but no bytes as damaged. */
-  private void writeIfSkipped(StateMachine.SnapshotWriter writer, SnapshotRows.Row row) {
-    List<Object> cells = row.cells();
-    if (row.table().equals("chat_file") && skipped.contains(cells.getFirst())) {
-      skippedNames.add("%s (id %s)".formatted(cells.get(NAME_COLUMN), cells.get(ID_COLUMN)));
+  /** Nodes would treat a checksum without its part as damage, and keep trying to repair it. */
+  private byte[] withoutSkipped(byte[] part) {
+    var kept = new ByteArrayOutputStream();
+    kept.write(SnapshotRows.VERSION);
+    for (SnapshotRows.Row row : SnapshotRows.decode(part)) {
+      if (!(row.table().equals("chat_file_checksum") && skipped.contains(row.cells().getFirst()))) {
+        kept.writeBytes(SnapshotRows.encode(row.table(), row.cells()));
+      }
     }
-    if (row.table().equals("chat_file_checksum") && skipped.contains(cells.getFirst())) {
-      byte[] empty =
-          SnapshotRows.encode(
-              SnapshotParts.TABLE, List.of(cells.get(0), cells.get(1), new byte[0]));
-      writer.write(
-          ByteBuffer.allocate(1 + empty.length).put(SnapshotRows.VERSION).put(empty).array());
-    }
+    return kept.toByteArray();
   }
 }

@@ -46,11 +46,12 @@ public final class OlderBackup {
   }
 
   /** Ends the same as {@link ChatStateMachine#restore}, after the tables were migrated. */
-  public static RestoredAccess finish(DataSource tables, RestoredAccess.Tokens tokens)
-      throws SQLException {
+  public static RestoredAccess finish(
+      BackupFile backup, DataSource tables, RestoredAccess.Tokens tokens) throws SQLException {
     try (Connection connection = tables.getConnection()) {
       long begunAtMillis = System.currentTimeMillis() - new Random().nextLong(1_800_000);
-      return new SnapshotTables(connection, SqlDialect.SQLITE).beginAnew(begunAtMillis, tokens);
+      return new SnapshotTables(connection, SqlDialect.SQLITE)
+          .beginAnew(backup, begunAtMillis, tokens);
     }
   }
 

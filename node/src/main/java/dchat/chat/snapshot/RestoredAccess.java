@@ -15,8 +15,10 @@ import java.util.List;
  * @param invitations how many there were
  * @param webhooks the names of those that worked
  * @param bots the names of all bots
+ * @param lostFiles descriptions of the files that the restore has skipped and erased
  */
-public record RestoredAccess(int invitations, List<String> webhooks, List<String> bots) {
+public record RestoredAccess(
+    int invitations, List<String> webhooks, List<String> bots, List<String> lostFiles) {
 
   /** What a restore does with the tokens of webhooks and bots. */
   public enum Tokens {
@@ -25,7 +27,7 @@ public record RestoredAccess(int invitations, List<String> webhooks, List<String
   }
 
   /** Ends access in the transaction of this connection, and returns what there was. */
-  static RestoredAccess end(Statements sql, Tokens tokens) throws SQLException {
+  static RestoredAccess end(Statements sql, Tokens tokens, List<String> lost) throws SQLException {
     var found =
         new RestoredAccess(
             sql.first("SELECT count(*) FROM chat_invitation", row -> row.getInt(1)).orElseThrow(),
@@ -36,7 +38,8 @@ public record RestoredAccess(int invitations, List<String> webhooks, List<String
                 "SELECT name FROM chat_account WHERE deleted_at IS NULL AND id IN "
                     + BOTS
                     + " ORDER BY name",
-                row -> row.getString(1)));
+                row -> row.getString(1)),
+            lost);
     for (String table : List.of("chat_invitation", "chat_reset", "chat_hook_call", "chat_push")) {
       sql.execute("DELETE FROM " + table);
     }

@@ -2,12 +2,14 @@ package dchat.chat.snapshot;
 
 import dchat.chat.ChatView;
 import dchat.chat.SqlDialect;
+import dchat.chat.file.FileTables;
 import dchat.chat.file.PartKey;
 import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -236,15 +238,19 @@ public final class SnapshotTables {
    * @param begunAtMillis the time of {@code general}, which is the id; see {@link
    *     ChatView#clusterId}
    */
-  public RestoredAccess beginAnew(long begunAtMillis, RestoredAccess.Tokens tokens)
-      throws SQLException {
+  public RestoredAccess beginAnew(
+      BackupFile backup, long begunAtMillis, RestoredAccess.Tokens tokens) throws SQLException {
     var access = new AtomicReference<RestoredAccess>();
     durably(
         () -> {
           sql.update(
               "UPDATE chat_conversation SET created_at = ? WHERE name = 'general'", begunAtMillis);
           sql.execute("DELETE FROM installed_snapshot");
-          access.set(RestoredAccess.end(sql, tokens));
+          List<String> lost = new ArrayList<>();
+          for (long file : backup.skipped()) {
+            new FileTables(sql).eraseLost(file).ifPresent(lost::add);
+          }
+          access.set(RestoredAccess.end(sql, tokens, lost));
         });
     return access.get();
   }

@@ -157,7 +157,7 @@ public final class Restoration {
       OlderBackup.load(backup, older.writer());
     }
     try (DataFolder migrated = DataFolder.openForRestore(folder, header.cluster())) {
-      RestoredAccess access = OlderBackup.finish(migrated.chat().writer(), tokens());
+      RestoredAccess access = OlderBackup.finish(backup, migrated.chat().writer(), tokens());
       try (ChatStateMachine chat = chatIn(migrated)) {
         return describe(migrated, chat, access);
       }
@@ -175,8 +175,9 @@ public final class Restoration {
     out.printf(
         "restored cluster %s up to entry %d, backed up by %s at %s, into %s%n",
         header.cluster(), header.index(), header.node(), madeAt, data);
-    backup
-        .skippedFiles()
+    restored
+        .access()
+        .lostFiles()
         .forEach(file -> out.println("skipped a missing or damaged file: " + file));
     out.println(
         "policy: "

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.HealthCommand.Matter;
 import dchat.chat.command.HealthCommand.RecordBackup;
 import dchat.chat.command.Role;
+import dchat.chat.health.HealthRecord;
+import dchat.health.BackupDamage;
 import dchat.health.Health;
 import dchat.health.HealthWatch;
 import dchat.health.NodeReport;
@@ -17,6 +19,7 @@ import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.Responses;
 import java.util.Locale;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -42,7 +45,19 @@ public final class WatchEndpoints extends Endpoint {
 
   private HttpResponse recordBackup(Request request) {
     request.parameters();
-    await(request.optionalFields());
+    JsonFields fields = await(request.optionalFields("incident", "damage"));
+    if (fields.has("incident") || fields.has("damage")) {
+      var report =
+          BackupDamage.report(
+              fields.requiredId("incident"),
+              fields.optional("damage").orElse(""),
+              query(() -> HealthRecord.read(services.history())),
+              services.clock().millis());
+      HttpResponse reported = proposals.submit(request, report, "", Responses::ok);
+      if (reported.status().intValue() != 200) {
+        return reported;
+      }
+    }
     return proposals.submit(request, new RecordBackup(), "", Responses::ok);
   }
 

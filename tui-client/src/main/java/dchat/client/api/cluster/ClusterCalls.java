@@ -2,6 +2,7 @@ package dchat.client.api.cluster;
 
 import dchat.client.api.Call;
 import dchat.client.api.Reply;
+import dchat.client.api.transport.Json;
 
 /** Calls about the cluster that change neither its members nor its leader. */
 public final class ClusterCalls {
@@ -25,5 +26,13 @@ public final class ClusterCalls {
   /** Tells the cluster that a complete backup was stored. */
   public static Call<Reply> backupStored() {
     return Call.of("POST", "/v1/cluster/backup/stored");
+  }
+
+  /** Also reports damage in the backup's folder, or its end if empty. Needs nodes of 0.8.0. */
+  public static Call<Reply> backupStored(String incident, String damage) {
+    return Call.of(
+        "POST",
+        backupStored().path(),
+        Json.object().put("incident", incident).put("damage", damage));
   }
 }

@@ -14,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
@@ -33,7 +34,8 @@ final class Backup {
    * @throws IOException if the connection is lost
    * @throws UncheckedIOException if the file can't be written
    */
-  static Outcome<Long> receive(URI node, InputStream body, FileChannel file, LongConsumer progress)
+  static Outcome<Long> receive(
+      URI node, InputStream body, Optional<FileChannel> file, LongConsumer progress)
       throws IOException {
     MessageDigest digest = Bytes.sha256();
     byte[] buffer = new byte[BUFFER_BYTES];
@@ -68,21 +70,27 @@ final class Backup {
 
   /** The same for an incremental backup. */
   static Outcome<Long> receive(
-      URI node, InputStream body, FileChannel file, FileStore store, LongConsumer progress)
+      URI node,
+      InputStream body,
+      Optional<FileChannel> file,
+      FileStore store,
+      LongConsumer progress)
       throws IOException {
     try {
-      new IncrementalWriter(store, file).receive(body, progress);
-      return new Outcome.Done<>(file.size());
+      return new Outcome.Done<>(new IncrementalWriter(store, file).receive(body, progress));
     } catch (UnusableBackup e) {
       return new Outcome.Unknown<>(Failures.show(node) + ": " + e.getMessage());
     }
   }
 
-  private static void store(FileChannel file, byte[] bytes, int length, boolean isLast) {
+  private static void store(Optional<FileChannel> file, byte[] bytes, int length, boolean isLast) {
+    if (file.isEmpty()) {
+      return;
+    }
     try {
-      Bytes.write(file, bytes, length);
+      Bytes.write(file.get(), bytes, length);
       if (isLast) {
-        file.force(true);
+        file.get().force(true);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -91,12 +91,13 @@ public final class Downloads {
    * Fetches the whole chat into {@code file}. If a node is lost, begins again at the next.
    *
    * @param fresh whether it has to contain everything acknowledged before, which needs a majority
+   * @param file empty for a dry run, whose outcome is the space that the backup would take
    * @param stores present for an incremental backup
    * @param progress receives the number of bytes so far
    * @throws IOException if {@code file} can't be written
    */
   public BackupResult backup(
-      boolean fresh, FileChannel file, Optional<Stores> stores, LongConsumer progress)
+      boolean fresh, Optional<FileChannel> file, Optional<Stores> stores, LongConsumer progress)
       throws IOException, InterruptedException {
     String path = "/v1/cluster/backup?consistency=" + (fresh ? "linearizable" : "local");
     AtomicBoolean isUnverified = new AtomicBoolean();
@@ -130,7 +131,9 @@ public final class Downloads {
                   };
               Outcome<Long> result = fetchBackup(node, path, store, receive);
               if (result instanceof Outcome.Unknown(String detail)) {
-                file.truncate(0);
+                if (file.isPresent()) {
+                  file.get().truncate(0);
+                }
                 return new Outcome.Unavailable<>(detail);
               }
               return result;

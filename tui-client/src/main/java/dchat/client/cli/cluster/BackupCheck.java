@@ -4,7 +4,6 @@ import dchat.backup.BackupContent;
 import dchat.backup.BackupFolder;
 import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
-import dchat.backup.FileStore;
 import dchat.backup.IncompleteFiles;
 import dchat.backup.StoredFile;
 import dchat.backup.UnusableBackup;
@@ -37,6 +36,7 @@ final class BackupCheck {
       try {
         Answers.succeed(spec, describe(file, intact));
       } catch (UnusableBackup e) {
+        FolderDamage.requestCheck(file.toAbsolutePath().getParent());
         code = Answers.fail(spec, e.getMessage(), ExitCode.FAILED);
       }
     }
@@ -53,7 +53,8 @@ final class BackupCheck {
     List<StoredFile> unusable = content.without(known).check(incomplete);
     content.files().stream().filter(stored -> !incomplete.contains(stored)).forEach(known::add);
     unusable.forEach(known::remove);
-    boolean isRequested = !unusable.isEmpty() && FileStore.requestCheck(content);
+    boolean isRequested =
+        !unusable.isEmpty() && FolderDamage.requestCheck(content.store().getParent().getParent());
     content.requireNone(
         unusable,
         BackupContent.ADVICE

@@ -1,5 +1,6 @@
 package dchat.client.cli.cluster;
 
+import dchat.backup.BackupContent;
 import dchat.backup.UnusableBackup;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
@@ -15,11 +16,14 @@ import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;
 import dchat.client.cli.common.PartialFile;
 import dchat.client.cli.common.TrustOption;
+import dchat.client.local.PrivateFile;
 import dchat.client.local.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,7 +104,7 @@ public final class BackupCommand implements Callable<Integer> {
       fallbackValue = "true",
       defaultValue = "${env:DCHAT_BACKUP_INCREMENTAL:-false}",
       description = {
-        "With --into: store each shared file only once, in DIR/dchat-files. Such a backup can't be"
+        "With --into: store each attachment only once, in DIR/dchat-files. Such a backup can't be"
             + " restored without that folder.",
         "WHEN is true, false, or auto: like the newest backup in DIR, and true in a new folder."
             + " Without this option: $DCHAT_BACKUP_INCREMENTAL, or false."
@@ -131,10 +135,11 @@ public final class BackupCommand implements Callable<Integer> {
   private Optional<Path> file = Optional.empty();
 
   private boolean showsProgress;
+  private BackupRetention retention;
 
-  private static final class DiskFull extends IOException {
-    DiskFull(IOException cause) {
-      super(cause.getMessage(), cause);
+  private static final class WriteFailed extends IOException {
+    WriteFailed(Path target, IOException cause) {
+      super("can't write to " + target + ": " + PrivateFile.describe(cause), cause);
     }
   }
 
@@ -169,7 +174,8 @@ public final class BackupCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), target + " already exists; " + advice);
     }
     try (PartialFile partial = new PartialFile(target)) {
-      Downloads.BackupResult result = fetch(client, partial.channel(), Optional.empty(), target);
+      Downloads.BackupResult result =
+          fetch(client, Optional.of(partial.channel()), Optional.empty(), target);
       if (result.download() instanceof Outcome.Done) {
         partial.publish();
       }
@@ -184,30 +190,62 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private int saveInto(ClusterClient client, Path folder) throws IOException, InterruptedException {
-    BackupRetention retention = keep.retention(spec);
+    retention = keep.retention(spec);
     try (var rotation = new BackupRotation(spec, folder, isIncremental(folder), () -> {})) {
-      for (boolean isRetry = false; ; isRetry = true) {
-        try {
-          return addBackup(client, rotation, retention);
-        } catch (UnusableBackup e) {
-          return Answers.fail(spec, "no backup: " + e.getMessage(), ExitCode.FAILED);
-        } catch (DiskFull e) {
-          Survey survey = client.survey(LOOK);
-          Optional<String> chat = survey.best().flatMap(best -> client.chatAt(best.from()));
-          // Delete old backups only if a successful run would delete them too.
-          boolean mayDelete = !isRetry && !local && warnings(false, survey).isEmpty();
-          if (!rotation.makeRoom(mayDelete ? chat : Optional.empty(), retention)) {
-            long needed = rotation.neededBytes(chat.orElse(""), sharedFileBytes(client));
-            throw new IOException(e.getMessage() + ". " + rotation.spaceAdvice(needed), e);
-          }
-        }
+      int code = ExitCode.FAILED;
+      String damage;
+      try {
+        code = planAndAdd(client, rotation);
+      } catch (UnusableBackup e) {
+        Answers.complain(spec, "no backup: " + e.getMessage());
+      } finally {
+        damage = rotation.reportDamage();
       }
+      if (code == ExitCode.OK) {
+        confirm(client, folder, damage);
+      }
+      return code;
+    } catch (AccessDeniedException e) {
+      throw new IOException(PrivateFile.describe(e) + ". " + BackupContent.OWNER_ADVICE, e);
     }
   }
 
-  private static long sharedFileBytes(ClusterClient client) {
-    Outcome<FileUsage> usage = client.call(FileUsage.call(), CONFIRM_WITHIN, progress -> {});
-    return usage instanceof Outcome.Done(FileUsage files) ? files.bytes() : 0;
+  /** A dry run gives the exact size, but costs a second download. */
+  private int planAndAdd(ClusterClient client, BackupRotation rotation)
+      throws IOException, InterruptedException {
+    // Frees the downloads of killed runs.
+    rotation.begin().close();
+    String chat = client.survey(LOOK).best().flatMap(best -> client.chatAt(best.from())).orElse("");
+    Outcome<FileUsage> usage = client.call(FileUsage.call(), LOOK, progress -> {});
+    long estimate =
+        rotation.neededBytes(
+            chat, usage instanceof Outcome.Done(FileUsage files) ? files.bytes() : 0);
+    if (new BackupSpace(into.orElseThrow()).shortfall(estimate + estimate / 4) == 0) {
+      try {
+        return attempt(client, rotation, false);
+      } catch (WriteFailed e) {
+        Answers.note(spec, "warning: " + e.getMessage());
+      }
+    }
+    Answers.note(spec, "measuring the backup first, because it may not fit");
+    return attempt(client, rotation, true);
+  }
+
+  private int attempt(ClusterClient client, BackupRotation rotation, boolean measures)
+      throws IOException, InterruptedException {
+    try {
+      if (measures) {
+        var dryRun = fetch(client, Optional.empty(), Optional.of(rotation), into.orElseThrow());
+        if (!(dryRun.download() instanceof Outcome.Done(Long bytes))) {
+          return tell(dryRun.download(), into.orElseThrow());
+        }
+        boolean mayDelete = mayDelete(client, dryRun);
+        rotation.makeRoom(bytes, dryRun.chat().orElse(""), mayDelete, retention);
+      }
+      return addBackup(client, rotation);
+    } finally {
+      rotation.rollBack(measures);
+    }
   }
 
   private boolean isIncremental(Path folder) throws IOException {
@@ -221,35 +259,55 @@ public final class BackupCommand implements Callable<Integer> {
     };
   }
 
-  private int addBackup(ClusterClient client, BackupRotation rotation, BackupRetention retention)
+  private int addBackup(ClusterClient client, BackupRotation rotation)
       throws IOException, InterruptedException {
     Path folder = into.orElseThrow();
     Downloads.BackupResult result;
     Path published;
     try (PartialFile partial = rotation.begin()) {
-      try {
-        result = fetch(client, partial.channel(), rotation.stores(), folder);
-      } catch (IOException e) {
-        throw rotation.isFull(e) ? new DiskFull(e) : e;
-      }
+      result = fetch(client, Optional.of(partial.channel()), Optional.of(rotation), folder);
       if (!(result.download() instanceof Outcome.Done)) {
-        rotation.reportInterruption();
         return tell(result.download(), folder);
       }
       published = rotation.publish(partial, result.chat());
     }
-    tell(result.download(), published);
+    tell(result.download(), folder.resolve(published.getFileName()));
     rotation.reportFiles();
-    confirm(client);
-    List<String> warnings = warnings(result.isUnverified(), client.survey(LOOK));
-    warnings.forEach(text -> Answers.note(spec, text));
-    if (local || !warnings.isEmpty()) {
-      Answers.note(spec, "no old backup was deleted, because this one may lack something");
-    } else {
+    if (mayDelete(client, result)) {
       rotation.thinOut(published, retention);
     }
     rotation.warnIfNearlyFull(published);
     return ExitCode.OK;
+  }
+
+  private boolean mayDelete(ClusterClient client, Downloads.BackupResult result) {
+    List<String> warnings = warnings(result.isUnverified(), client.survey(LOOK));
+    warnings.forEach(text -> Answers.note(spec, text));
+    if (local || !warnings.isEmpty()) {
+      Answers.note(spec, "no old backup was deleted, because this one may lack something");
+      return false;
+    }
+    return true;
+  }
+
+  private void confirm(ClusterClient client, Path folder, String damage) throws IOException {
+    Optional<String> incident = FolderDamage.incident(folder);
+    if (local || incident.isEmpty()) {
+      confirm(client);
+      return;
+    }
+    var outcome =
+        client.call(
+            ClusterCalls.backupStored(incident.get(), damage), CONFIRM_WITHIN, progress -> {});
+    if (!(outcome instanceof Outcome.Done)) {
+      Answers.note(spec, "warning: the folder's state couldn't be reported to the owners");
+      confirm(client);
+    }
+    // Nodes before 0.8.0 reject the report, so they have no warning to end.
+    if (damage.isEmpty()
+        && (outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected)) {
+      FolderDamage.endIncident(folder, incident.get());
+    }
   }
 
   /** Nodes of 0.3.0 refuse this. They don't warn of old backups either. */
@@ -262,16 +320,32 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private Downloads.BackupResult fetch(
-      ClusterClient client, FileChannel out, Optional<Downloads.Stores> stores, Path target)
+      ClusterClient client,
+      Optional<FileChannel> out,
+      Optional<BackupRotation> rotation,
+      Path target)
       throws IOException, InterruptedException {
     if (showsProgress) {
       spec.commandLine().getErr().print("waiting for the nodes to compare their data ...");
       spec.commandLine().getErr().flush();
     }
+    Runnable guard =
+        out.isPresent() && rotation.isPresent()
+            ? new BackupSpace(target)::requireReserve
+            : () -> {};
     long started = System.nanoTime();
+    int files = 0;
     try {
       while (true) {
-        Downloads.BackupResult result = client.downloads().backup(!local, out, stores, progress());
+        Downloads.BackupResult result =
+            client
+                .downloads()
+                .backup(!local, out, rotation.flatMap(BackupRotation::stores), progress(guard));
+        guard.run();
+        // A failed run keeps nothing, so it shouldn't give up while it makes progress.
+        int before = files;
+        files = rotation.map(open -> open.added().size()).orElse(0);
+        started = files > before ? System.nanoTime() : started;
         if (!(result.download() instanceof Outcome.Unavailable)
             || !retryFor.minusNanos(System.nanoTime() - started).isPositive()) {
           return result;
@@ -279,7 +353,9 @@ public final class BackupCommand implements Callable<Integer> {
         Thread.sleep(RETRY_EVERY);
       }
     } catch (IOException e) {
-      throw new IOException("can't write to " + target + ": " + e.getMessage(), e);
+      throw new WriteFailed(target, e);
+    } catch (UncheckedIOException e) {
+      throw new WriteFailed(target, e.getCause());
     } finally {
       if (showsProgress) {
         spec.commandLine().getErr().print("\r\u001b[K");
@@ -288,19 +364,19 @@ public final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private LongConsumer progress() {
+  private LongConsumer progress(Runnable eachMegabyte) {
     PrintWriter err = spec.commandLine().getErr();
-    long[] shownMegabytes = {0};
-    return showsProgress
-        ? bytes -> {
-          long megabytes = bytes >> 20;
-          if (megabytes > shownMegabytes[0]) {
-            shownMegabytes[0] = megabytes;
-            err.printf("\r\u001b[K%d MiB ...", megabytes);
-            err.flush();
-          }
+    long[] megabytes = {0};
+    return bytes -> {
+      if (bytes >> 20 != megabytes[0]) {
+        megabytes[0] = bytes >> 20;
+        eachMegabyte.run();
+        if (showsProgress) {
+          err.printf("\r\u001b[K%d MiB ...", megabytes[0]);
+          err.flush();
         }
-        : bytes -> {};
+      }
+    };
   }
 
   /** The node of a large chat answers before it has a verdict, so its status has to tell. */

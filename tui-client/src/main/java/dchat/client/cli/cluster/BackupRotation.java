@@ -28,7 +28,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Adds a dated backup to a folder and deletes old ones. Only one run uses a folder at a time. */
@@ -37,6 +38,7 @@ final class BackupRotation implements AutoCloseable {
   static final String LOCK = ".lock";
 
   private static final String UNFINISHED = "unfinished";
+  private static final BackupRetention ONLY_NEWEST = new BackupRetention(1, 0, 0, 0);
 
   private final CommandSpec spec;
   private final Path folder;
@@ -44,27 +46,31 @@ final class BackupRotation implements AutoCloseable {
   private final boolean isIncremental;
   private final Runnable afterStep;
   private final UnusedFiles unused;
+  private final BackupSpace space;
+  private final FolderDamage damage;
   private Optional<FileStore> store = Optional.empty();
-  private Set<String> namesAtBegin = Set.of();
+  private Set<String> runsAtBegin = Set.of();
+  private boolean isPublished;
 
   /**
-   * Creates the folder if necessary, and waits until no other run is using it.
+   * Creates the folder if necessary, waits until no other run is using it, and looks for damage.
    *
    * @param afterStep runs between changes to the disk, so that tests see what a crash would leave
    */
   BackupRotation(CommandSpec spec, Path folder, boolean isIncremental, Runnable afterStep)
       throws IOException {
     this.spec = spec;
-    this.folder = folder;
     this.isIncremental = isIncremental;
     this.afterStep = afterStep;
-    unused = new UnusedFiles(folder, afterStep);
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
       throw new IOException(folder + " isn't a folder");
     }
     if (!Files.exists(folder)) {
       PrivateFile.createFolder(folder);
     }
+    this.folder = folder.toRealPath();
+    unused = new UnusedFiles(this.folder, afterStep);
+    space = new BackupSpace(folder);
     if (isIncremental) {
       // Before the lock file, so that a failed first run doesn't change suitsIncremental.
       PrivateFile.createFolder(folder.resolve(StoredFile.FOLDER));
@@ -82,6 +88,14 @@ final class BackupRotation implements AutoCloseable {
     } catch (IOException e) {
       // Some network file systems have no locks. No run deletes a backup later than its own.
     }
+    damage = new FolderDamage(this.folder, LocalDate.now(ZoneOffset.UTC));
+    damage.files().stream()
+        .findFirst()
+        .ifPresent(
+            first ->
+                warn(
+                    "missing, damaged or unreadable files: %s, such as %s"
+                        .formatted(damage.files().size(), first)));
   }
 
   /** Returns false if the folder is used for full backups, which scripts may rely on. */
@@ -113,16 +127,7 @@ final class BackupRotation implements AutoCloseable {
 
   private FileStore store(String chat) throws IOException {
     if (store.filter(open -> open.chat().equals(chat)).isEmpty()) {
-      Consumer<Path> damaged =
-          file -> warn(file + " is damaged. It is fetched again if the chat still has it");
-      LocalDate today = LocalDate.now(ZoneOffset.UTC);
-      LocalDate last =
-          backupsOf(chat).reversed().stream()
-              .filter(DatedBackup::isIncremental)
-              .map(backup -> LocalDate.ofInstant(backup.header().madeAt(), ZoneOffset.UTC))
-              .findFirst()
-              .orElse(today);
-      store = Optional.of(new FileStore(folder, chat, last, today, damaged, afterStep));
+      store = Optional.of(new FileStore(folder, chat, damage.files()::contains, afterStep));
     }
     return store.orElseThrow();
   }
@@ -130,8 +135,8 @@ final class BackupRotation implements AutoCloseable {
   /** Creates the file for the download, and deletes those of killed runs. */
   PartialFile begin() throws IOException {
     var download = new PartialFile(folder.resolve(UNFINISHED));
-    namesAtBegin = UnusedFiles.names(folder);
-    namesAtBegin.remove(download.path().getFileName().toString());
+    runsAtBegin = unused.runs();
+    runsAtBegin.remove(download.path().getFileName().toString());
     return download;
   }
 
@@ -142,6 +147,8 @@ final class BackupRotation implements AutoCloseable {
    * @throws UnusableBackup if {@code dchat restore} would refuse the file
    */
   Path publish(PartialFile download, Optional<String> chat) throws IOException {
+    // On SMB, the download's lock would keep even this process from reading it.
+    download.channel().close();
     BackupFormat.check(download.path());
     BackupContent content = BackupContent.of(download.path());
     BackupHeader header = content.header();
@@ -155,6 +162,8 @@ final class BackupRotation implements AutoCloseable {
     content.requirePresent();
     afterStep.run();
     download.publishAs(file);
+    isPublished = true;
+    damage.replaced(added());
     DurableFile.syncFolder(folder);
     afterStep.run();
     sweep();
@@ -170,8 +179,17 @@ final class BackupRotation implements AutoCloseable {
             .findFirst()
             .orElseThrow(() -> new IOException("can't read " + published + " any more"));
     List<DatedBackup> own = all.stream().filter(fresh::isOfSameChat).toList();
-    List<DatedBackup> expired = retention.expired(own, fresh);
+    List<Path> expired =
+        damage.isNew()
+            ? List.of()
+            : retention.expired(own, fresh).stream().map(DatedBackup::file).toList();
+    if (damage.isNew()) {
+      warn("no old backup was deleted, because this run has found damage");
+    }
     delete(expired);
+    if (!expired.isEmpty()) {
+      sweep();
+    }
     lock.truncate(0).write(StandardCharsets.UTF_8.encode(published.getFileName().toString()));
     Answers.succeed(spec, "backups of this chat: " + (own.size() - expired.size()));
     warnAboutHistory(own, fresh);
@@ -180,84 +198,164 @@ final class BackupRotation implements AutoCloseable {
     }
   }
 
-  private void delete(List<DatedBackup> expired) throws IOException {
-    for (DatedBackup backup : expired) {
-      Files.deleteIfExists(backup.file());
-      Answers.succeed(spec, "deleted " + backup.file());
+  private void delete(List<Path> expired) throws IOException {
+    for (Path backup : expired) {
+      Files.deleteIfExists(backup);
+      Answers.succeed(spec, "deleted " + backup);
       afterStep.run();
     }
-    if (!expired.isEmpty()) {
-      DurableFile.syncFolder(folder);
-      sweep();
-    }
+    DurableFile.syncFolder(folder);
   }
 
   private void sweep() {
     try {
-      unused.sweep();
+      reportDeleted(unused.sweep());
     } catch (IOException e) {
-      warn("unused shared files can't be deleted: " + PrivateFile.describe(e));
+      warn("unused attachments can't be deleted: " + PrivateFile.describe(e));
     } catch (UnusableBackup e) {
       warn(
-          "unused shared files are kept until you delete or replace this backup: "
-              + e.getMessage());
+          "unused attachments are kept until you delete or replace this backup: " + e.getMessage());
     }
   }
 
-  /** Call it before the download is deleted. The message alone may be in any language. */
-  boolean isFull(IOException failure) {
-    return freeBytes() < 32 << 20
-        || failure.toString().matches("(?s).*(No space left|quota exceeded).*");
+  private void reportDeleted(int files) {
+    if (files > 0) {
+      Answers.succeed(spec, "deleted attachments that no backup needs: " + files);
+    }
+  }
+
+  /** Returns the stored files that this attempt has written. */
+  Set<Path> added() {
+    return store.stream()
+        .flatMap(
+            open ->
+                open.added().stream()
+                    .map(StoredFile::name)
+                    .map(StoredFile.folderOf(folder, open.chat())::resolve))
+        .collect(Collectors.toSet());
   }
 
   /**
-   * Deletes the files that this failed run has added, because a node may use the same disk. Then
-   * deletes what has expired even without a new backup.
+   * Deletes the files that this attempt has added, except repairs, unless it has made a backup.
    *
-   * @param chat whose backups may be deleted
-   * @return whether another attempt has more room
+   * @param isDiskFull whether to delete the leftovers of earlier runs too
    */
-  boolean makeRoom(Optional<String> chat, BackupRetention retention) throws IOException {
-    try {
-      if (store.isPresent()) {
-        unused.discard(store.get(), namesAtBegin);
-        store = Optional.empty();
-      }
-      long free = freeBytes();
+  void rollBack(boolean isDiskFull) throws IOException {
+    if (!isPublished) {
+      List<Path> created = added().stream().filter(file -> !damage.files().contains(file)).toList();
+      damage.replaced(added());
+      deleteNow(
+          Stream.concat(created.stream(), isDiskFull ? unusedWithout(List.of()) : Stream.of()));
       sweep();
-      return chat.isPresent() && (deleteExpired(chat.get(), retention) || freeBytes() > free);
-    } catch (UnusableBackup e) {
-      warn("no old backup was deleted, because " + e.getMessage());
-      return false;
     }
   }
 
-  private boolean deleteExpired(String chat, BackupRetention retention) throws IOException {
+  /** Skips the grace period, because free space matters more than a copy that may be running. */
+  private void deleteNow(Stream<Path> files) throws IOException {
+    int deleted = 0;
+    for (Path file : files.sorted().toList()) {
+      afterStep.run();
+      if (unused.isAloneSince(runsAtBegin) && Files.deleteIfExists(file)) {
+        deleted++;
+      }
+    }
+    reportDeleted(deleted);
+    store = Optional.empty();
+  }
+
+  private Stream<Path> unusedWithout(List<Path> backups) {
+    try {
+      return unused.isAloneSince(runsAtBegin) ? unused.without(backups).stream() : Stream.empty();
+    } catch (IOException | UnusableBackup e) {
+      // Any file may be needed. The sweep at the end of the run reports why.
+      return Stream.empty();
+    }
+  }
+
+  private boolean isSpare(Path file) {
+    return store.filter(open -> open.isPlanned(file)).isEmpty();
+  }
+
+  /** Returns the space that the measured backup gains if these backups and all unused files go. */
+  private long gain(List<Path> backups) {
+    return Stream.concat(backups.stream(), unusedWithout(backups).filter(this::isSpare))
+        .mapToLong(file -> file.toFile().length())
+        .sum();
+  }
+
+  /**
+   * Makes room for a measured backup: first from unused files, then from expired backups.
+   *
+   * @param mayDelete whether a successful run would delete backups
+   * @throws UnusableBackup if that wouldn't be enough. Nothing has been deleted then
+   */
+  void makeRoom(long bytes, String chat, boolean mayDelete, BackupRetention retention)
+      throws IOException {
+    long shortfall = space.shortfall(bytes);
+    if (shortfall == 0) {
+      return;
+    }
+    if (gain(List.of()) < shortfall) {
+      if (mayDelete && gain(expired(chat, retention)) >= shortfall) {
+        // A sample isn't enough, because no new backup exists yet.
+        damage.readAll();
+      }
+      List<Path> expired = mayDelete ? expired(chat, retention) : List.of();
+      if (gain(expired) < shortfall) {
+        throw refusal(bytes, chat, mayDelete);
+      }
+      warn("the disk is full, so expired backups are deleted first");
+      delete(expired);
+    }
+    deleteNow(unusedWithout(List.of()).filter(this::isSpare));
+  }
+
+  /** Returns what has expired even without a new backup, if the last verified one is intact. */
+  private List<Path> expired(String chat, BackupRetention retention) throws IOException {
     // Later backups were local or unverified, so they can't replace any.
     String name =
         new String(
             Channels.newInputStream(lock.position(0)).readAllBytes(), StandardCharsets.UTF_8);
     List<DatedBackup> own = backupsOf(chat);
-    Optional<DatedBackup> verified =
-        own.stream().filter(old -> old.file().getFileName().toString().equals(name)).findAny();
-    List<DatedBackup> expired =
-        verified.map(last -> retention.expired(own, last)).orElse(List.of());
-    if (expired.isEmpty()) {
-      return false;
-    }
-    BackupContent newest = BackupContent.of(verified.orElseThrow().file());
-    newest.requireNone(newest.check(chunk -> {}), BackupContent.ADVICE);
-    warn("the disk is full, so expired backups are deleted first");
-    delete(expired);
-    return true;
+    return own.stream()
+        .filter(old -> old.file().getFileName().toString().equals(name))
+        .filter(verified -> !damage.isNew() && !damage.affects(verified.file()))
+        .flatMap(verified -> retention.expired(own, verified).stream())
+        .map(DatedBackup::file)
+        .toList();
   }
 
-  void reportInterruption() {
-    if (store.filter(open -> !open.added().isEmpty()).isPresent()) {
-      warn(
-          "the download broke off. Check that the node is up; the next run reuses the files that"
-              + " have arrived");
+  /** Says what takes the space, and advises only what would free enough. */
+  private UnusableBackup refusal(long bytes, String chat, boolean mayDelete) throws IOException {
+    List<Path> own = backupsOf(chat).stream().map(DatedBackup::file).toList();
+    List<Path> others = damage.backups().stream().filter(file -> !own.contains(file)).toList();
+    long shortfall = space.shortfall(bytes);
+    String advice = "";
+    if (mayDelete && gain(expired(chat, ONLY_NEWEST)) >= shortfall) {
+      advice = ", or lower the --keep options";
+    } else if (gain(others) >= shortfall) {
+      advice =
+          ", or copy the folder to another disk and then delete these here: "
+              + others.stream().map(folder::relativize).toList();
     }
+    long spare = gain(List.of());
+    return new UnusableBackup(
+        String.format(
+            Locale.ROOT,
+            "the disk is too full. %s. Apart from attachments that are still needed, this chat's"
+                + " backups take %,d bytes, and other backups %,d. Enlarge"
+                + " the disk%s",
+            space.describe(bytes),
+            gain(own) - spare,
+            gain(others) - spare,
+            advice));
+  }
+
+  /** Warns of damage, and returns the text for the owners, which is empty if there is none. */
+  String reportDamage() throws IOException {
+    Optional<String> summary = damage.summary();
+    summary.ifPresent(text -> warn(text + " See 'dchat manual operate/backup'"));
+    return summary.orElse("");
   }
 
   void reportFiles() {
@@ -269,7 +367,7 @@ final class BackupRotation implements AutoCloseable {
                     spec,
                     String.format(
                         Locale.ROOT,
-                        "new shared files: %,d (%,d bytes). Copy %s together with the backup",
+                        "new attachments: %,d (%,d bytes). Copy %s together with the backup",
                         added.size(),
                         added.stream().mapToLong(StoredFile::bytes).sum(),
                         folder.resolve(StoredFile.FOLDER))));
@@ -297,8 +395,8 @@ final class BackupRotation implements AutoCloseable {
     boolean isFirst = added.size() == BackupContent.of(published).files().size();
     long growth = isFirst ? 0 : added.stream().mapToLong(StoredFile::bytes).sum();
     long needed = Files.size(published) + growth;
-    if (freeBytes() < 2 * needed) {
-      warn("the disk is nearly full. " + spaceAdvice(needed));
+    if (space.shortfall(2 * needed) > 0) {
+      warn(space.warning(needed, isIncremental));
     }
   }
 
@@ -313,25 +411,6 @@ final class BackupRotation implements AutoCloseable {
       }
     }
     return fileBytes;
-  }
-
-  String spaceAdvice(long neededBytes) {
-    return String.format(
-        Locale.ROOT,
-        "%s has %,d bytes free. The next backup needs %s before old ones are deleted. Enlarge the"
-            + " disk, or keep fewer backups%s",
-        folder,
-        freeBytes(),
-        neededBytes > 0 ? String.format(Locale.ROOT, "more than %,d bytes", neededBytes) : "room",
-        isIncremental
-            ? ""
-            : ". To store each shared file only once, add --incremental (package: to"
-                + " DCHAT_BACKUP_OPTIONS in /etc/default/dchat; Helm: set"
-                + " backup.incremental=true)");
-  }
-
-  private long freeBytes() {
-    return folder.toFile().getUsableSpace();
   }
 
   private void warn(String text) {

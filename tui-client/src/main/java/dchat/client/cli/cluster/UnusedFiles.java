@@ -3,13 +3,13 @@ package dchat.client.cli.cluster;
 import dchat.backup.BackupContent;
 import dchat.backup.BackupFormat;
 import dchat.backup.DatedBackup;
-import dchat.backup.FileStore;
 import dchat.backup.StoredFile;
 import dchat.client.local.PrivateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,30 +25,34 @@ record UnusedFiles(Path folder, Runnable afterStep) {
   private static final Duration GRACE = Duration.ofHours(20);
 
   /**
-   * Marks, unmarks and deletes the files of all chats.
+   * Marks, unmarks and deletes the files of all chats. Returns how many it has deleted.
    *
    * @throws UnusableBackup if it is unknown which files a backup needs
    */
-  void sweep() throws IOException {
-    for (Path store : stores()) {
+  int sweep() throws IOException {
+    int deleted = 0;
+    for (Path store : stores(folder)) {
       Set<String> unused = names(store);
       unused.removeIf(StoredFile.ANY_NAME.asMatchPredicate().negate());
       Set<String> markers = new TreeSet<>();
       unused.removeIf(name -> name.endsWith(StoredFile.UNUSED) && markers.add(name));
-      removeNeeded(store, unused);
+      removeNeeded(store, unused, List.of());
       for (String name : unused) {
         markers.remove(name + StoredFile.UNUSED);
         afterStep.run();
-        markOrDelete(store.resolve(name), store.resolve(name + StoredFile.UNUSED));
+        if (markOrDelete(store.resolve(name), store.resolve(name + StoredFile.UNUSED))) {
+          deleted++;
+        }
       }
       for (String obsolete : markers) {
         Files.deleteIfExists(store.resolve(obsolete));
         afterStep.run();
       }
     }
+    return deleted;
   }
 
-  private void markOrDelete(Path file, Path marker) throws IOException {
+  private boolean markOrDelete(Path file, Path marker) throws IOException {
     // Read only now, because a run that has begun to use the file has removed the marker.
     long since = marker.toFile().lastModified();
     if (since == 0) {
@@ -57,36 +61,49 @@ record UnusedFiles(Path folder, Runnable afterStep) {
       Files.deleteIfExists(file);
       afterStep.run();
       Files.deleteIfExists(marker);
+      return true;
     }
+    return false;
+  }
+
+  /** Returns the stored files that no backup would need if these backups were deleted. */
+  List<Path> without(List<Path> backups) throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Path store : stores(folder)) {
+      Set<String> unused = names(store);
+      unused.removeIf(
+          name -> !StoredFile.ANY_NAME.matcher(name).matches() || name.endsWith(StoredFile.UNUSED));
+      removeNeeded(store, unused, backups);
+      unused.forEach(name -> files.add(store.resolve(name)));
+    }
+    return files;
+  }
+
+  /** Returns the names by which a run notices others on a disk without locks. */
+  Set<String> runs() throws IOException {
+    long abandoned = System.currentTimeMillis() - GRACE.toMillis();
+    Set<String> names = names(folder);
+    names.removeIf(
+        name ->
+            BackupRotation.isUnfinished(name)
+                ? folder.resolve(name).toFile().lastModified() < abandoned
+                : !name.contains(DatedBackup.INCREMENTAL_SUFFIX));
+    return names;
   }
 
   /**
-   * Deletes what a failed run has added, unless another run may have begun to use it.
-   *
-   * @param before what else the folder contained when the run began
+   * Returns whether no other run was under way at that call of {@link #runs}, or has been since.
    */
-  void discard(FileStore failed, Set<String> before) throws IOException {
-    Path store = StoredFile.folderOf(folder, failed.chat());
-    Set<String> unused = new TreeSet<>(failed.added().stream().map(StoredFile::name).toList());
-    removeNeeded(store, unused);
-    for (String name : unused) {
-      afterStep.run();
-      if (before.stream().noneMatch(BackupRotation::isUnfinished) && before.equals(names(folder))) {
-        Files.deleteIfExists(store.resolve(name));
-      }
-    }
+  boolean isAloneSince(Set<String> before) throws IOException {
+    return before.stream().noneMatch(BackupRotation::isUnfinished) && before.containsAll(runs());
   }
 
   /** Recognizes backups by their content too, because people rename those they want to keep. */
-  private void removeNeeded(Path store, Set<String> files) throws IOException {
-    for (String name : names(folder)) {
-      Path path = folder.resolve(name);
-      // Closing the lock file would release the lock. macOS stores attributes in ._NAME.
-      if (!name.equals(BackupRotation.LOCK)
-          && !name.startsWith("._")
-          && !BackupRotation.isUnfinished(name)
-          && Files.isRegularFile(path)
-          && (name.endsWith(DatedBackup.INCREMENTAL_SUFFIX) || BackupFormat.isIncremental(path))) {
+  private void removeNeeded(Path store, Set<String> files, List<Path> ignored) throws IOException {
+    for (Path path : possibleBackups(folder)) {
+      if (!ignored.contains(path)
+          && (path.toString().endsWith(DatedBackup.INCREMENTAL_SUFFIX)
+              || BackupFormat.isIncremental(path))) {
         BackupContent backup = BackupContent.of(path);
         if (backup.store().endsWith(store.getFileName())) {
           backup.files().forEach(file -> files.remove(file.name()));
@@ -95,14 +112,38 @@ record UnusedFiles(Path folder, Runnable afterStep) {
     }
   }
 
-  private List<Path> stores() throws IOException {
-    Path all = folder.resolve(StoredFile.FOLDER);
-    return Files.isDirectory(all)
-        ? names(all).stream().map(all::resolve).filter(Files::isDirectory).toList()
-        : List.of();
+  /** Lists the folder's files, and the incremental backups that were moved to a subfolder. */
+  static List<Path> possibleBackups(Path folder) throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (String name : names(folder)) {
+      Path path = folder.resolve(name);
+      // Closing the lock file would release the lock.
+      if (!name.equals(BackupRotation.LOCK) && !BackupRotation.isUnfinished(name)) {
+        files.add(path);
+      }
+      // Skips the recycle bin of a NAS, which would keep erased files, and separate backup folders.
+      if (!name.matches("[.#@$].*") && !Files.exists(path.resolve(StoredFile.FOLDER))) {
+        namesIfReadable(path)
+            .filter(moved -> moved.contains(DatedBackup.INCREMENTAL_SUFFIX))
+            .forEach(moved -> files.add(path.resolve(moved)));
+      }
+    }
+    // macOS stores attributes in ._NAME.
+    files.removeIf(
+        file -> file.getFileName().toString().startsWith("._") || !Files.isRegularFile(file));
+    return files;
   }
 
-  static Set<String> names(Path folder) throws IOException {
+  static List<Path> stores(Path folder) {
+    Path all = folder.resolve(StoredFile.FOLDER);
+    return namesIfReadable(all).map(all::resolve).filter(Files::isDirectory).toList();
+  }
+
+  static Stream<String> namesIfReadable(Path folder) {
+    return Stream.ofNullable(folder.toFile().list()).flatMap(Stream::of).sorted();
+  }
+
+  private static Set<String> names(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .map(file -> file.getFileName().toString())

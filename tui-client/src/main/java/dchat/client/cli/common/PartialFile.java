@@ -65,6 +65,8 @@ public final class PartialFile implements AutoCloseable {
 
   /** Gives the file a name in the same folder that wasn't known at the beginning. */
   public void publishAs(Path file) throws IOException {
+    // Some network file systems can't rename an open file.
+    channel.close();
     Files.move(path, file, StandardCopyOption.ATOMIC_MOVE);
   }
 

@@ -143,7 +143,11 @@ class BackupCommandTest {
     try (var client = new ClusterClient(ClientSettings.of(cluster.urls()));
         FileChannel file = FileChannel.open(full, StandardOpenOption.WRITE)) {
       assertThatIOException()
-          .isThrownBy(() -> client.downloads().backup(true, file, Optional.empty(), bytes -> {}));
+          .isThrownBy(
+              () ->
+                  client
+                      .downloads()
+                      .backup(true, Optional.of(file), Optional.empty(), bytes -> {}));
     }
   }
 

@@ -12,9 +12,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,6 +31,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -39,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /**
- * Interleaves two servers without locks and an off-site copy, with kills, full disks, erasures and
+ * Interleaves two servers without locks and an off-site copy, with kills, failures, erasures and
  * restores. Every named backup must be restorable after each step, and nothing else may stay.
  * {@code -Ddchat.backup.seeds=N} searches longer.
  */
@@ -124,7 +128,7 @@ class BackupCrashSearchTest {
     }
   }
 
-  private FileStore backUp(boolean fillsDisk, Runnable pause) throws IOException {
+  private FileStore backUp(boolean fails, Runnable pause) throws IOException {
     // Each run locks another file, as on a network disk without locks.
     Path lock = folder.resolve(BackupRotation.LOCK);
     DurableFile.replace(lock, Files.exists(lock) ? Files.readString(lock) : "");
@@ -132,20 +136,37 @@ class BackupCrashSearchTest {
     ModelChat moment = chat;
     moments.put(moment.index(), moment);
     Optional<String> id = Optional.of(moment.id());
-    try (var rotation = new BackupRotation(command.getCommandSpec(), folder, true, pause)) {
+    var download = new AtomicReference<PartialFile>();
+    Runnable step = () -> pauseWithoutLocks(download.get(), pause);
+    try (var rotation = new BackupRotation(command.getCommandSpec(), folder, true, step)) {
       FileStore store;
       try (PartialFile partial = rotation.begin()) {
+        download.set(partial);
         store = rotation.stores().orElseThrow().of(moment.id());
         var answer = new ByteArrayInputStream(moment.answer(store.held()));
         pause.run();
-        new IncrementalWriter(store, partial.channel()).receive(answer, bytes -> {});
-        if (!fillsDisk) {
+        new IncrementalWriter(store, Optional.of(partial.channel())).receive(answer, bytes -> {});
+        if (!fails) {
           rotation.thinOut(rotation.publish(partial, id), ONLY_NEWEST);
           return store;
         }
       }
-      rotation.makeRoom(id, ONLY_NEWEST);
+      rotation.rollBack(false);
       return store;
+    }
+  }
+
+  /** On a disk without locks, the other run couldn't lock a closed download either. */
+  private static void pauseWithoutLocks(PartialFile download, Runnable pause) {
+    if (download.channel().isOpen() || !Files.exists(download.path())) {
+      pause.run();
+      return;
+    }
+    try (var file = FileChannel.open(download.path(), StandardOpenOption.WRITE)) {
+      file.lock();
+      pause.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
-import dchat.backup.FileStore;
 import dchat.client.api.transport.Bytes;
 import dchat.client.cli.Main;
 import dchat.client.fake.FakeCluster;
@@ -18,18 +17,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** {@code dchat backup --into} and {@code --check}. */
 class BackupRotationTest {
@@ -90,7 +86,7 @@ class BackupRotationTest {
     assertThat(save(backup("chat", 2))).isZero();
     assertThat(files()).containsExactly(SECOND);
     assertThat(folder.resolve(SECOND)).hasBinaryContent(backup("chat", 2));
-    assertThat(out.toString()).contains("deleted " + folder.resolve(FIRST));
+    assertThat(out.toString()).contains("deleted " + folder.toRealPath().resolve(FIRST));
     assertThat(err.toString()).isEmpty();
   }
 
@@ -104,8 +100,10 @@ class BackupRotationTest {
     Files.writeString(folder.resolve("chat-2021-01-01T020000Z-empty.backup"), "notes");
     List<String> before = files();
 
+    // The first run deletes nothing anyway, because the notes look like a damaged backup.
     assertThat(save(backup("chat", 2))).isZero();
-    assertThat(files()).containsAll(before).hasSize(6);
+    assertThat(save(backup("chat", 3))).isZero();
+    assertThat(files()).containsAll(before).filteredOn(name -> name.endsWith(".backup")).hasSize(6);
     assertThat(err.toString()).contains("other chats stay until you delete them: 2");
   }
 
@@ -137,12 +135,13 @@ class BackupRotationTest {
   }
 
   @Test
-  void a_much_smaller_backup_and_a_wrong_clock_get_a_warning() {
+  void a_much_smaller_backup_and_a_wrong_clock_get_a_warning() throws Exception {
     save(backup("chat", 2));
     save(backup("chat", 1));
     assertThat(err.toString()).contains(SECOND + " has a later time than this backup");
     save(backup("chat", 3, BackupFormat.framed(new byte[1])));
-    assertThat(err.toString()).contains("less than half as large as " + folder.resolve(SECOND));
+    assertThat(err.toString())
+        .contains("less than half as large as " + folder.toRealPath().resolve(SECOND));
     assertThat(folder.resolve(SECOND)).exists();
   }
 
@@ -221,26 +220,20 @@ class BackupRotationTest {
     assertThat(err.toString().lines())
         .filteredOn(line -> line.contains(file.getFileName().toString()))
         .hasSize(2);
-    // Without the check's request, a run on the day of the last backup would read only one share.
-    assertThat(stored()).contains("check-all");
-    var damaged = new ArrayList<Path>();
-    for (LocalDate day : List.of(LocalDate.EPOCH, LocalDate.EPOCH.plusDays(1))) {
-      new FileStore(folder, "chat-1", day, day, damaged::add, () -> {});
-    }
-    assertThat(damaged).containsExactly(file, file);
+    assertThat(err.toString()).contains("A new backup into this folder fetches");
+    assertThat(FolderDamage.incident(folder)).isPresent();
     save(withFile(3, 1), "--incremental", "--local");
     assertThat(dchat("--check", folder.toString())).isZero();
     assertThat(stored()).hasSize(1);
   }
 
   @Test
-  void a_broken_download_gets_no_name_but_keeps_its_complete_files() throws Exception {
+  void a_broken_download_gets_no_name_and_leaves_no_files() throws Exception {
     byte[] whole =
         new ModelChat("chat-1", 1, new TreeMap<>()).with(1, 1).with(2, 1).answer(new byte[0]);
     assertThat(save(Arrays.copyOf(whole, whole.length - 1), "--incremental")).isEqualTo(5);
-    assertThat(err.toString()).contains("the next run reuses");
     assertThat(files()).containsExactly("dchat-files");
-    assertThat(stored()).hasSize(1);
+    assertThat(stored()).isEmpty();
   }
 
   @Test
@@ -253,31 +246,6 @@ class BackupRotationTest {
     Files.delete(unreadable);
     save(withFile(3, 2));
     assertThat(stored()).filteredOn(name -> name.endsWith(".unused")).hasSize(2);
-  }
-
-  @Test
-  void a_full_disk_loses_expired_backups_only_if_the_last_verified_one_is_intact()
-      throws Exception {
-    save(backup("chat", 1));
-    save(backup("chat", 2));
-    Files.write(folder.resolve(FIRST), backup("chat", 1));
-    save(backup("chat", 3), "--local");
-    var command =
-        new CommandLine(new BackupCommand())
-            .setOut(new PrintWriter(out))
-            .setErr(new PrintWriter(err));
-    var onlyNewest = new BackupRetention(1, 0, 0, 0);
-    try (var rotation = new BackupRotation(command.getCommandSpec(), folder, false, () -> {})) {
-      assertThat(rotation.neededBytes("chat-1", 0)).isEqualTo(backup("chat", 3).length);
-      assertThat(rotation.spaceAdvice(rotation.neededBytes("chat-1", 5_000_000)))
-          .contains("needs more than 5,000,000", "add --incremental");
-      Files.write(folder.resolve(SECOND), Arrays.copyOf(backup("chat", 2), 1000));
-      assertThat(rotation.makeRoom(Optional.of("chat-1"), onlyNewest)).isFalse();
-      assertThat(files()).hasSize(3);
-      Files.write(folder.resolve(SECOND), backup("chat", 2));
-      assertThat(rotation.makeRoom(Optional.of("chat-1"), onlyNewest)).isTrue();
-      assertThat(files()).hasSize(2).contains(SECOND).doesNotContain(FIRST);
-    }
   }
 
   @Test

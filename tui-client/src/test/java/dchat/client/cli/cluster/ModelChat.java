@@ -41,7 +41,7 @@ record ModelChat(String id, long index, SortedMap<Long, Integer> files) {
       var fingerprint = new Fingerprint();
       var parts = new ByteArrayOutputStream();
       for (int number = 0; number < files.get(file); number++) {
-        byte[] bytes = (id + file + "/" + number).repeat(20).getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = (id + file + "/" + number).repeat(400).getBytes(StandardCharsets.UTF_8);
         fingerprint.add(number, Fingerprint.checksumOf(bytes));
         CBOR.writeValue(parts, List.of("chat_file_part", file, number, bytes));
       }
@@ -56,12 +56,16 @@ record ModelChat(String id, long index, SortedMap<Long, Integer> files) {
 
   /** Returns a backup without the held files. */
   byte[] answer(byte[] held) throws IOException {
+    return answer(held, 0);
+  }
+
+  byte[] answer(byte[] held, long foundedAtMillis) throws IOException {
     var chunk = new ByteArrayOutputStream();
     chunk.write(2);
     chunk.write(rows(new HeldFiles(held)));
     var bytes = new ByteArrayOutputStream();
     bytes.write(
-        new BackupHeader("chat", "node0", index, 1, 0, "1", 1000 * index)
+        new BackupHeader("chat", "node0", index, 1, 0, "1", foundedAtMillis + 1000 * index)
             .encoded(held.length == 0 ? BackupFormat.FULL : BackupFormat.INCREMENTAL));
     bytes.write(BackupFormat.framed(chunk.toByteArray()));
     MessageDigest digest = Bytes.sha256();
