@@ -102,6 +102,11 @@ final class BulkArchive {
     for (Channel channel : channels.channels()) {
       lines.write("channel", json(channel));
     }
+    for (String name : channels.placeholders()) {
+      ObjectNode json = inTeam().put("name", name).put("display_name", name).put("type", "P");
+      json.put("header", "").put("purpose", "").putObject("dchat").put("placeholder", true);
+      lines.write("channel", json);
+    }
     for (User user : users.all()) {
       lines.write("user", json(user, channels));
     }
@@ -188,12 +193,8 @@ final class BulkArchive {
     // Former authors are in the team too, because Zulip drops the replies of users outside it.
     ObjectNode team = json.putArray("teams").addObject();
     ArrayNode joined = team.put("name", TEAM).put("roles", "team_" + role).putArray("channels");
-    if (user.account().isPresent()) {
-      for (Channel channel : channels.channels()) {
-        if (channel.members().contains(user.account().getAsLong())) {
-          joined.addObject().put("name", channel.name()).put("roles", "channel_" + role);
-        }
-      }
+    for (String channel : channels.joinedBy(user)) {
+      joined.addObject().put("name", channel).put("roles", "channel_" + role);
     }
     return json;
   }

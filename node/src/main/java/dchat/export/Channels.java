@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class Channels {
   private final Names titles = new Names();
   private final List<Channel> channels = new ArrayList<>();
   private final List<Direct> directs = new ArrayList<>();
+  private final Map<Users.User, String> placeholders = new LinkedHashMap<>();
   private final BackupTables chat;
   private final Report report;
 
@@ -78,7 +80,37 @@ final class Channels {
     chat.each(
         "SELECT DISTINCT conversation FROM export_message WHERE conversation < 0 ORDER BY 1 DESC",
         row -> all.addDirect(row.getLong(1), users));
+    all.addPlaceholders(users);
     return all;
+  }
+
+  /**
+   * Depending on its version, Mattermost rejects an archive if a guest or an ordinary user has no
+   * channel. Guests don't share a placeholder, because they would see each other there.
+   */
+  private void addPlaceholders(Users users) {
+    String shared = names.similarTo("no-rooms");
+    for (Users.User user : users.all()) {
+      if (joinedBy(user).isEmpty()) {
+        placeholders.put(user, user.isLimited() ? names.similarTo("no-rooms") : shared);
+        report.add(Difference.USERS_WITHOUT_ROOMS, 1);
+      }
+    }
+  }
+
+  /** Returns the names of the empty private channels for users without rooms. */
+  List<String> placeholders() {
+    return placeholders.values().stream().distinct().toList();
+  }
+
+  /** Returns the names of a user's channels. */
+  List<String> joinedBy(Users.User user) {
+    return placeholders.containsKey(user)
+        ? List.of(placeholders.get(user))
+        : channels.stream()
+            .filter(channel -> user.account().stream().anyMatch(channel.members()::contains))
+            .map(Channel::name)
+            .toList();
   }
 
   private void addRooms(List<Room> rooms) throws SQLException {

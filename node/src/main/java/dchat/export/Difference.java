@@ -92,6 +92,7 @@ enum Difference {
       SELECT 1, name FROM chat_limited JOIN chat_account ON id = account WHERE deleted_at IS NULL
       """),
   FORMER_AUTHORS(Kind.CHANGED, "guests, webhooks and deleted accounts are deactivated users"),
+  USERS_WITHOUT_ROOMS(Kind.CHANGED, "users without rooms are in an empty private channel"),
   NEW_ROOTS(Kind.CHANGED, "threads begin with a reply, because their root is gone or private"),
   SPLIT_THREADS(Kind.CHANGED, "very long threads are split, and repeat their root"),
   SPLIT_MESSAGES(Kind.CHANGED, "messages above 16,383 characters continue in a reply"),

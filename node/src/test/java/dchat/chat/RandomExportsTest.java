@@ -2,6 +2,7 @@ package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.account.Account;
 import dchat.chat.command.AsMember;
 import dchat.chat.command.InThread;
@@ -121,12 +122,16 @@ class RandomExportsTest {
       assertThat(export.all("user").stream().skip(chat.chat.accounts().beginningWith("").count()))
           .as(seed)
           .hasSize((int) export.count("changed/former-authors"))
-          .allMatch(user -> user.has("delete_at") && user.at("/teams/0/channels").isEmpty());
+          .allMatch(user -> user.has("delete_at") && channels(user).equals(List.of("no-rooms")));
       assertThat(export.posts()).as(seed).hasSize((int) export.count("exported/messages"));
       assertThat(export.posts().size() + export.count("leftOut/messages-in-deleted-rooms"))
           .as(seed)
           .isEqualTo(sql.first("SELECT count(*)" + MESSAGES, row -> row.getLong(1)).orElseThrow());
     }
+  }
+
+  private static List<String> channels(JsonNode user) {
+    return user.at("/teams/0/channels").findValuesAsText("name");
   }
 
   private static String describe(Exported export, Exported.Post post) {

@@ -15,6 +15,7 @@ import dchat.chat.command.InThread;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.RetentionCommand;
 import dchat.chat.command.RoomCommand;
@@ -186,6 +187,29 @@ class ExportCommandTest {
     assertThat(export.count("leftOut/messages-being-erased")).isOne();
     assertThat(export.screen()).contains("channel = channel-3", "A.b = a-b-2, x = room-x");
     assertThat(export.json("audit.json").findValuesAsText("action")).contains("ban");
+  }
+
+  @Test
+  void guests_without_rooms_get_separate_empty_channels() throws Exception {
+    people.accepted(people.create("ann", "no-rooms"));
+    for (String name : List.of("carla", "carlos")) {
+      people.join(name);
+      people.accepted(
+          new PeopleCommand.SetLimited(
+              people.by("ann"), people.account(name), true, Optional.empty()));
+    }
+    people.accepted(people.post("eve", "no-rooms", "internal"));
+
+    Exported export = export();
+
+    assertThat(List.of("eve-guest", "carla", "carlos"))
+        .flatMap(name -> export.user(name).at("/teams/0/channels").findValuesAsText("name"))
+        .containsExactly("no-rooms-2", "no-rooms-3", "no-rooms-4");
+    assertThat(export.all("channel"))
+        .extracting(one -> one.get("type").asText())
+        .containsExactly("O", "O", "P", "P", "P");
+    assertThat(export.readBy("carla")).isEmpty();
+    assertThat(export.count("changed/users-without-rooms")).isEqualTo(3);
   }
 
   @Test

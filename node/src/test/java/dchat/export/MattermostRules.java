@@ -125,7 +125,8 @@ final class MattermostRules {
         .hasSize(1);
     for (JsonNode team : user.path("teams")) {
       assertThat(teams).contains(text(team, "name", 1, 64));
-      // The validator reads this list without checking that it exists.
+      // Versions before November 2025 demand a channel of ordinary users, later ones of guests.
+      assertThat(team.required("channels")).as("the channels of %s", name).isNotEmpty();
       for (JsonNode channel : team.required("channels")) {
         assertThat(channels)
             .contains(team.get("name").asText() + "/" + text(channel, "name", 1, 64));

@@ -170,6 +170,7 @@ final class MattermostExport {
   }
 
   private void addRooms() {
+    channels.values().removeIf(channel -> hasOwnFlag(channel, "placeholder"));
     Set<String> taken = new HashSet<>();
     for (JsonNode channel : channels.values()) {
       String key = key(channel, "name");
