@@ -124,7 +124,7 @@ public final class ImportCommand implements Callable<Integer> {
       names = "--keep-readers",
       paramLabel = "ROOM",
       description =
-          "Add messages to this room of an earlier import, although it has readers who couldn't"
+          "Add messages to this existing room, although it has readers who couldn't"
               + " read its channel. Repeat it for several rooms.")
   private List<String> keptReaders = List.of();
 
@@ -179,7 +179,12 @@ public final class ImportCommand implements Callable<Integer> {
     guests =
         new ImportGuests(out, requests, people, accounts.accounts().orElse(List.of()), unlimited);
     var readers =
-        new Readers(people, policy.guestsMayRead(), Set.copyOf(publicTeams), guests::isSettled);
+        new Readers(
+            people,
+            policy.guestsMayRead(),
+            Set.copyOf(publicTeams),
+            guests::isLimited,
+            Set.copyOf(unlimited));
     // An administrator has no account that could store files.
     Optional<String> sender =
         client.session().filter(user -> adminToken.token().isEmpty()).map(Session::name);
@@ -230,6 +235,7 @@ public final class ImportCommand implements Callable<Integer> {
         tooOld, spool.directs().stream().mapToLong(each -> each.sizeBefore(oldest)).sum());
     ImportPeople.printWaiting(out, people);
     guests.printPlan(targets);
+    List<String> exposed = guests.exposedRooms(targets, keptReaders);
     if (dryRun) {
       out.println("\nNothing was changed.");
       return ExitCode.OK;
@@ -238,6 +244,7 @@ public final class ImportCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "choose --old-messages=keep or --old-messages=skip");
     }
+    refuse("remove the limited accounts listed above, or add --keep-readers for: ", exposed);
     if (!agrees()) {
       return ExitCode.FAILED;
     }

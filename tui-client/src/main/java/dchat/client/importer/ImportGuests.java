@@ -4,15 +4,15 @@ import dchat.client.api.Outcome;
 import dchat.client.api.accounts.AccountCalls.Account;
 import dchat.client.api.accounts.LimitCalls;
 import dchat.client.importer.exports.People;
-import dchat.client.importer.exports.Room;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Limits the accounts of the other chat's guests, so that public channels can stay public. */
+/** Limits the accounts of the other chat's guests, and keeps limited accounts to their channels. */
 final class ImportGuests {
   private final PrintWriter out;
   private final ImportRequests requests;
@@ -43,11 +43,9 @@ final class ImportGuests {
             .toList();
   }
 
-  /** Returns whether a guest's account is limited, will be, or may read all public rooms. */
-  boolean isSettled(String account) {
-    return alreadyLimited.contains(account)
-        || unlimited.contains(account)
-        || toLimit().contains(account);
+  /** Returns whether an account is limited, or will be. */
+  boolean isLimited(String account) {
+    return alreadyLimited.contains(account) || toLimit().contains(account);
   }
 
   /** Computed on first use, when the export's users have been read. */
@@ -92,17 +90,65 @@ final class ImportGuests {
             + " channels.",
         people.guestMatches().stream()
             .filter(name -> !people.guestAccounts().contains(name) && !unlimited.contains(name)));
-    for (String name : people.guestAccounts()) {
+    for (String name : people.confirmedAccounts()) {
+      if (alreadyLimited.contains(name) && !people.guestAccounts().contains(name)) {
+        print(
+            name
+                + " is limited here, but matches a full member of the old chat, who was in: %s%nThe"
+                + " account gets these rooms. If it is someone else's, add --account NAME= for that"
+                + " member.",
+            targets.stream()
+                .filter(target -> target.rejection().isEmpty() && (!exists(target) || isNew(name)))
+                .filter(target -> joined(target).contains(name))
+                .map(ImportTarget::name));
+      }
       if (alreadyLimited.contains(name) && !isNew(name)) {
         List<String> rooms = roomsOf(name);
         print(
             name + " isn't in these rooms of an earlier import, and won't be added: %s",
             targets.stream()
-                .filter(target -> exists(target) && guestsOf(target).anyMatch(name::equals))
+                .filter(target -> exists(target) && target.contents().room().members().isEmpty())
+                .filter(target -> joined(target).contains(name))
                 .map(ImportTarget::name)
                 .filter(room -> !rooms.contains(room)));
       }
     }
+  }
+
+  /**
+   * Prints and returns the public rooms in which a limited account would get the messages of a
+   * channel that it wasn't in. Even a first import can fill an existing room, {@code general}.
+   */
+  List<String> exposedRooms(List<ImportTarget> targets, List<String> keptReaders) {
+    List<String> exposed = new ArrayList<>();
+    for (String name : alreadyLimited) {
+      List<String> rooms = roomsOf(name);
+      List<String> foreign =
+          targets.stream()
+              .filter(
+                  target -> rooms.contains(target.name()) && !keptReaders.contains(target.name()))
+              .filter(target -> addsPublicMessages(target) && !joined(target).contains(name))
+              .map(ImportTarget::name)
+              .toList();
+      print(
+          "The limited account "
+              + name
+              + " reads these rooms, but wasn't in their channels: %s%n"
+              + "Remove it from them before you import, or add --keep-readers=ROOM.",
+          foreign.stream());
+      exposed.addAll(foreign);
+    }
+    return exposed.stream().distinct().toList();
+  }
+
+  private static boolean addsPublicMessages(ImportTarget target) {
+    return target.rejection().isEmpty()
+        && target.members().isEmpty()
+        && target.gaps().filter(gaps -> gaps.missing().isEmpty()).isEmpty();
+  }
+
+  private static List<String> joined(ImportTarget target) {
+    return target.contents().room().joined().orElse(List.of());
   }
 
   private void print(String format, Stream<String> names) {
@@ -135,12 +181,10 @@ final class ImportGuests {
 
   /** Returns the limited accounts that were in a public room's channel. */
   private Stream<String> guestsOf(ImportTarget target) {
-    Room room = target.contents().room();
-    return room.joined().filter(all -> room.members().isEmpty()).orElse(List.of()).stream()
-        .filter(
-            name ->
-                toLimit().contains(name)
-                    || alreadyLimited.contains(name) && people.guestAccounts().contains(name));
+    return target.contents().room().members().isPresent()
+        ? Stream.empty()
+        : joined(target).stream()
+            .filter(name -> isLimited(name) && people.confirmedAccounts().contains(name));
   }
 
   /** Another room may have taken the planned name. */

@@ -46,13 +46,13 @@ final class ImportWarnings {
                         + " here read them, add --public-team="
                         + team
                         + "."));
-    printNewReaders(people);
+    printNewReaders(people, readers.strangers());
     for (ImportTarget target : targets) {
       printMembers(target);
     }
   }
 
-  private void printNewReaders(People people) {
+  private void printNewReaders(People people, List<String> strangers) {
     List<String> others = new ArrayList<>();
     if (policy.guestsMayRead()) {
       others.add("- people without an account, unless you run: dchat policy set guests=deny");
@@ -60,8 +60,8 @@ final class ImportWarnings {
     if (policy.isRegistrationOpen()) {
       others.add("- anybody who registers, unless you run: dchat policy set registration=invite");
     }
-    if (!people.strangers().isEmpty()) {
-      others.add("- accounts that match no active user of the export: " + some(people.strangers()));
+    if (!strangers.isEmpty()) {
+      others.add("- accounts that match no active user of the export: " + some(strangers));
     }
     if (!people.guestsWithoutAccount().isEmpty()) {
       others.add(

@@ -53,6 +53,7 @@ class ImportIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
   private static final Pattern LABEL = Pattern.compile("\\[(?:[CD]\\w+/\\w+|direct)]");
   private static final Pattern NUMBER = Pattern.compile("(?m)^ *([\\d,]+)  (.*)$");
+  private static final Pattern EXPOSED = Pattern.compile("The limited account (\\S+) reads");
   private static final String GUEST = "~guest";
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -104,6 +105,9 @@ class ImportIT {
       oldRooms.remove("general");
       Map<String, List<String>> seen = labels(oldRooms);
       interruptSomeImports(chat);
+      if (seed % 2 == 1) {
+        administer("/v1/accounts/cat/limited", "{\"rooms\":[]}");
+      }
       for (int round = 0; round < 2; round++) {
         String output = importTwice(chat);
         String context = "seed " + seed + ", round " + round + ":\n" + output;
@@ -121,7 +125,7 @@ class ImportIT {
       }
       for (String name : sessions.keySet()) {
         if (get(name, "/v1/accounts/me").has("limited")) {
-          total.merge("limited guests", 1L, Long::sum);
+          total.merge(name.equals("cat") ? "limited before" : "limited guests", 1L, Long::sum);
           administer("DELETE", "/v1/accounts/" + name + "/limited", "");
         }
       }
@@ -143,10 +147,14 @@ class ImportIT {
   }
 
   /** Returns the output of the real import, after comparing it with that of a dry run. */
-  private String importTwice(RandomChat chat) throws IOException {
+  private String importTwice(RandomChat chat) throws Exception {
     List<String> options = new ArrayList<>(chat.accountOptions());
     options.add(RandomExport.write(chat, folder).toString());
     String dryRun = runAsAdministrator("--dry-run", options);
+    // A guest may have left a channel since the previous import.
+    for (MatchResult guest : EXPOSED.matcher(dryRun).results().toList()) {
+      administer("/v1/accounts/" + guest.group(1) + "/limited", "{\"rooms\":[]}");
+    }
     String real = runAsAdministrator("--yes", options);
     assertThat(numbers(dryRun.replace("to import", "imported"), "Messages:"))
         .as(dryRun)
@@ -309,6 +317,36 @@ class ImportIT {
         .contains("--unlimited for: gil");
     assertThat(get("gil", "/v1/accounts/me").has("limited")).isFalse();
     sessions.remove("gil");
+  }
+
+  @Test
+  void a_former_member_who_is_limited_here_gets_no_messages_of_other_channels() throws Exception {
+    try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
+      register(client, "gus");
+    }
+    administer("/v1/accounts/gus/limited", "{\"rooms\":[]}");
+    Path export =
+        write(
+            folder.resolve("contractor"),
+            Map.of(
+                "users.json", "[{'id':'W1','name':'bob'},{'id':'W2','name':'gus'}]",
+                "channels.json",
+                    "[{'id':'W3','name':'staff'},{'id':'W4','name':'site','members':['W2']}]"));
+    List<String> options = List.of("--account=gus=gus", export.toString());
+    assertThat(runAsAdministrator("--yes", options)).containsPattern("gus is limited here.*: site");
+    assertThat(get("gus", "/v1/rooms").findValuesAsText("name")).containsExactly("site");
+
+    administer("/v1/accounts/gus/limited", "{\"rooms\":[\"staff\"]}");
+    assertThat(runAsAdministrator("--yes", options)).doesNotContain("--keep-readers");
+    write(export, Map.of("staff/2020-01-01.json", "[{'ts':'1','user':'W1','text':'internal'}]"));
+    assertThat(runAsAdministrator("--dry-run", options)).contains("in their channels: staff");
+    assertThat(runAsAdministrator("--yes", options, ExitCode.USAGE))
+        .contains("--keep-readers for: staff");
+    assertThat(texts("gus", "/v1/rooms/staff/messages")).isEmpty();
+
+    runAsAdministrator("--yes", List.of("--keep-readers=staff", export.toString()));
+    assertThat(texts("gus", "/v1/rooms/staff/messages")).containsExactly("internal");
+    sessions.remove("gus");
   }
 
   private Path exportWithLatecomer() throws IOException {

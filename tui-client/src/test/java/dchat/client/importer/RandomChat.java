@@ -193,6 +193,20 @@ final class RandomChat {
             .allMatch(channel::isReadableBy);
   }
 
+  /** Returns whether the account's owner was a member of the channel with this topic. */
+  boolean hadJoined(String account, String topic) {
+    return channels.stream()
+        .anyMatch(one -> topic.contains(one.topic()) && one.members.contains(owners.get(account)));
+  }
+
+  /** Returns whether a user is called like this account and also like another one. */
+  boolean competesWithAnother(String account) {
+    return users.stream()
+        .map(user -> Stream.of(user.login(), user.displayName()).distinct().toList())
+        .anyMatch(
+            names -> names.size() > 1 && names.contains(account) && ACCOUNTS.containsAll(names));
+  }
+
   /** Returns the id with which version 0.3.0 imports a channel, or empty if that is a hash. */
   Optional<String> importId(Channel channel) {
     return Optional.of(

@@ -143,11 +143,11 @@ final class AccountMatches {
     return chosenIds.contains(id);
   }
 
-  /** Returns whether one of the accounts is this person's, or could be. */
-  boolean mayHaveAccount(Person person) {
-    return account(person.id()).isPresent()
-        || !isChosen(person.id())
-            && accountsCalledLike(person).stream().anyMatch(contested::containsKey);
+  /** Returns this person's account, or else the ambiguous ones that could be theirs. */
+  List<String> possibleAccounts(Person person) {
+    return found.containsKey(person.id())
+        ? account(person.id()).stream().toList()
+        : accountsCalledLike(person).stream().filter(contested::containsKey).toList();
   }
 
   /** Returns the accounts that several people could have, with these people. */

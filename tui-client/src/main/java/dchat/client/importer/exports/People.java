@@ -186,8 +186,8 @@ public final class People {
     return decisions;
   }
 
-  boolean mayHaveAccount(Person person) {
-    return settle().mayHaveAccount(person);
+  List<String> possibleAccounts(Person person) {
+    return settle().possibleAccounts(person);
   }
 
   /** Returns the accounts that belong to no active user of the other chat. */
@@ -198,6 +198,11 @@ public final class People {
             .flatMap(person -> settle().account(person.id()).stream())
             .collect(Collectors.toSet());
     return accounts.values().stream().filter(account -> !matched.contains(account)).toList();
+  }
+
+  /** Returns the confirmed accounts of all users. */
+  public List<String> confirmedAccounts() {
+    return known.keySet().stream().flatMap(id -> reader(id).stream()).distinct().toList();
   }
 
   /** Returns the confirmed accounts of the other chat's guests. */
@@ -217,7 +222,7 @@ public final class People {
   /** Returns the guests of the other chat who have no account. */
   public List<String> guestsWithoutAccount() {
     return known.values().stream()
-        .filter(person -> person.kind() == Person.Kind.GUEST && !mayHaveAccount(person))
+        .filter(person -> person.kind() == Person.Kind.GUEST && possibleAccounts(person).isEmpty())
         .map(Person::description)
         .toList();
   }

@@ -22,27 +22,34 @@ public final class Readers {
   /**
    * Who could and couldn't read all public channels of a team.
    *
-   * @param insiders the ids of users of the other chat
+   * @param insiders the ids of users of the other chat, except those who are limited here
    * @param outsiders users of the other chat
-   * @param strangers accounts that belong to no user of the other chat
+   * @param strangers full accounts that belong to no user of the other chat
    */
   private record Circle(List<String> insiders, List<Person> outsiders, List<String> strangers) {}
 
   private final People people;
   private final boolean guestsMayRead;
   private final Set<String> publicTeams;
-  private final Predicate<String> isSettled;
+  private final Predicate<String> isLimited;
+  private final Set<String> exempt;
   private final Map<Team, Circle> circles = new IdentityHashMap<>();
   private final Map<String, Set<String>> excluded = new LinkedHashMap<>();
 
   /**
    * @param guestsMayRead whether people without an account can read public rooms here
    * @param publicTeams the teams whose public channels everybody here may read
-   * @param isSettled whether a guest's account needs no private rooms to keep it out
+   * @param isLimited whether an account is limited, or will be before any room appears
+   * @param exempt the accounts of guests who may read all public rooms
    */
   public Readers(
-      People people, boolean guestsMayRead, Set<String> publicTeams, Predicate<String> isSettled) {
-    this.isSettled = isSettled;
+      People people,
+      boolean guestsMayRead,
+      Set<String> publicTeams,
+      Predicate<String> isLimited,
+      Set<String> exempt) {
+    this.isLimited = isLimited;
+    this.exempt = Set.copyOf(exempt);
     this.people = people;
     this.guestsMayRead = guestsMayRead;
     this.publicTeams = Set.copyOf(publicTeams);
@@ -89,11 +96,18 @@ public final class Readers {
     Set<String> accounts =
         new HashSet<>(people.accounts(inside.stream().filter(people::isActiveOrChosen).toList()));
     return new Circle(
-        inside,
+        inside.stream()
+            .filter(id -> people.accounts(List.of(id)).stream().noneMatch(isLimited))
+            .toList(),
         people.listed().stream().filter(p -> !ids.contains(p.id()) && matters(p)).toList(),
         team.access() == Team.Access.CLOSED
-            ? people.strangers().stream().filter(name -> !accounts.contains(name)).toList()
+            ? strangers().stream().filter(name -> !accounts.contains(name)).toList()
             : List.of());
+  }
+
+  /** Returns the accounts that read all public rooms, but match no active user of the export. */
+  public List<String> strangers() {
+    return people.strangers().stream().filter(isLimited.negate()).toList();
   }
 
   /** Members are expected to register. Most guests were there for one project and won't. */
@@ -101,8 +115,7 @@ public final class Readers {
     return switch (person.kind()) {
       case MEMBER -> true;
       case GUEST ->
-          people.mayHaveAccount(person)
-              && people.accounts(List.of(person.id())).stream().noneMatch(isSettled);
+          !people.possibleAccounts(person).stream().allMatch(isLimited.or(exempt::contains));
       case BOT, DEACTIVATED -> false;
     };
   }

@@ -30,24 +30,30 @@ final class SlackFiles {
 
   /** Reads an array without holding all of it. */
   void each(String file, Element reader) throws IOException {
+    spool.omit(Omitted.DAMAGED, scan(file, reader) ? 0 : 1);
+  }
+
+  /** Reads an array without counting damage, and returns whether the file is intact. */
+  boolean scan(String file, Element reader) throws IOException {
+    boolean isList;
     try (InputStream content = archive.open(file)) {
       try (JsonParser json = JSON.createParser(content)) {
         json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
-        boolean isList = json.nextToken() == JsonToken.START_ARRAY;
+        isList = json.nextToken() == JsonToken.START_ARRAY;
         while (isList && json.nextToken() != JsonToken.END_ARRAY) {
           JsonNode element = JSON.readTree(json);
           if (element.isObject()) {
             reader.read(element);
           }
         }
-        spool.omit(Omitted.DAMAGED, isList ? 0 : 1);
       } catch (JacksonException | CharConversionException e) {
         // Jackson takes a file that begins with zeros for UTF-32.
-        spool.omit(Omitted.DAMAGED, 1);
+        isList = false;
       }
       // At the end of a file, the archive finds out whether it is damaged.
       content.transferTo(OutputStream.nullOutputStream());
     }
+    return isList;
   }
 
   /** Returns the elements of an array, or none if there is no such file. */

@@ -29,6 +29,7 @@ final class SlackWorkspaces {
   private final People people;
   private final String root;
   private final SlackFolders folders = new SlackFolders();
+  private final SlackConnect connect = new SlackConnect();
 
   /** By the folder of the workspace, below the root. */
   private final Map<String, Team> teams = new LinkedHashMap<>();
@@ -63,6 +64,9 @@ final class SlackWorkspaces {
     List<SlackConversation> all = conversations("", top());
     for (Map.Entry<String, Team> workspace : teams.entrySet()) {
       all.addAll(conversations(workspace.getKey(), workspace.getValue()));
+    }
+    for (String day : all.stream().flatMap(each -> each.days().stream()).toList()) {
+      files.scan(day, message -> connect.guest(message).ifPresent(people::add));
     }
     return all;
   }
@@ -100,6 +104,7 @@ final class SlackWorkspaces {
               (shown.isBlank() ? realName : shown).strip(),
               kind(user));
       people.add(person);
+      connect.addListed(person, user.path("team_id").asText(""));
       if (person.kind() == Person.Kind.MEMBER) {
         members.add(person.id());
       }

@@ -35,7 +35,7 @@ class ExportHistoryTest {
 
   private ReadExport read(Map<String, String> files) throws IOException {
     return ReadExport.of(
-        folder, files, people, new Readers(people, false, Set.of(), account -> false));
+        folder, files, people, new Readers(people, false, Set.of(), account -> false, Set.of()));
   }
 
   private ReadExport slack(Map<String, String> files) throws IOException {

@@ -27,7 +27,7 @@ class ExportMessagesTest {
   private ReadExport read(Map<String, String> files) throws IOException {
     var people = new People(List.of("ann"), Map.of());
     return ReadExport.of(
-        folder, files, people, new Readers(people, true, Set.of(), account -> false));
+        folder, files, people, new Readers(people, true, Set.of(), account -> false, Set.of()));
   }
 
   private ReadExport slack(String messages) throws IOException {

@@ -43,7 +43,7 @@ class ExportReadersTest {
 
   private ReadExport read(Map<String, String> files, String... accounts) throws IOException {
     people = new People(List.of(accounts), chosen);
-    readers = new Readers(people, guestsMayRead, publicTeams, account -> false);
+    readers = new Readers(people, guestsMayRead, publicTeams, account -> false, Set.of());
     return ReadExport.of(folder, files, people, readers);
   }
 
@@ -93,6 +93,40 @@ class ExportReadersTest {
     assertThat(people.guestsWithoutAccount()).containsExactly("gus");
     assertThat(read(files, "ann", "gus").readers("ops")).isEqualTo("ann");
     assertThat(read(files, "ann", "gus").readers("project")).isEqualTo("public");
+  }
+
+  private static Map<String, String> withUnlisted(String name, String team) {
+    return Map.of(
+        "users.json",
+        "[{'id':'U1','name':'ann','team_id':'T1'}]",
+        "groups.json",
+        "[{'id':'G1','name':'shared','members':['U1','U2']}]",
+        "shared/2020-01-01.json",
+        "[{'user':'U2','user_team':'%s','user_profile':{'name':'%s'},'text':'hi','ts':'1'}]"
+            .formatted(team, name));
+  }
+
+  @Test
+  void an_unlisted_author_is_a_guest_only_if_from_another_organization() throws IOException {
+    ReadExport export = read(withUnlisted("conny", "T2"), "ann", "conny");
+    assertThat(export.readers("shared")).isEqualTo("ann conny");
+    assertThat(export.each("shared", "account")).containsExactly("conny");
+    assertThat(people.guestAccounts()).containsExactly("conny");
+
+    for (String team : List.of("T1", "")) {
+      read(withUnlisted("conny", team), "ann", "conny");
+      assertThat(people.guestAccounts()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_colleague_keeps_her_account_despite_an_external_namesake() throws IOException {
+    assertThat(read(withUnlisted("ann", "T2"), "ann").readers("shared")).isEqualTo("ann");
+    assertThat(people.guestAccounts()).isEmpty();
+
+    chosen = Map.of("ann-external", "ann2");
+    read(withUnlisted("ann", "T2"), "ann", "ann2");
+    assertThat(people.guestAccounts()).containsExactly("ann2");
   }
 
   @Test

@@ -31,7 +31,7 @@ class MattermostExportTest {
         folder,
         Map.of("import.jsonl", CHAT + lines),
         people,
-        new Readers(people, false, Set.of(), account -> false));
+        new Readers(people, false, Set.of(), account -> false, Set.of()));
   }
 
   private static String post(String text, String fields) {

@@ -32,7 +32,7 @@ class OwnExportTest {
         folder,
         Map.of("import.jsonl", lines),
         people,
-        new Readers(people, false, Set.of(), account -> false));
+        new Readers(people, false, Set.of(), account -> false, Set.of()));
   }
 
   @Test
@@ -43,6 +43,13 @@ class OwnExportTest {
     String root = read.each("A.b", "id").getFirst();
     assertThat(read.each("A.b", "text")).containsExactly(":tada:", "reply", "reply");
     assertThat(read.each("A.b", "thread")).containsExactly("", root, root);
+  }
+
+  @Test
+  void the_channel_for_users_without_rooms_is_skipped() throws IOException {
+    String line = "{'type':'channel','channel':{'name':'no-rooms','dchat':{'placeholder':true}}}";
+
+    assertThat(read(CHAT.formatted("dchat", 1) + line).rooms()).containsOnlyKeys("A.b");
   }
 
   @Test
