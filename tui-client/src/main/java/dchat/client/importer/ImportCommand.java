@@ -219,7 +219,15 @@ public final class ImportCommand implements Callable<Integer> {
     var counts = new ImportCounts(spool);
     var files = new ImportFiles(requests, export, spool.files(), policy);
     var memberships = new ImportMembers(requests, people.accounts(), guests);
-    var planner = new ImportPlanner(requests, files, counts, memberships, Set.copyOf(keptReaders));
+    var planner =
+        new ImportPlanner(
+            requests,
+            files,
+            counts,
+            memberships,
+            guests,
+            accounts.names(),
+            Set.copyOf(keptReaders));
     List<ImportTarget> targets = plan(spool, planner, since);
     refuse(
         "these guests have full accounts; run 'dchat account limit' or add --unlimited for: ",
@@ -244,6 +252,7 @@ public final class ImportCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "choose --old-messages=keep or --old-messages=skip");
     }
+    refuse("add --confirm or --account for these limited accounts: ", guests.namesakes());
     refuse("remove the limited accounts listed above, or add --keep-readers for: ", exposed);
     if (!agrees()) {
       return ExitCode.FAILED;

@@ -4,6 +4,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.accounts.AccountCalls.Account;
 import dchat.client.api.accounts.LimitCalls;
 import dchat.client.importer.exports.People;
+import dchat.client.importer.exports.Room;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -69,6 +70,25 @@ final class ImportGuests {
         : List.of();
   }
 
+  /** Returns the limited accounts that may belong to a namesake of the member whom they match. */
+  List<String> namesakes() {
+    return people.membersByName().stream().filter(alreadyLimited::contains).toList();
+  }
+
+  /** Returns the limited accounts that aren't known to have been in a room's channel. */
+  List<String> outsiders(Room room) {
+    List<String> inside = limitedMembers(room).toList();
+    return Stream.concat(alreadyLimited.stream(), toLimit().stream())
+        .filter(name -> !inside.contains(name))
+        .toList();
+  }
+
+  private Stream<String> limitedMembers(Room room) {
+    return room.joined().orElse(List.of()).stream()
+        .filter(this::isLimited)
+        .filter(people.confirmedAccounts()::contains);
+  }
+
   private static boolean exists(ImportTarget target) {
     return target.state() == ImportTarget.State.VISIBLE;
   }
@@ -90,13 +110,17 @@ final class ImportGuests {
             + " channels.",
         people.guestMatches().stream()
             .filter(name -> !people.guestAccounts().contains(name) && !unlimited.contains(name)));
+    print(
+        "These limited accounts match full members only by name: %s%nThey would get those members'"
+            + " rooms and direct messages. Add --confirm=ACCOUNT if it is the same person, or"
+            + " --account NAME= if it isn't.",
+        namesakes().stream());
     for (String name : people.confirmedAccounts()) {
       if (alreadyLimited.contains(name) && !people.guestAccounts().contains(name)) {
         print(
             name
                 + " is limited here, but matches a full member of the old chat, who was in: %s%nThe"
-                + " account gets these rooms. If it is someone else's, add --account NAME= for that"
-                + " member.",
+                + " account gets these rooms.",
             targets.stream()
                 .filter(target -> target.rejection().isEmpty() && (!exists(target) || isNew(name)))
                 .filter(target -> joined(target).contains(name))
@@ -125,20 +149,19 @@ final class ImportGuests {
       List<String> rooms = roomsOf(name);
       List<String> foreign =
           targets.stream()
-              .filter(
-                  target -> rooms.contains(target.name()) && !keptReaders.contains(target.name()))
-              .filter(target -> addsPublicMessages(target) && !joined(target).contains(name))
+              .filter(target -> rooms.contains(target.name()) && addsPublicMessages(target))
+              .filter(target -> outsiders(target.contents().room()).contains(name))
               .map(ImportTarget::name)
               .toList();
       print(
           "The limited account "
               + name
-              + " reads these rooms, but wasn't in their channels: %s%n"
+              + " reads these rooms, but isn't listed in their channels: %s%n"
               + "Remove it from them before you import, or add --keep-readers=ROOM.",
           foreign.stream());
       exposed.addAll(foreign);
     }
-    return exposed.stream().distinct().toList();
+    return exposed.stream().filter(room -> !keptReaders.contains(room)).distinct().toList();
   }
 
   private static boolean addsPublicMessages(ImportTarget target) {
@@ -183,8 +206,7 @@ final class ImportGuests {
   private Stream<String> guestsOf(ImportTarget target) {
     return target.contents().room().members().isPresent()
         ? Stream.empty()
-        : joined(target).stream()
-            .filter(name -> isLimited(name) && people.confirmedAccounts().contains(name));
+        : limitedMembers(target.contents().room());
   }
 
   /** Another room may have taken the planned name. */

@@ -35,6 +35,8 @@ final class ImportPlanner {
   private final ImportFiles files;
   private final ImportCounts counts;
   private final ImportMembers memberships;
+  private final ImportGuests guests;
+  private final List<String> accounts;
   private final Set<String> keptReaders;
 
   /** The names that earlier rooms of this import will have, in lower case. */
@@ -48,11 +50,15 @@ final class ImportPlanner {
       ImportFiles files,
       ImportCounts counts,
       ImportMembers memberships,
+      ImportGuests guests,
+      List<String> accounts,
       Set<String> keptReaders) {
     this.requests = requests;
     this.files = files;
     this.counts = counts;
     this.memberships = memberships;
+    this.guests = guests;
+    this.accounts = fitting(accounts);
     this.keptReaders = keptReaders;
   }
 
@@ -93,10 +99,13 @@ final class ImportPlanner {
         switch (state) {
           case DELETED -> Optional.of(Omitted.DELETED_HERE);
           case NEW, HIDDEN -> members.filter(List::isEmpty).map(none -> Omitted.NO_MEMBERS);
-          case VISIBLE ->
-              members
-                  .filter(allowed -> hasOtherReaders(preview.orElseThrow(), allowed))
-                  .map(allowed -> Omitted.OTHER_READERS);
+          case VISIBLE -> {
+            boolean isExposed =
+                members
+                    .map(allowed -> hasOtherReaders(preview.orElseThrow(), allowed))
+                    .orElseGet(() -> !keptReaders.contains(name) && isPrivateWithOutsiders(room));
+            yield isExposed ? Optional.of(Omitted.OTHER_READERS) : Optional.empty();
+          }
         };
     if (rejection.isEmpty()) {
       reserved.add(name.toLowerCase(Locale.ROOT));
@@ -158,6 +167,23 @@ final class ImportPlanner {
       return State.NEW;
     }
     return preview.path("visible").asBoolean() ? State.VISIBLE : State.HIDDEN;
+  }
+
+  /**
+   * Version 0.7.0 could put limited accounts into private rooms for public channels. A preview
+   * doesn't say whether a room is private, but only a public one has readers beyond all accounts.
+   */
+  private boolean isPrivateWithOutsiders(Room room) {
+    List<String> outsiders = guests.outsiders(room);
+    return !outsiders.isEmpty()
+        && !isReadBeyond(room, accounts)
+        && isReadBeyond(room, accounts.stream().filter(name -> !outsiders.contains(name)).toList());
+  }
+
+  private boolean isReadBeyond(Room room, List<String> allowed) {
+    return preview(room, Optional.of(allowed))
+        .filter(place -> hasOtherReaders(place, allowed))
+        .isPresent();
   }
 
   private boolean hasOtherReaders(JsonNode preview, List<String> allowed) {

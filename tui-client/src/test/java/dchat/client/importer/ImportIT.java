@@ -155,6 +155,9 @@ class ImportIT {
     for (MatchResult guest : EXPOSED.matcher(dryRun).results().toList()) {
       administer("/v1/accounts/" + guest.group(1) + "/limited", "{\"rooms\":[]}");
     }
+    if (dryRun.contains("match full members only by name: cat")) {
+      options.add("--confirm=cat");
+    }
     String real = runAsAdministrator("--yes", options);
     assertThat(numbers(dryRun.replace("to import", "imported"), "Messages:"))
         .as(dryRun)
@@ -344,9 +347,93 @@ class ImportIT {
         .contains("--keep-readers for: staff");
     assertThat(texts("gus", "/v1/rooms/staff/messages")).isEmpty();
 
-    runAsAdministrator("--yes", List.of("--keep-readers=staff", export.toString()));
+    assertThat(runAsAdministrator("--yes", List.of("--keep-readers=staff", export.toString())))
+        .contains("in their channels: staff");
     assertThat(texts("gus", "/v1/rooms/staff/messages")).containsExactly("internal");
     sessions.remove("gus");
+  }
+
+  @Test
+  void a_limited_namesake_of_a_member_needs_confirmation() throws Exception {
+    String export = exportOfChannel("sales", "{'id':'sales2','name':'cat'}", "'sales2'");
+    whileCatIsLimited(
+        "",
+        () -> {
+          assertThat(runAsAdministrator("--yes", List.of(export), ExitCode.USAGE))
+              .contains("only by name: cat");
+          assertThat(get("cat", "/v1/rooms").findValuesAsText("name")).doesNotContain("sales");
+
+          runAsAdministrator("--yes", List.of("--confirm=cat", export));
+          assertThat(texts("cat", "/v1/rooms/sales/messages")).containsExactly("internal");
+          assertThat(runAsAdministrator("--yes", List.of(export))).doesNotContain("only by name");
+        });
+  }
+
+  @Test
+  void a_deactivated_namesake_opens_no_channel_to_a_limited_account() throws Exception {
+    String export =
+        exportOfChannel("hall", "{'id':'hall2','name':'cat','deleted':true}", "'hall2'");
+    runAsAdministrator("--yes", List.of(export));
+    write(Path.of(export), Map.of("hall/2020-01-02.json", "[{'ts':'2','text':'later'}]"));
+    whileCatIsLimited(
+        "\"hall\"",
+        () ->
+            assertThat(runAsAdministrator("--yes", List.of(export), ExitCode.USAGE))
+                .contains("--keep-readers for: hall"));
+  }
+
+  @Test
+  void a_private_room_for_a_public_channel_is_checked_for_limited_readers() throws Exception {
+    String cat = "{'id':'board2','name':'cat'}";
+    String export = exportOfChannel("board", cat, "");
+    List<String> options = List.of("--confirm=cat", export);
+    // Creates the private room that version 0.7.0 would have made for the whole team.
+    write(
+        Path.of(export),
+        Map.of(
+            "channels.json",
+            "[{'id':'board','name':'board','is_private':true,'members':['board1','board2']}]"));
+    runAsAdministrator("--yes", options);
+    write(Path.of(export), Map.of("board/2020-01-02.json", "[{'ts':'2','text':'later'}]"));
+    whileCatIsLimited(
+        "",
+        () -> {
+          exportOfChannel("board", cat, "");
+          assertThat(runAsAdministrator("--yes", options)).contains("board: left as it is");
+          assertThat(texts("cat", "/v1/rooms/board/messages")).containsExactly("internal");
+          assertThat(runAsAdministrator("--dry-run", List.of("--keep-readers=board", export)))
+              .contains("board, continues");
+
+          exportOfChannel("board", cat, "'board2'");
+          runAsAdministrator("--yes", options);
+          assertThat(texts("cat", "/v1/rooms/board/messages")).contains("later");
+        });
+  }
+
+  private interface Steps {
+    void run() throws Exception;
+  }
+
+  private void whileCatIsLimited(String rooms, Steps steps) throws Exception {
+    administer("/v1/accounts/cat/limited", "{\"rooms\":[" + rooms + "]}");
+    try {
+      steps.run();
+    } finally {
+      administer("DELETE", "/v1/accounts/cat/limited", "");
+    }
+  }
+
+  /** Writes an export with Bob, another user, and a public channel that has one message. */
+  private String exportOfChannel(String name, String user, String members) throws IOException {
+    Map<String, String> files =
+        Map.of(
+            "users.json",
+            "[{'id':'%s1','name':'bob'},%s]".formatted(name, user),
+            "channels.json",
+            "[{'id':'%s','name':'%<s','members':[%s]}]".formatted(name, members),
+            name + "/2020-01-01.json",
+            "[{'ts':'1','text':'internal'}]");
+    return write(folder.resolve(name), files).toString();
   }
 
   private Path exportWithLatecomer() throws IOException {

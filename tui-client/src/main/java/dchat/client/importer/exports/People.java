@@ -205,6 +205,14 @@ public final class People {
     return known.keySet().stream().flatMap(id -> reader(id).stream()).distinct().toList();
   }
 
+  /** Returns the accounts that get a full member's access only because the names match. */
+  public List<String> membersByName() {
+    return known.values().stream()
+        .filter(one -> one.kind() != Person.Kind.GUEST && !settle().isChosen(one.id()))
+        .flatMap(one -> reader(one.id()).stream())
+        .toList();
+  }
+
   /** Returns the confirmed accounts of the other chat's guests. */
   public List<String> guestAccounts() {
     return guests().flatMap(id -> reader(id).stream()).distinct().toList();

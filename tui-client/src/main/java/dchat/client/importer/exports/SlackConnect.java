@@ -9,13 +9,16 @@ import java.util.Set;
 /** Recognizes people of other organizations, whom Slack may name only in their messages. */
 final class SlackConnect {
   private final Set<String> ownTeams = new HashSet<>();
-  private final Set<String> listedNames = new HashSet<>();
 
   void addListed(Person person, String team) {
-    person.names().forEach(name -> listedNames.add(People.key(name)));
     if (person.kind() == Person.Kind.MEMBER && !team.isEmpty()) {
       ownTeams.add(team);
     }
+  }
+
+  /** Returns whether the export names its own teams, which {@link #guest} requires. */
+  boolean knowsOwnTeams() {
+    return !ownTeams.isEmpty();
   }
 
   /** Returns a message's author as a guest, if the author is known to be from another team. */
@@ -23,7 +26,7 @@ final class SlackConnect {
     JsonNode profile = message.path("user_profile");
     String id = message.path("user").asText("");
     String team = message.path("user_team").asText(profile.path("team").asText(""));
-    boolean isExternal = !team.isEmpty() && !ownTeams.isEmpty() && !ownTeams.contains(team);
+    boolean isExternal = !team.isEmpty() && !ownTeams.contains(team);
     if (!isExternal || id.isEmpty() || profile.isEmpty()) {
       return Optional.empty();
     }
@@ -32,9 +35,9 @@ final class SlackConnect {
     return Optional.of(new Person(id, name(profile, "name"), aliases, realName, Person.Kind.GUEST));
   }
 
-  /** A namesake in another organization must not make a colleague's account ambiguous. */
-  private String name(JsonNode profile, String field) {
+  /** The suffix keeps an outsider from matching the account of a namesake. */
+  private static String name(JsonNode profile, String field) {
     String name = profile.path(field).asText("");
-    return listedNames.contains(People.key(name)) ? name + "-external" : name;
+    return name.isBlank() ? "" : name + "-external";
   }
 }

@@ -65,8 +65,10 @@ final class SlackWorkspaces {
     for (Map.Entry<String, Team> workspace : teams.entrySet()) {
       all.addAll(conversations(workspace.getKey(), workspace.getValue()));
     }
-    for (String day : all.stream().flatMap(each -> each.days().stream()).toList()) {
-      files.scan(day, message -> connect.guest(message).ifPresent(people::add));
+    if (connect.knowsOwnTeams()) {
+      for (String day : all.stream().flatMap(each -> each.days().stream()).toList()) {
+        files.scan(day, message -> connect.guest(message).ifPresent(people::add));
+      }
     }
     return all;
   }

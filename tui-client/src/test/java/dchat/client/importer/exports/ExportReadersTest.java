@@ -108,6 +108,7 @@ class ExportReadersTest {
 
   @Test
   void an_unlisted_author_is_a_guest_only_if_from_another_organization() throws IOException {
+    chosen = Map.of("conny-external", "conny");
     ReadExport export = read(withUnlisted("conny", "T2"), "ann", "conny");
     assertThat(export.readers("shared")).isEqualTo("ann conny");
     assertThat(export.each("shared", "account")).containsExactly("conny");
@@ -123,6 +124,9 @@ class ExportReadersTest {
   void a_colleague_keeps_her_account_despite_an_external_namesake() throws IOException {
     assertThat(read(withUnlisted("ann", "T2"), "ann").readers("shared")).isEqualTo("ann");
     assertThat(people.guestAccounts()).isEmpty();
+
+    assertThat(read(withUnlisted("sam", "T2"), "ann", "sam").readers("shared")).isEqualTo("ann");
+    assertThat(people.guestMatches()).isEmpty();
 
     chosen = Map.of("ann-external", "ann2");
     read(withUnlisted("ann", "T2"), "ann", "ann2");
