@@ -61,6 +61,7 @@ spec:
                 - dchat
                 - backup
                 - --into=/backups
+                - --retry-for=2m
                 - --keep-last=3
                 - --keep-daily=7
                 - --keep-weekly=4
@@ -72,6 +73,8 @@ spec:
                   value: /etc/dchat-tls/ca.crt
                 - name: DCHAT_NODES
                   value: https://dchat:9000
+                - name: DCHAT_BACKUP_RESERVE
+                  value: "16"
                 - name: DCHAT_BACKUP_INCREMENTAL
                   value: "auto"
               resources:
@@ -178,6 +181,8 @@ spec:
                   value: /etc/dchat-tls/ca.crt
                 - name: DCHAT_NODES
                   value: https://dchat:9000
+                - name: DCHAT_BACKUP_RESERVE
+                  value: "16"
                 - name: DCHAT_BACKUP_INCREMENTAL
                   value: "auto"
               resources:

@@ -34,6 +34,8 @@ spec:
       stdin: true
       {{- end }}
       env: {{- include "dchat.env" (printf "https://%s:9000" $.Release.Name) | nindent 8 }}
+        - name: DCHAT_BACKUP_RESERVE
+          value: "16"
         - name: DCHAT_BACKUP_INCREMENTAL
           value: {{ dig "incremental" "auto" $.Values.backup | quote }}
         {{- with include "dchat.backupEnv" $ }}

@@ -1,5 +1,5 @@
 {{- if .Values.backup.enabled }}
-{{- $command := list "dchat" "backup" "--into=/backups" }}
+{{- $command := list "dchat" "backup" "--into=/backups" "--retry-for=2m" }}
 {{- range $rule := list "last" "daily" "weekly" "monthly" }}
   {{- $command = append $command (printf "--keep-%s=%d" $rule (int (get $.Values.backup.keep $rule))) }}
 {{- end -}}

@@ -213,7 +213,7 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                incident: {type: string, description: "an id for damage in the backup folder; required with `damage`"}
+                incident: {type: string, description: "an id for damage in the backup folder; required with `damage`. Such a report records no backup"}
                 damage: {type: string, description: "the owners' warning, shortened to 500 characters; empty to resolve it"}
       responses:
         "200": {$ref: "#/components/responses/Index"}

@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ public record BackupContent(
   private static Path storeFor(Path folder, String chat) {
     Path beside = StoredFile.folderOf(folder, chat);
     Path above = StoredFile.folderOf(folder.resolve("..").normalize(), chat);
-    return Files.notExists(beside) && Files.exists(above) ? above : beside;
+    return Files.notExists(beside.getParent()) && Files.exists(above) ? above : beside;
   }
 
   static byte[] fileList(String chat, long tableBytes, List<StoredFile> files) throws IOException {
@@ -134,11 +135,21 @@ public record BackupContent(
     for (StoredFile file : unusable) {
       Path stored = store.resolve(file.name());
       // The file may well be intact, so nobody should skip it.
-      if (!Files.notExists(stored) && !Files.isReadable(stored)) {
+      if (isDenied(stored)) {
         throw BackupFormat.unreadable(stored, new AccessDeniedException(stored.toString()));
       }
     }
     return unusable;
+  }
+
+  /** Returns whether permissions, rather than a failing disk, make this file unreadable. */
+  public static boolean isDenied(Path file) {
+    try {
+      file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
+      return false;
+    } catch (IOException e) {
+      return e instanceof AccessDeniedException;
+    }
   }
 
   /** Throws {@link UnusableBackup} if a stored file is missing or truncated. Reads none. */

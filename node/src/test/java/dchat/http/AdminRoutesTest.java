@@ -78,7 +78,9 @@ class AdminRoutesTest extends HttpTest {
     assertThat(healthAfter("a", "Tuesday" + "😀".repeat(600)))
         .contains("Tuesday")
         .doesNotContain("Monday");
-    assertThat(healthAfter("a", "")).doesNotContain("backup-damage");
+    assertThat(healthAfter("a", ""))
+        .doesNotContain("backup-damage")
+        .contains("\"lastBackup\":null");
   }
 
   private String healthAfter(String incident, String damage) {

@@ -53,10 +53,7 @@ public final class WatchEndpoints extends Endpoint {
               fields.optional("damage").orElse(""),
               query(() -> HealthRecord.read(services.history())),
               services.clock().millis());
-      HttpResponse reported = proposals.submit(request, report, "", Responses::ok);
-      if (reported.status().intValue() != 200) {
-        return reported;
-      }
+      return proposals.submit(request, report, "", Responses::ok);
     }
     return proposals.submit(request, new RecordBackup(), "", Responses::ok);
   }

@@ -28,8 +28,8 @@ public final class ClusterCalls {
     return Call.of("POST", "/v1/cluster/backup/stored");
   }
 
-  /** Also reports damage in the backup's folder, or its end if empty. Needs nodes of 0.8.0. */
-  public static Call<Reply> backupStored(String incident, String damage) {
+  /** Reports damage in a backup folder, or its end if empty. Needs nodes of 0.8.0. */
+  public static Call<Reply> backupDamage(String incident, String damage) {
     return Call.of(
         "POST",
         backupStored().path(),

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,7 +27,11 @@ final class BackupCheck {
 
   /** Checks a file, or the backups in a folder, and returns the exit code. */
   static int run(CommandSpec spec, Path path) throws IOException {
-    List<Path> files = Files.isDirectory(path) ? BackupFolder.read(path).files() : List.of(path);
+    Set<Path> files = Set.of(path);
+    if (Files.isDirectory(path)) {
+      files = new LinkedHashSet<>(BackupFolder.read(path).files());
+      files.addAll(FolderDamage.backups(path));
+    }
     if (files.isEmpty()) {
       return Answers.fail(spec, path + " contains no backup", ExitCode.FAILED);
     }

@@ -121,6 +121,13 @@ public final class BackupCommand implements Callable<Integer> {
   private Duration retryFor = Duration.ofSeconds(15);
 
   @Option(
+      names = "--reserve",
+      paramLabel = "MIB",
+      defaultValue = "${env:DCHAT_BACKUP_RESERVE:-256}",
+      description = "With --into: the space to leave free. Default: $DCHAT_BACKUP_RESERVE, or 256.")
+  private int reserve;
+
+  @Option(
       names = "--check",
       paramLabel = "PATH",
       description =
@@ -136,6 +143,7 @@ public final class BackupCommand implements Callable<Integer> {
 
   private boolean showsProgress;
   private BackupRetention retention;
+  private BackupSpace space;
 
   private static final class WriteFailed extends IOException {
     WriteFailed(Path target, IOException cause) {
@@ -191,20 +199,15 @@ public final class BackupCommand implements Callable<Integer> {
 
   private int saveInto(ClusterClient client, Path folder) throws IOException, InterruptedException {
     retention = keep.retention(spec);
-    try (var rotation = new BackupRotation(spec, folder, isIncremental(folder), () -> {})) {
-      int code = ExitCode.FAILED;
-      String damage;
+    space = new BackupSpace(folder, Math.max(0, reserve));
+    try (var rotation = new BackupRotation(spec, space, isIncremental(folder), () -> {})) {
       try {
-        code = planAndAdd(client, rotation);
+        return planAndAdd(client, rotation);
       } catch (UnusableBackup e) {
-        Answers.complain(spec, "no backup: " + e.getMessage());
+        return Answers.fail(spec, "no backup: " + e.getMessage(), ExitCode.FAILED);
       } finally {
-        damage = rotation.reportDamage();
+        report(client, folder, rotation.reportDamage());
       }
-      if (code == ExitCode.OK) {
-        confirm(client, folder, damage);
-      }
-      return code;
     } catch (AccessDeniedException e) {
       throw new IOException(PrivateFile.describe(e) + ". " + BackupContent.OWNER_ADVICE, e);
     }
@@ -220,7 +223,7 @@ public final class BackupCommand implements Callable<Integer> {
     long estimate =
         rotation.neededBytes(
             chat, usage instanceof Outcome.Done(FileUsage files) ? files.bytes() : 0);
-    if (new BackupSpace(into.orElseThrow()).shortfall(estimate + estimate / 4) == 0) {
+    if (space.shortfall(estimate + estimate / 4) == 0) {
       try {
         return attempt(client, rotation, false);
       } catch (WriteFailed e) {
@@ -233,6 +236,7 @@ public final class BackupCommand implements Callable<Integer> {
 
   private int attempt(ClusterClient client, BackupRotation rotation, boolean measures)
       throws IOException, InterruptedException {
+    boolean isDiskFull = false;
     try {
       if (measures) {
         var dryRun = fetch(client, Optional.empty(), Optional.of(rotation), into.orElseThrow());
@@ -243,8 +247,11 @@ public final class BackupCommand implements Callable<Integer> {
         rotation.makeRoom(bytes, dryRun.chat().orElse(""), mayDelete, retention);
       }
       return addBackup(client, rotation);
+    } catch (UnusableBackup | WriteFailed e) {
+      isDiskFull = measures;
+      throw e;
     } finally {
-      rotation.rollBack(measures);
+      rotation.rollBack(isDiskFull);
     }
   }
 
@@ -277,6 +284,7 @@ public final class BackupCommand implements Callable<Integer> {
       rotation.thinOut(published, retention);
     }
     rotation.warnIfNearlyFull(published);
+    confirm(client);
     return ExitCode.OK;
   }
 
@@ -290,18 +298,16 @@ public final class BackupCommand implements Callable<Integer> {
     return true;
   }
 
-  private void confirm(ClusterClient client, Path folder, String damage) throws IOException {
+  private void report(ClusterClient client, Path folder, String damage) throws IOException {
     Optional<String> incident = FolderDamage.incident(folder);
     if (local || incident.isEmpty()) {
-      confirm(client);
       return;
     }
     var outcome =
         client.call(
-            ClusterCalls.backupStored(incident.get(), damage), CONFIRM_WITHIN, progress -> {});
+            ClusterCalls.backupDamage(incident.get(), damage), CONFIRM_WITHIN, progress -> {});
     if (!(outcome instanceof Outcome.Done)) {
       Answers.note(spec, "warning: the folder's state couldn't be reported to the owners");
-      confirm(client);
     }
     // Nodes before 0.8.0 reject the report, so they have no warning to end.
     if (damage.isEmpty()
@@ -329,10 +335,7 @@ public final class BackupCommand implements Callable<Integer> {
       spec.commandLine().getErr().print("waiting for the nodes to compare their data ...");
       spec.commandLine().getErr().flush();
     }
-    Runnable guard =
-        out.isPresent() && rotation.isPresent()
-            ? new BackupSpace(target)::requireReserve
-            : () -> {};
+    Runnable guard = out.isPresent() && rotation.isPresent() ? space::requireReserve : () -> {};
     long started = System.nanoTime();
     int files = 0;
     try {

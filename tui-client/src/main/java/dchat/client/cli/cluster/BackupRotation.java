@@ -57,8 +57,9 @@ final class BackupRotation implements AutoCloseable {
    *
    * @param afterStep runs between changes to the disk, so that tests see what a crash would leave
    */
-  BackupRotation(CommandSpec spec, Path folder, boolean isIncremental, Runnable afterStep)
+  BackupRotation(CommandSpec spec, BackupSpace space, boolean isIncremental, Runnable afterStep)
       throws IOException {
+    Path folder = space.folder();
     this.spec = spec;
     this.isIncremental = isIncremental;
     this.afterStep = afterStep;
@@ -70,7 +71,7 @@ final class BackupRotation implements AutoCloseable {
     }
     this.folder = folder.toRealPath();
     unused = new UnusedFiles(this.folder, afterStep);
-    space = new BackupSpace(folder);
+    this.space = space;
     if (isIncremental) {
       // Before the lock file, so that a failed first run doesn't change suitsIncremental.
       PrivateFile.createFolder(folder.resolve(StoredFile.FOLDER));
@@ -179,13 +180,8 @@ final class BackupRotation implements AutoCloseable {
             .findFirst()
             .orElseThrow(() -> new IOException("can't read " + published + " any more"));
     List<DatedBackup> own = all.stream().filter(fresh::isOfSameChat).toList();
-    List<Path> expired =
-        damage.isNew()
-            ? List.of()
-            : retention.expired(own, fresh).stream().map(DatedBackup::file).toList();
-    if (damage.isNew()) {
-      warn("no old backup was deleted, because this run has found damage");
-    }
+    damage.readRest(false);
+    List<Path> expired = damage.deletable(own, retention.expired(own, fresh));
     delete(expired);
     if (!expired.isEmpty()) {
       sweep();
@@ -296,10 +292,8 @@ final class BackupRotation implements AutoCloseable {
       return;
     }
     if (gain(List.of()) < shortfall) {
-      if (mayDelete && gain(expired(chat, retention)) >= shortfall) {
-        // A sample isn't enough, because no new backup exists yet.
-        damage.readAll();
-      }
+      // A sample isn't enough to delete anything, because no new backup exists yet.
+      damage.readRest(mayDelete && gain(expired(chat, retention)) >= shortfall);
       List<Path> expired = mayDelete ? expired(chat, retention) : List.of();
       if (gain(expired) < shortfall) {
         throw refusal(bytes, chat, mayDelete);
@@ -312,23 +306,27 @@ final class BackupRotation implements AutoCloseable {
 
   /** Returns what has expired even without a new backup, if the last verified one is intact. */
   private List<Path> expired(String chat, BackupRetention retention) throws IOException {
-    // Later backups were local or unverified, so they can't replace any.
+    List<DatedBackup> own = backupsOf(chat);
+    return damage.deletable(
+        own, lastVerified(chat).map(last -> retention.expired(own, last)).orElse(List.of()));
+  }
+
+  /** Later backups were local or unverified, so they can't replace any. */
+  private Optional<DatedBackup> lastVerified(String chat) throws IOException {
     String name =
         new String(
             Channels.newInputStream(lock.position(0)).readAllBytes(), StandardCharsets.UTF_8);
-    List<DatedBackup> own = backupsOf(chat);
-    return own.stream()
+    return backupsOf(chat).stream()
         .filter(old -> old.file().getFileName().toString().equals(name))
-        .filter(verified -> !damage.isNew() && !damage.affects(verified.file()))
-        .flatMap(verified -> retention.expired(own, verified).stream())
-        .map(DatedBackup::file)
-        .toList();
+        .filter(verified -> !damage.affects(verified.file()))
+        .findFirst();
   }
 
   /** Says what takes the space, and advises only what would free enough. */
   private UnusableBackup refusal(long bytes, String chat, boolean mayDelete) throws IOException {
     List<Path> own = backupsOf(chat).stream().map(DatedBackup::file).toList();
-    List<Path> others = damage.backups().stream().filter(file -> !own.contains(file)).toList();
+    List<Path> others =
+        FolderDamage.backups(folder).stream().filter(file -> !own.contains(file)).toList();
     long shortfall = space.shortfall(bytes);
     String advice = "";
     if (mayDelete && gain(expired(chat, ONLY_NEWEST)) >= shortfall) {
@@ -337,6 +335,10 @@ final class BackupRotation implements AutoCloseable {
       advice =
           ", or copy the folder to another disk and then delete these here: "
               + others.stream().map(folder::relativize).toList();
+    } else if (lastVerified(chat).isEmpty() && gain(own) >= shortfall) {
+      advice =
+          ", or delete old backups by hand. None expire, as the last verified one is gone or"
+              + " broken";
     }
     long spare = gain(List.of());
     return new UnusableBackup(
@@ -353,9 +355,11 @@ final class BackupRotation implements AutoCloseable {
 
   /** Warns of damage, and returns the text for the owners, which is empty if there is none. */
   String reportDamage() throws IOException {
-    Optional<String> summary = damage.summary();
-    summary.ifPresent(text -> warn(text + " See 'dchat manual operate/backup'"));
-    return summary.orElse("");
+    String text = damage.summary();
+    if (!text.isEmpty()) {
+      warn(text + " See 'dchat manual operate/backup'");
+    }
+    return text;
   }
 
   void reportFiles() {

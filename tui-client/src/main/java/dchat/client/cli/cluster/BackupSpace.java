@@ -6,22 +6,19 @@ import java.nio.file.Path;
 import java.util.Locale;
 
 /** The free space of a backup folder, less a reserve for a node that may use the same disk. */
-record BackupSpace(Path folder) {
+record BackupSpace(Path folder, int reserveMebibytes) {
   private static final String INCREMENTAL_ADVICE =
       ". To store each attachment only once, add --incremental (package: to DCHAT_BACKUP_OPTIONS in"
           + " /etc/default/dchat; Helm: set backup.incremental=true)";
 
-  /** Twice the space below which a node treats its disk as almost full. */
   private long reserve() {
-    return Math.min(256 << 20, folder.toFile().getTotalSpace() / 20);
+    return Math.min((long) reserveMebibytes << 20, folder.toFile().getTotalSpace() / 20);
   }
 
-  /**
-   * Returns how many bytes must be freed to write so many. Zero if the disk doesn't report its
-   * size.
-   */
+  /** Returns how many bytes must be freed to write so many. Zero for a disk of unknown size. */
   long shortfall(long bytes) {
-    return reserve() == 0 ? 0 : Math.max(0, bytes + reserve() - folder.toFile().getUsableSpace());
+    long missing = bytes + reserve() - folder.toFile().getUsableSpace();
+    return folder.toFile().getTotalSpace() == 0 ? 0 : Math.max(0, missing);
   }
 
   /** Stops a download that has used up half of the reserve. */
@@ -34,7 +31,8 @@ record BackupSpace(Path folder) {
   String describe(long neededBytes) {
     return String.format(
         Locale.ROOT,
-        "The next backup needs %,d bytes. %s has %,d free, of which %,d are kept in reserve",
+        "The next backup needs %,d bytes. %s has %,d free, of which %,d are kept in reserve"
+            + " (--reserve)",
         neededBytes,
         folder,
         folder.toFile().getUsableSpace(),

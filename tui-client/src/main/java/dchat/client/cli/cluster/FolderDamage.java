@@ -3,6 +3,7 @@ package dchat.client.cli.cluster;
 import dchat.backup.BackupContent;
 import dchat.backup.BackupFolder;
 import dchat.backup.BackupFormat;
+import dchat.backup.DatedBackup;
 import dchat.backup.StoredFile;
 import dchat.backup.UnusableBackup;
 import dchat.client.local.PrivateFile;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +37,7 @@ final class FolderDamage {
 
   private final Path folder;
   private final Set<Path> bad = new TreeSet<>();
-  private final boolean wasKnown;
+  private final boolean isSuspect;
   private boolean hasReadAll;
   private boolean hasRepaired;
 
@@ -48,31 +50,35 @@ final class FolderDamage {
         Files.deleteIfExists(store.resolve("check-all"));
       }
     }
-    wasKnown = incident(folder).isPresent();
     long day = today.toEpochDay();
     long shares =
         BackupFolder.read(folder).dated().stream()
             .mapToLong(old -> day - Duration.ofMillis(old.header().madeAtMillis()).toDays())
             .min()
             .orElse(DAYS_TO_READ_ALL);
-    scan(hash -> Math.floorMod(day - hash, DAYS_TO_READ_ALL) < Math.max(1, shares));
+    LongPredicate sample =
+        hash -> Math.floorMod(day - hash, DAYS_TO_READ_ALL) < Math.max(1, shares);
+    scan(sample, sample);
     hasReadAll = shares >= DAYS_TO_READ_ALL;
-    if (wasKnown || !bad.isEmpty()) {
-      readAll();
+    isSuspect = incident(folder).isPresent() || !bad.isEmpty();
+    if (isSuspect && !hasReadAll) {
+      // The new backup depends only on stored files. Reading old backups could delay it for hours.
+      scan(hash -> true, hash -> false);
     }
   }
 
-  void readAll() throws IOException {
-    if (!hasReadAll) {
-      scan(hash -> true);
+  /** Reads the rest of the folder if there is any sign of damage, or if forced. */
+  void readRest(boolean isForced) throws IOException {
+    if (!hasReadAll && (isSuspect || isForced)) {
+      scan(hash -> !isSuspect, hash -> true);
       hasReadAll = true;
     }
   }
 
-  private void scan(LongPredicate isDue) throws IOException {
+  private void scan(LongPredicate isDue, LongPredicate isBackupDue) throws IOException {
     Map<Path, Set<StoredFile>> present = new HashMap<>();
     UnusedFiles.stores(folder).forEach(store -> present.put(store, scan(store, isDue)));
-    for (Path path : backups()) {
+    for (Path path : backups(folder)) {
       try {
         BackupContent backup = BackupContent.of(path);
         Set<StoredFile> stored =
@@ -81,7 +87,7 @@ final class FolderDamage {
             .without(stored)
             .files()
             .forEach(file -> bad.add(backup.store().resolve(file.name())));
-        if (isDue.test(backup.header().madeAtMillis())) {
+        if (isBackupDue.test(backup.header().madeAtMillis())) {
           BackupFormat.check(path);
         }
       } catch (UnusableBackup e) {
@@ -108,7 +114,7 @@ final class FolderDamage {
   }
 
   /** Returns the backups of all chats, including renamed and moved ones. */
-  List<Path> backups() throws IOException {
+  static List<Path> backups(Path folder) throws IOException {
     return UnusedFiles.possibleBackups(folder).stream().filter(FolderDamage::isBackup).toList();
   }
 
@@ -127,9 +133,13 @@ final class FolderDamage {
     return Collections.unmodifiableSet(bad);
   }
 
-  /** Returns whether this run is the first to find damage. */
-  boolean isNew() {
-    return !wasKnown && (hasRepaired || !bad.isEmpty());
+  /** Returns the expired backups, except the newest intact one while a kept backup is broken. */
+  List<Path> deletable(List<DatedBackup> own, List<DatedBackup> expired) {
+    List<Path> files = new ArrayList<>(expired.stream().map(DatedBackup::file).sorted().toList());
+    if (own.stream().anyMatch(kept -> !expired.contains(kept) && affects(kept.file()))) {
+      files.reversed().stream().filter(old -> !affects(old)).findFirst().ifPresent(files::remove);
+    }
+    return files;
   }
 
   void replaced(Set<Path> files) {
@@ -145,21 +155,26 @@ final class FolderDamage {
         .anyMatch(file -> bad.contains(backup.store().resolve(file.name())));
   }
 
-  /** Returns what the owners should know, if anything. */
-  Optional<String> summary() throws IOException {
-    List<String> broken =
-        backups().stream()
-            .filter(this::affects)
+  /** Returns what the owners should know, which is empty if all is well. */
+  String summary() throws IOException {
+    readRest(false);
+    String text =
+        list(false, "These backups in %s can't be restored: %s. ")
+            + list(
+                true,
+                "Access to these backups in %s is denied: %s. Change their owner with chown -R.");
+    return text.isEmpty() && hasRepaired
+        ? "Files in " + folder + " were missing or damaged, and have been replaced."
+        : text.strip();
+  }
+
+  private String list(boolean isDenied, String format) throws IOException {
+    String names =
+        backups(folder).stream()
+            .filter(path -> affects(path) && BackupContent.isDenied(path) == isDenied)
             .map(path -> folder.relativize(path).toString())
-            .toList();
-    if (!broken.isEmpty()) {
-      return Optional.of(
-          "These backups in %s can't be restored: %s."
-              .formatted(folder, String.join(", ", broken)));
-    }
-    return hasRepaired
-        ? Optional.of("Files in " + folder + " were missing or damaged, and have been replaced.")
-        : Optional.empty();
+            .collect(Collectors.joining(", "));
+    return names.isEmpty() ? "" : format.formatted(folder, names);
   }
 
   /** Returns the id for reports of damage. Two servers may use one path for different disks. */

@@ -100,6 +100,10 @@ record UnusedFiles(Path folder, Runnable afterStep) {
 
   /** Recognizes backups by their content too, because people rename those they want to keep. */
   private void removeNeeded(Path store, Set<String> files, List<Path> ignored) throws IOException {
+    for (Path subfolder : subfolders(folder)) {
+      // Fails if it can't be listed, because it may contain a backup.
+      names(subfolder);
+    }
     for (Path path : possibleBackups(folder)) {
       if (!ignored.contains(path)
           && (path.toString().endsWith(DatedBackup.INCREMENTAL_SUFFIX)
@@ -116,22 +120,29 @@ record UnusedFiles(Path folder, Runnable afterStep) {
   static List<Path> possibleBackups(Path folder) throws IOException {
     List<Path> files = new ArrayList<>();
     for (String name : names(folder)) {
-      Path path = folder.resolve(name);
       // Closing the lock file would release the lock.
       if (!name.equals(BackupRotation.LOCK) && !BackupRotation.isUnfinished(name)) {
-        files.add(path);
+        files.add(folder.resolve(name));
       }
-      // Skips the recycle bin of a NAS, which would keep erased files, and separate backup folders.
-      if (!name.matches("[.#@$].*") && !Files.exists(path.resolve(StoredFile.FOLDER))) {
-        namesIfReadable(path)
-            .filter(moved -> moved.contains(DatedBackup.INCREMENTAL_SUFFIX))
-            .forEach(moved -> files.add(path.resolve(moved)));
-      }
+    }
+    for (Path subfolder : subfolders(folder)) {
+      namesIfReadable(subfolder)
+          .filter(moved -> moved.contains(DatedBackup.INCREMENTAL_SUFFIX))
+          .forEach(moved -> files.add(subfolder.resolve(moved)));
     }
     // macOS stores attributes in ._NAME.
     files.removeIf(
         file -> file.getFileName().toString().startsWith("._") || !Files.isRegularFile(file));
     return files;
+  }
+
+  /** Skips the recycle bin of a NAS, which would keep erased files, and separate backup folders. */
+  private static List<Path> subfolders(Path folder) throws IOException {
+    return names(folder).stream()
+        .filter(name -> !name.matches("[.#@$].*|lost\\+found|System Volume Information"))
+        .map(folder::resolve)
+        .filter(path -> Files.isDirectory(path) && !Files.exists(path.resolve(StoredFile.FOLDER)))
+        .toList();
   }
 
   static List<Path> stores(Path folder) {

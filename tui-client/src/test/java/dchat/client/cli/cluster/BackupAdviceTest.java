@@ -141,12 +141,12 @@ class BackupAdviceTest extends BackupNights {
   }
 
   @Test
-  void new_damage_pauses_rotation_once_and_is_reported_until_it_stops() throws Exception {
+  void repaired_damage_is_reported_until_it_stops() throws Exception {
     succeed(1);
-    for (int kept : List.of(2, 1)) {
+    for (int night = 0; night < 2; night++) {
       Files.delete(files(STORED).getFirst());
       succeed(1);
-      assertThat(backups()).hasSize(kept).allMatch(this::isRestorable);
+      assertThat(backups()).hasSize(1).allMatch(this::isRestorable);
       assertThat(reported()).contains("have been replaced");
     }
     succeed(1);
@@ -225,5 +225,124 @@ class BackupAdviceTest extends BackupNights {
     succeed(1);
     assertThat(output).contains("no backup needs: 1").doesNotContain("warning");
     assertThat(isRestorable(folder.resolve("keep/old.incremental"))).isTrue();
+  }
+
+  private Path keepOne() throws IOException {
+    nights(1);
+    return Files.move(
+        backups().getFirst(),
+        Files.createDirectory(folder.resolve("keep")).resolve("old.incremental"));
+  }
+
+  @Test
+  void a_file_on_a_failing_disk_can_be_skipped() throws Exception {
+    succeed(1);
+    share.failing.add(files(STORED).getFirst());
+    assertThat(run("--check=" + folder)).isOne();
+    assertThat(output).contains("--skip-damaged-files").doesNotContain("chown");
+  }
+
+  @Test
+  void a_subfolder_with_its_own_store_does_not_borrow_unprotected_files() throws Exception {
+    Path kept = keepOne();
+    Files.createDirectories(folder.resolve("keep/dchat-files/other"));
+    assertThat(run("--check=" + kept)).isOne();
+  }
+
+  @Test
+  void an_unreadable_subfolder_stops_the_sweep_unless_it_is_lost_and_found() throws Exception {
+    share.foreign.add(keepOne().getParent());
+    succeed(1);
+    assertThat(output).contains("can't be deleted");
+    share.foreign.clear();
+    share.foreign.add(Files.createDirectory(folder.resolve("lost+found")));
+    succeed(1);
+    assertThat(output).doesNotContain("warning");
+  }
+
+  @Test
+  void a_check_includes_subfolders() throws Exception {
+    Path kept = keepOne();
+    succeed(1);
+    corrupt(kept);
+    assertThat(run("--check=" + folder)).isOne();
+  }
+
+  @Test
+  void a_damaged_file_that_no_backup_needs_does_not_stop_rotation() throws Exception {
+    nights(1);
+    succeed(1);
+    Files.write(files(STORED).getFirst(), new byte[1]);
+    succeed(1);
+    assertThat(backups()).hasSize(1);
+  }
+
+  @Test
+  void an_intact_backup_stays_while_a_kept_one_is_broken() throws Exception {
+    isIncremental = false;
+    nights(3);
+    List<Path> old = backups();
+    corrupt(old.getLast());
+    run("--check=" + folder);
+    succeed(2);
+    assertThat(backups()).contains(old.get(1)).hasSize(3);
+    succeed(2);
+    assertThat(backups()).hasSize(2).allMatch(this::isRestorable);
+  }
+
+  @Test
+  void a_backup_of_another_user_is_not_called_broken() throws Exception {
+    succeed(9);
+    share.foreign.addAll(backups());
+    succeed(9);
+    assertThat(reported()).contains("chown").doesNotContain("can't be restored");
+    share.foreign.clear();
+    succeed(9);
+    assertThat(output).doesNotContain("warning");
+  }
+
+  @Test
+  void a_backup_may_use_the_reserve() throws Exception {
+    share.capacity = 120_000;
+    refuse(9, "--reserve");
+    reserve = 0;
+    succeed(9);
+  }
+
+  @Test
+  void old_backups_are_read_only_after_the_download() throws Exception {
+    isIncremental = false;
+    succeed(9);
+    corrupt(backups().getFirst());
+    run("--check=" + folder);
+    int foundEarly = 0;
+    for (int day = 0; day < 29; day++) {
+      var damage = new FolderDamage(folder, LocalDate.ofEpochDay(day));
+      foundEarly += damage.files().size();
+      assertThat(damage.summary()).contains("can't be restored");
+    }
+    assertThat(foundEarly).as("only as part of the sample").isOne();
+  }
+
+  @Test
+  void without_the_last_verified_backup_deleting_by_hand_makes_room() throws Exception {
+    isIncremental = false;
+    nights(3);
+    Files.delete(backups().getLast());
+    leaveFree(30_000);
+    refuse(1, "by hand");
+    Files.delete(backups().getFirst());
+    succeed(1);
+  }
+
+  @Test
+  void a_broken_dry_run_keeps_the_files_of_a_killed_run() throws Exception {
+    succeed(1);
+    Files.delete(backups().getFirst());
+    leaveFree(30_000);
+    breaksOff = true;
+    assertThat(backUp(1)).isNotZero();
+    assertThat(output).contains("measuring");
+    assertThat(files(STORED)).hasSize(4);
   }
 }

@@ -138,7 +138,8 @@ class BackupCrashSearchTest {
     Optional<String> id = Optional.of(moment.id());
     var download = new AtomicReference<PartialFile>();
     Runnable step = () -> pauseWithoutLocks(download.get(), pause);
-    try (var rotation = new BackupRotation(command.getCommandSpec(), folder, true, step)) {
+    try (var rotation =
+        new BackupRotation(command.getCommandSpec(), new BackupSpace(folder, 256), true, step)) {
       FileStore store;
       try (PartialFile partial = rotation.begin()) {
         download.set(partial);

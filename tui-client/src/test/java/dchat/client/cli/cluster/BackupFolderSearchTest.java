@@ -87,7 +87,7 @@ class BackupFolderSearchTest extends BackupNights {
           .as("a failed run adds only repairs: %s", output)
           .isSubsetOf(allowed);
     }
-    String report = succeeded ? reported() : output;
+    String report = reported();
     for (Path backup : after) {
       assertThat(report.matches("(?s).*can't be restored: [^\n]*" + backup.getFileName() + ".*"))
           .as("exactly the broken backups are reported: %s, %s", backup, output)

@@ -34,6 +34,7 @@ abstract class BackupNights {
   ModelChat chat = new ModelChat("first", 1, new TreeMap<>());
   boolean isIncremental = true;
   boolean breaksOff;
+  int reserve = 256;
 
   /** What the last command has printed. */
   String output;
@@ -82,6 +83,7 @@ abstract class BackupNights {
     return run(
         "--node=" + cluster.urls().getFirst(),
         "--retry-for=0",
+        "--reserve=" + reserve,
         "--into=" + folder,
         "--incremental=" + isIncremental,
         "--keep-last=" + keep,
@@ -107,7 +109,7 @@ abstract class BackupNights {
     return code;
   }
 
-  /** Returns the body of the last confirmation. */
+  /** Returns the body of the last confirmation or report of damage. */
   String reported() {
     return cluster.node(0).requests().stream()
         .filter(request -> request.path().equals(CONFIRM))

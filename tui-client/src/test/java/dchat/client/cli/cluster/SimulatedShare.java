@@ -49,6 +49,7 @@ final class SimulatedShare extends FileSystemProvider {
   long written;
   boolean hasMandatoryLocks = true;
   final Set<Path> foreign = new HashSet<>();
+  final Set<Path> failing = new HashSet<>();
 
   private final Path root;
   private final Set<Path> open = new HashSet<>();
@@ -116,6 +117,9 @@ final class SimulatedShare extends FileSystemProvider {
   }
 
   private Path accessible(Path path) throws IOException {
+    if (failing.contains(real(path))) {
+      throw new IOException("Input/output error");
+    }
     if (foreign.contains(real(path)) || hasMandatoryLocks && open.contains(real(path))) {
       throw new AccessDeniedException(path.toString());
     }
@@ -141,7 +145,7 @@ final class SimulatedShare extends FileSystemProvider {
   public DirectoryStream<Path> newDirectoryStream(
       Path folder, DirectoryStream.Filter<? super Path> filter) throws IOException {
     List<Path> paths = new ArrayList<>();
-    try (var all = Files.newDirectoryStream(real(folder), filter)) {
+    try (var all = Files.newDirectoryStream(accessible(folder), filter)) {
       all.forEach(path -> paths.add(wrap(path)));
     }
     return new DirectoryStream<>() {
