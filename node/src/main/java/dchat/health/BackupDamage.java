@@ -19,8 +19,8 @@ public final class BackupDamage implements Check {
 
   private static final String ADVICE =
       "Check the backup disk, and stop any job that deletes old files there. `dchat backup --check"
-          + " FOLDER` lists the broken backups: repair or delete them as in `dchat manual"
-          + " operate/backup`.";
+          + " FOLDER` shows what each backup lacks; the rest may still be usable. See `dchat"
+          + " manual operate/backup`.";
 
   /** Returns the command for a report. An empty text ends the incident. */
   public static UpdateMatters report(

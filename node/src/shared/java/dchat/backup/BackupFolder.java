@@ -80,7 +80,8 @@ public record BackupFolder(Path path, List<DatedBackup> dated, List<Path> others
     List<Path> rivals = others.stream().filter(file -> mayBeNewer(file, newest)).toList();
     if (!rivals.isEmpty()) {
       throw new UnusableBackup(
-          "%s contains %s, which may be newer than %s. Name the file to restore"
+          ("%s contains %s, which may be newer than %s, or damaged. Check the folder with"
+                  + " `dchat backup --check`, and name the file to restore")
               .formatted(path, names(rivals), newest.file().getFileName()));
     }
     return newest.file();

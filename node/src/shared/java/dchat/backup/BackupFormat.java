@@ -152,7 +152,7 @@ public final class BackupFormat {
         }
       }
     }
-    throw new UnusableBackup(file + " is incomplete or damaged: its list of files");
+    throw new UnusableBackup(file + " is incomplete or damaged: its file list is unreadable");
   }
 
   private static DataInputStream open(Path file) throws IOException {

@@ -40,7 +40,7 @@ record BackupSpace(Path folder, int reserveMebibytes) {
   }
 
   String warning(long neededBytes, boolean isIncremental) {
-    return "the disk is nearly full. "
+    return "the disk is nearly full: two more backups like this one wouldn't fit. "
         + describe(neededBytes)
         + ". Enlarge the disk, or lower the --keep options"
         + (isIncremental ? "" : INCREMENTAL_ADVICE);
