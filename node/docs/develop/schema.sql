@@ -358,6 +358,14 @@ CREATE TABLE chat_limited_room (
   PRIMARY KEY (account, conversation)
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE chat_limited_addition (
+  account      INTEGER NOT NULL,
+  conversation INTEGER NOT NULL,
+  -- 0 for an administrator.
+  added_by     INTEGER NOT NULL,
+  PRIMARY KEY (account, conversation)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE chat_restricted_room (
   conversation INTEGER PRIMARY KEY
 ) STRICT;

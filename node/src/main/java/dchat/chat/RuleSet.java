@@ -17,6 +17,7 @@ import dchat.chat.legacy.Rules030;
 import dchat.chat.legacy.Rules040;
 import dchat.chat.legacy.Rules050;
 import dchat.chat.legacy.Rules060;
+import dchat.chat.legacy.Rules070;
 import dchat.chat.message.MessageLookup;
 import dchat.chat.message.MessageRules;
 import dchat.chat.message.PostingRules;
@@ -35,7 +36,7 @@ import java.util.function.Supplier;
 
 /**
  * Creates today's rules. Entries from before an upgrade must have the effect that they had then, so
- * {@link Rules060} and its subclasses override the protected steps that those versions did
+ * {@link Rules070} and its subclasses override the protected steps that those versions did
  * differently. No other class asks for the version.
  */
 public class RuleSet {
@@ -45,8 +46,11 @@ public class RuleSet {
    * upgraded, so its rules apply to all commands from there on.
    */
   static RuleSet of(int highestFormat) {
-    if (highestFormat >= LogCommand.RULES_OF_0_7_0) {
+    if (highestFormat >= LogCommand.RULES_OF_0_8_0) {
       return new RuleSet();
+    }
+    if (highestFormat >= LogCommand.RULES_OF_0_7_0) {
+      return new Rules070();
     }
     if (highestFormat >= LogCommand.RULES_OF_0_6_0) {
       return new Rules060();
@@ -131,6 +135,26 @@ public class RuleSet {
 
   /** Returns whether a clean-up begins with a batch of files, and takes more expired messages. */
   public boolean erasesInBulk() {
+    return true;
+  }
+
+  /** Returns whether the chat records who added a limited account to a room. */
+  public boolean recordsWhoAddsLimited() {
+    return true;
+  }
+
+  /** Returns whether members who may add a limited account may also remove it. */
+  public boolean letsMembersRemoveLimited() {
+    return true;
+  }
+
+  /** Returns whether an invitation still opens a room that has become private. */
+  public boolean keepsInvitationsToHiddenRooms() {
+    return true;
+  }
+
+  /** Returns whether only people who may register learn that a name is taken. */
+  public boolean checksInvitationBeforeName() {
     return true;
   }
 

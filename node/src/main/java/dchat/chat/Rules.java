@@ -238,6 +238,8 @@ final class Rules {
       case AccountCommand.Invite invite -> authorized(invite, now, invitations::invite);
       case AccountCommand.InviteLimited invite ->
           authorized(invite, now, invitations::inviteLimited);
+      case AccountCommand.AcceptInvitation accept ->
+          authorized(accept, now, new LimitRules(batch, accounts, roomMembers)::accept);
       case AccountCommand.RevokeInvitation revoke -> authorized(revoke, now, invitations::revoke);
       case AccountCommand.LogIn in -> signIns.logIn(in, now);
       case AccountCommand.SignIn signIn -> signIns.signIn(signIn, now);

@@ -133,6 +133,9 @@ public final class Schema {
           table("chat_limited", "moderation"),
           table("chat_limit_change", "moderation"),
           table("chat_limited_room", "conversation").with(OF_ROOM, "conversation"),
+          table("chat_limited_addition", "conversation")
+              .with(OF_ROOM, "conversation")
+              .with(OF_ACCOUNT, "account", "added_by"),
           table("chat_invitation_room", "account").with(KEY, "code"),
           table("chat_restricted_room", "conversation"),
           table("chat_poster", "conversation").with(KEY, "group_name"),

@@ -74,7 +74,7 @@ public record AccountSettings(
 
   private static Policy firstPolicy(Config config) {
     Map<String, String> first = new TreeMap<>();
-    for (String key : List.of("guests", "registration", "new-rooms")) {
+    for (String key : List.of("guests", "registration", "new-rooms", "limited.add")) {
       first.put(key, config.getString(key));
     }
     try {

@@ -11,6 +11,7 @@ import dchat.chat.account.LinkQueries;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Policy;
+import dchat.chat.command.Role;
 import dchat.chat.command.SsoCommand;
 import dchat.chat.command.SsoCommand.Identity;
 import dchat.chat.command.TwoFactorCommand.Purpose;
@@ -87,6 +88,9 @@ public final class SsoEndpoints extends Endpoint {
     if (configured.isPresent()) {
       Policy policy = services.policy();
       body.put("name", policy.sso().name()).put("passwords", policy.values().get(Policy.PASSWORDS));
+      if (!policy.allowsPasswords(Role.MEMBER) && policy.allowsPasswords(Role.MEMBER, true)) {
+        body.put("limitedPasswords", true);
+      }
     }
     return Json.response(body);
   }

@@ -140,8 +140,9 @@ public final class OutgoingHooks {
           new NoAnswerException(
               "the message couldn't be sent within " + TOO_OLD.toMinutes() + " minutes"));
     }
+    boolean isExternal = services.moderation().isLimited(call.account());
     return client
-        .send(URI.create(target.url()), ProgramCall.of(hook, target, message))
+        .send(URI.create(target.url()), ProgramCall.of(hook, target, message, isExternal))
         .thenApplyAsync(body -> text(body, message.room()), blocking);
   }
 

@@ -20,13 +20,14 @@ record ProgramCall(byte[] body, String signature) {
   /** GitHub signs its webhooks with the same header, so many programs can check it. */
   static final String SIGNATURE_HEADER = "X-Hub-Signature-256";
 
-  static ProgramCall of(Hook hook, Hook.Target target, ChatEvent message) {
+  static ProgramCall of(Hook hook, Hook.Target target, ChatEvent message, boolean isExternal) {
     ObjectNode fields =
         Json.object()
             .put("post_id", message.id())
             .put("timestamp", message.atMillis() / 1_000)
             .put("channel_name", message.room())
             .put("user_name", message.user())
+            .put("user_external", isExternal)
             .put("text", message.text().orElse(""))
             .put("trigger_word", target.word());
     if (message.details().threading() instanceof Threading.Within thread) {

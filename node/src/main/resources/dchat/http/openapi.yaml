@@ -698,7 +698,7 @@ paths:
     parameters: [{$ref: "#/components/parameters/path-name"}]
     get:
       operationId: getLimit
-      summary: Whether an account is limited, and to which public rooms (owners)
+      summary: Whether an account is limited, and to which rooms (owners)
       security: [{session: []}, {admin: []}]
       responses:
         "200": {description: The limit, content: {application/json: {schema: {$ref: "#/components/schemas/LimitedRooms"}}}}
@@ -1201,6 +1201,20 @@ paths:
         "200": {$ref: "#/components/responses/Index", description: Revoked}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/invitations/{code}/acceptance:
+    parameters: [{$ref: "#/components/parameters/path-code"}]
+    post:
+      operationId: acceptInvitation
+      summary: Join the rooms of an invitation (limited accounts)
+      description: Consumes one use, unless you are already in all of its rooms.
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Joined}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/bots:
     post:
       operationId: createBot
@@ -1478,7 +1492,7 @@ paths:
     put:
       operationId: addRoomMember
       summary: "Add someone to a room, or join a public room as `me`"
-      description: "A private room's members can add people to it. To a public room, anybody can who isn't banned or muted there. The person gets an item in their activity."
+      description: "A private room's members can add people to it. To a public room, anybody can who isn't banned or muted there. The person gets an item in their activity. The policy `limited.add` decides who may add and remove limited accounts."
       security: [{session: []}, {admin: []}]
       parameters:
         - {$ref: "#/components/parameters/prefer"}
@@ -1489,7 +1503,7 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: removeRoomMember
-      summary: "Leave a room as `me`, or remove someone from a private room or a limited account from any room (its owner, moderators)"
+      summary: "Leave a room as `me`, or remove someone from a private room (its owner, moderators) or a limited account from any room"
       security: [{session: []}, {admin: []}]
       parameters:
         - {$ref: "#/components/parameters/prefer"}
@@ -3358,6 +3372,15 @@ components:
               deactivated: {type: boolean, description: missing for active accounts}
               limited: {type: boolean, description: missing for accounts with full access}
               conversationIds: {type: array, items: {type: integer, format: int64}, description: the rooms of a limited account that you can see}
+              added:
+                type: array
+                description: who added it to these rooms, where known
+                items:
+                  type: object
+                  required: [conversationId, by]
+                  properties:
+                    conversationId: {type: integer, format: int64}
+                    by: {type: string, description: "an account, or `administrator`"}
               picture: {type: string, description: the id of the file}
               status: {$ref: "#/components/schemas/Status", description: only with a session}
     Status:
@@ -3423,6 +3446,7 @@ components:
         enabled: {type: boolean}
         name: {type: string, description: "what to call the provider"}
         passwords: {type: string, enum: [everybody, owners], description: "as in the policy"}
+        limitedPasswords: {type: boolean, description: present if limited accounts may use passwords although members may not}
     SsoStart:
       type: object
       additionalProperties: false
@@ -4122,7 +4146,9 @@ components:
       required: [limited, rooms]
       properties:
         limited: {type: boolean}
-        rooms: {type: array, items: {type: string}, description: empty unless it is limited}
+        rooms: {type: array, items: {type: string}, description: its public rooms; empty unless it is limited}
+        privateRooms: {type: array, items: {type: string}, description: its private rooms that you are in}
+        hiddenRooms: {type: integer, description: the number of its other private rooms}
     NewLimit:
       type: object
       additionalProperties: false
@@ -4437,6 +4463,8 @@ components:
         sso.groups-claim: {type: string, maxLength: 200}
         sso.scopes: {type: string, maxLength: 500}
         new-rooms: {type: string, enum: [everybody, directory]}
+        limited.add: {type: string, enum: [members, moderators]}
+        limited.passwords: {type: string, enum: [as-members, allow]}
         push: {type: string, enum: [texts, names, "off"]}
     DeviceCode:
       type: object
@@ -4492,9 +4520,9 @@ components:
         link: {type: string}
         by: {type: string}
         uses: {type: integer}
-        limited: {type: boolean, description: such an invitation is listed only for those who see all of its rooms}
+        limited: {type: boolean, description: such an invitation is listed only for its author and those who see all of its rooms}
         rooms: {type: array, items: {type: string}}
-        warning: {type: string, description: how the policy or a default room weakens the limit}
+        warning: {type: string, description: why it might not work or what weakens the limit}
         expiresAt: {type: string, format: date-time}
     Invitations:
       type: object
@@ -4760,6 +4788,8 @@ components:
         sso.groups-claim: {type: string, maxLength: 200}
         sso.scopes: {type: string, maxLength: 500}
         new-rooms: {type: string, enum: [everybody, directory]}
+        limited.add: {type: string, enum: [members, moderators]}
+        limited.passwords: {type: string, enum: [as-members, allow]}
         push: {type: string, enum: [texts, names, "off"]}
     Instances:
       type: object

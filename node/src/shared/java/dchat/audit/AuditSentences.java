@@ -26,6 +26,7 @@ public final class AuditSentences {
           entry("sso-refused", e -> "the single sign-on provider ended the access of " + e.target),
           entry("role", e -> e.didTo("made") + " " + withArticle(e.reason)),
           entry("limit", e -> e.didTo("limited") + " to chosen rooms"),
+          entry("accept-invitation", e -> e.did("accepted an invitation") + e.remark()),
           entry("lift-limit", e -> e.didTo("removed the limit of")),
           entry("deactivate", e -> e.didTo("deactivated") + e.because()),
           entry("reactivate", e -> e.didTo("reactivated")),

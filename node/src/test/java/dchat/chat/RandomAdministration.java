@@ -1,6 +1,7 @@
 package dchat.chat;
 
 import dchat.chat.account.Account;
+import dchat.chat.command.AccountCommand.AcceptInvitation;
 import dchat.chat.command.AccountCommand.AddBot;
 import dchat.chat.command.AccountCommand.AllowReset;
 import dchat.chat.command.AccountCommand.ApproveDevice;
@@ -68,6 +69,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Random commands about accounts, moderation and programs. */
@@ -177,6 +179,14 @@ final class RandomAdministration {
         () -> new RevokeInvitation(a.by(Role.MODERATOR), a.earlier(Invite.class).code()));
   }
 
+  /** A limited account accepts an invitation. */
+  List<Supplier<? extends LogCommand>> story() {
+    return List.of(
+        () -> new SetLimited(People.ADMINISTRATOR, a.session().account(), true, Optional.empty()),
+        all.example(InviteLimited.class),
+        all.example(AcceptInvitation.class));
+  }
+
   private String invitation() {
     return a.history.stream().anyMatch(InviteLimited.class::isInstance)
         ? a.earlier(InviteLimited.class).code()
@@ -209,6 +219,11 @@ final class RandomAdministration {
                 a.below(4) == 0
                     ? Optional.empty()
                     : Optional.of(List.of(a.room().createdIndex()))));
+    all.add(
+        3,
+        AcceptInvitation.class,
+        () -> a.sessionOf(a.earlier(SetLimited.class).account()),
+        s -> new AcceptInvitation(a.by(s), invitation()));
     all.add(
         2,
         InviteLimited.class,
@@ -273,6 +288,7 @@ final class RandomAdministration {
         Map.of("retention", a.oneOf(days, "forever")),
         Map.of("files.keep", days),
         Map.of("rooms.keep-deleted", days),
+        Map.of("limited.add", a.oneOf("members", "moderators"), "limited.passwords", "allow"),
         Map.of("sso.admit-groups", "sre", "sso.owners", "leads", "sso.groups", "oncall=sre"),
         Map.of(
             "sessions",

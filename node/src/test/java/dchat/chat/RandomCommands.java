@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 final class RandomCommands {
 
   private final RandomChoices a;
+  private final RandomAdministration administration;
   private final RandomConversations conversations;
   private final RandomSingleSignOn singleSignOn;
   private final RandomTwoFactor twoFactor;
@@ -35,7 +36,8 @@ final class RandomCommands {
 
   RandomCommands(RandomChoices choices) {
     a = choices;
-    new RandomAdministration(this, a).addAll();
+    administration = new RandomAdministration(this, a);
+    administration.addAll();
     singleSignOn = new RandomSingleSignOn(this, a);
     singleSignOn.addAll();
     twoFactor = new RandomTwoFactor(this, a);
@@ -54,6 +56,8 @@ final class RandomCommands {
       story.addAll(conversations.story());
     } else if (story.isEmpty() && a.below(200) == 0) {
       story.addAll(a.flag() ? singleSignOn.story() : twoFactor.story());
+    } else if (story.isEmpty() && a.below(300) == 0) {
+      story.addAll(administration.story());
     }
     a.continues = !story.isEmpty();
     try {

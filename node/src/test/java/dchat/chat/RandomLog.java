@@ -34,7 +34,8 @@ final class RandomLog {
   private static final long DAY = 24L * 60 * 60_000;
 
   /** The highest formats of the releases. */
-  private static final List<Integer> FORMATS = List.of(3, 5, 7, 8, 9, 10, LogCommand.LATEST_FORMAT);
+  private static final List<Integer> FORMATS =
+      List.of(3, 5, 7, 8, 9, 10, 11, LogCommand.LATEST_FORMAT);
 
   final List<LogEntry> entries = new ArrayList<>();
   final List<byte[]> results = new ArrayList<>();
@@ -59,7 +60,8 @@ final class RandomLog {
     this.replica = replica;
     choices = new RandomChoices(random, replica.chat);
     commands = new RandomCommands(choices);
-    release = random.nextInt(FORMATS.size());
+    // With a power of two as the bound, all small seeds would draw the same first number.
+    release = random.nextInt(1_000) % FORMATS.size();
   }
 
   Set<Class<?>> kindsWithExample() {

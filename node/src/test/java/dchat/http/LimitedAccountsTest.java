@@ -10,6 +10,8 @@ import dchat.chat.command.CommandCodec;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
+import dchat.chat.command.ModerationCommand.ChangePolicy;
+import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.Origin;
 import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.Role;
@@ -17,6 +19,7 @@ import dchat.chat.command.RoomCommand;
 import dchat.http.HttpFixture.Reply;
 import dchat.raft.RaftActor;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -184,7 +187,7 @@ class LimitedAccountsTest extends HttpTest {
   }
 
   @Test
-  void neither_an_invitation_nor_the_end_of_a_ban_opens_a_room_that_became_private() {
+  void a_room_that_became_private_opens_for_its_members_invitation_but_not_after_a_ban() {
     JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
     chat.post("eve", "project", "hi");
     done("olga", "PUT /v1/restrictions/b {'kind':'ban','account':'eve','room':'project'}");
@@ -193,7 +196,7 @@ class LimitedAccountsTest extends HttpTest {
     done("olga", "DELETE /v1/restrictions/b");
 
     assertThat(rooms(done("eve", "GET /v1/rooms"))).isEmpty();
-    assertThat(rooms(register(invitation).get("/v1/rooms").json())).isEmpty();
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).containsExactly("project");
   }
 
   @Test
@@ -370,5 +373,133 @@ class LimitedAccountsTest extends HttpTest {
           .isEqualTo(LogCommand.RULES_OF_0_7_0);
       assertThat(command.earlier()).isEmpty();
     }
+  }
+
+  @Test
+  void a_member_can_undo_an_addition_and_everybody_sees_who_made_it() {
+    assertThat(done("ann", "GET /v1/people").findValuesAsText("by")).containsExactly("olga");
+    done("bob", "DELETE " + PROJECT + "/members/eve");
+    assertThat(rooms(done("eve", "GET /v1/rooms"))).isEmpty();
+    done("bob", "PUT " + PROJECT + "/members/eve");
+    assertThat(done("ann", "GET /v1/people").findValuesAsText("by")).containsExactly("bob");
+    assertThat(done("eve", "GET /v1/people").toString()).doesNotContain("bob");
+
+    done("olga", "PUT /v1/restrictions/m {'kind':'mute','account':'bob'}");
+    assertProblem(ask("bob", "DELETE " + PROJECT + "/members/eve"), 403, "not-allowed");
+  }
+
+  @Test
+  void the_policy_leaves_adding_and_removing_to_moderators_and_the_rooms_owner() {
+    done("olga", "PATCH /v1/policy {'limited.add':'moderators'}");
+    chat.createRoom("ann", "acme");
+    chat.createPrivateRoom("ann", "deal");
+    for (String members : List.of("/v1/rooms/acme/members/", "/v1/rooms/deal/members/")) {
+      done("ann", "PUT " + members + "bob");
+      done("bob", "PUT " + members + "olga");
+      assertProblem(ask("bob", "PUT " + members + "eve"), 403, "not-allowed");
+      done("ann", "PUT " + members + "eve");
+      assertProblem(ask("bob", "DELETE " + members + "eve"), 403, "not-allowed");
+      done("olga", "DELETE " + members + "eve");
+    }
+  }
+
+  @Test
+  void an_owner_sees_shared_private_rooms_and_a_count_of_the_others() {
+    chat.createPrivateRoom("olga", "deal");
+    chat.createPrivateRoom("ann", "board");
+    done("olga", "PUT /v1/rooms/deal/members/eve");
+    done("ann", "PUT /v1/rooms/board/members/eve");
+    JsonNode limit = done("olga", "GET " + LIMIT);
+    assertThat(limit.path("privateRooms")).map(JsonNode::asText).containsExactly("deal");
+    assertThat(limit.path("hiddenRooms").asInt()).isOne();
+    assertThat(done("olga", "GET /v1/people").findValuesAsText("by")).containsOnly("olga");
+  }
+
+  private String acceptanceOf(String invitation) {
+    String code = done("olga", "POST /v1/invitations " + invitation).path("code").asText();
+    return "POST /v1/invitations/" + code + "/acceptance";
+  }
+
+  @Test
+  void an_existing_customer_accepts_an_invitation_once() throws Exception {
+    chat.createPrivateRoom("olga", "deal");
+    chat.createRoom("olga", "next");
+    String accept = acceptanceOf("{'limited':true,'rooms':['deal','next']}");
+    assertThat(ask("bob", accept).body()).contains("not-allowed", "already have a full account");
+    try (EventReader open = stream("")) {
+      next(open, "snapshot");
+      done("eve", accept);
+      assertThat(rooms(next(open, "snapshot"))).containsExactly("project", "deal", "next");
+    }
+    done("olga", "DELETE /v1/rooms/deal/members/eve");
+    assertProblem(ask("eve", accept), 403, "invitation-invalid");
+  }
+
+  @Test
+  void an_invitation_lifts_neither_a_limit_nor_a_ban() {
+    assertProblem(ask("eve", acceptanceOf("{}")), 403, "invitation-invalid");
+    String accept = acceptanceOf("{'limited':true,'rooms':['project']}");
+    done("eve", accept);
+    done("olga", "PUT /v1/restrictions/b {'kind':'ban','account':'eve','room':'project'}");
+    assertProblem(ask("eve", accept), 403, "banned");
+  }
+
+  @Test
+  void an_inviter_who_lost_the_room_is_warned_without_learning_its_new_name() {
+    JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
+    chat.makePrivate("ann", "project");
+    done("ann", "PATCH " + PROJECT + " {'name':'merger'}");
+    assertThat(done("olga", "GET /v1/invitations").toString())
+        .contains("lost a room")
+        .doesNotContain("merger");
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).isEmpty();
+  }
+
+  @Test
+  void customers_can_have_passwords_while_staff_cannot() {
+    chat.apply(new ChangePolicy(PopulatedChat.ADMINISTRATOR, Map.of("passwords", "owners")));
+    JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
+    assertThat(invitation.path("warning").asText()).contains("limited.passwords=allow");
+    done("olga", "PATCH /v1/policy {'limited.passwords':'allow'}");
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).containsExactly("project");
+    done("olga", "POST /v1/accounts/carl/reset");
+    assertProblem(withPassword("/v1/accounts", "dora"), 403, "passwords-off");
+    done("olga", "DELETE /v1/accounts/carl/limited");
+    assertProblem(withPassword("/v1/session", "carl"), 403, "passwords-off");
+  }
+
+  private Reply withPassword(String path, String name) {
+    return ask("guest", "POST " + path + " " + Person.credentials(name, Person.PASSWORD));
+  }
+
+  @Test
+  void registering_without_an_invitation_confirms_no_name() {
+    for (String policy : List.of("invite", "closed")) {
+      done("olga", "PATCH /v1/policy {'registration':'%s'}".formatted(policy));
+      assertThat(withPassword("/v1/accounts", "eve").code())
+          .isEqualTo(withPassword("/v1/accounts", "dora").code());
+    }
+  }
+
+  @Test
+  void a_former_member_keeps_only_name_and_label() {
+    done("olga", "PUT /v1/accounts/bob/limited {'rooms':['project']}");
+    done("bob", "PUT /v1/accounts/me/display-name {'displayName':'Bob Ray'}");
+    done("bob", "PUT /v1/accounts/me/status {'text':'at Globex'}");
+    chat.post("bob", "project", "bye");
+    done("bob", "DELETE " + PROJECT + "/members/me");
+    JsonNode people = done("eve", "GET /v1/people");
+    assertThat(people.toString()).contains("Bob Ray").doesNotContain("Globex");
+    assertThat(people.findValues("limited")).hasSize(2);
+    assertProblem(ask("eve", "GET /v1/dms/bob/messages"), 404, "unknown-account");
+  }
+
+  @Test
+  void older_nodes_never_get_the_new_settings() {
+    Map<String, String> values = Map.of("limited.add", "moderators", "two-factor", "owners");
+    assertThat(LogCommand.formatOf(new ChangePolicy(PopulatedChat.ADMINISTRATOR, values).encoded()))
+        .isEqualTo(12);
+    assertThat(new FoundPolicy(values).earlier())
+        .contains(new FoundPolicy(Map.of("two-factor", "owners"), 11));
   }
 }

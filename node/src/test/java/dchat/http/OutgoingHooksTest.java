@@ -141,6 +141,7 @@ class OutgoingHooksTest extends HttpTest {
     assertThat(fields.path("post_id").asText()).isEqualTo(id);
     assertThat(fields.path("user_name").asText()).isEqualTo("bob");
     assertThat(fields.path("channel_name").asText()).isEqualTo("ops");
+    assertThat(fields.path("user_external").asText()).isEqualTo("false");
     assertThat(fields.path("trigger_word").asText()).isEqualTo("!deploy");
     assertThat(fields.path("timestamp").asLong()).isEqualTo(HttpFixture.T0 / 1_000);
     assertThat(fields.has("thread_ts")).isFalse();

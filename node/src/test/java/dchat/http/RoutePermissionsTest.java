@@ -233,6 +233,7 @@ class RoutePermissionsTest extends HttpTest {
       DELETE /v1/reports/{id} | 401 403 403 200 200 403 403 401 401
       GET /v1/invitations | 401 403 403 200 200 403 403 401 401
       POST /v1/invitations {"uses":10,"expires":"7d"} | 401 403 403 201 201 403 403 401 401
+      POST /v1/invitations/{id}/acceptance | 401 403 403 403 403 403 403 401 401
       DELETE /v1/invitations | 401 403 403 200 200 403 403 401 401
       DELETE /v1/invitations/{id} | 401 403 403 200 200 403 403 401 401
       POST /v1/bots {"name":"new{id}"} | 401 403 403 403 201 403 403 401 401

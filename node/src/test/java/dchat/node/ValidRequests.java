@@ -83,6 +83,7 @@ final class ValidRequests {
       GET /v1/files/.* | id=<file>
       GET /v1/accounts | after=a
       PUT /v1/accounts/.name./limited | rooms=<room>
+      POST /v1/invitations/.code./acceptance | as=<limitedSession> code=<limitedInvitation>
       POST /v1/invitations | limited!=true rooms!=<room>
       POST /v1/clock/confirm | time=<now>
       .* /v1/policy.* | sso.admit-domains=example.org sso.groups=oncall=sre
@@ -176,6 +177,14 @@ final class ValidRequests {
       case "recoveryCode" -> totp("PUT", "{'code':'<firstCode>'}").at("/recoveryCodes/0").asText();
       case "reset" -> ask("POST", "/v1/accounts/<account>/reset", "").path("code").asText();
       case "invitation" -> ask("POST", "/v1/invitations", "{}").path("code").asText();
+      case "limitedInvitation" ->
+          ask("POST", "/v1/invitations", "{'limited':true,'rooms':['general']}")
+              .path("code")
+              .asText();
+      case "limitedSession" -> {
+        ask("PUT", "/v1/accounts/<account>/limited", "{}");
+        yield thing("session");
+      }
       case "userCode" -> ask("POST", "/v1/device-codes", "").path("code").asText();
       case "deviceCode" -> ask("POST", "/v1/device-codes", "").path("deviceCode").asText();
       case "room" -> put("/v1/rooms/", name, "");

@@ -35,6 +35,8 @@ final class ComparedNodes {
           "level",
           "groups",
           "new-rooms",
+          "limited.add",
+          "limited.passwords",
           "sso.name",
           "sso.admit-domains",
           "sso.admit-groups",

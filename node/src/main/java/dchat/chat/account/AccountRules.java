@@ -57,19 +57,13 @@ public class AccountRules {
     boolean needsInvitation =
         permissions.areInForce() && !permissions.moderation().policy().isRegistrationOpen()
             || codes.isLimited(invitation);
-    Optional<Reason> obstacle =
-        isTaken(register.name())
-            ? Optional.of(Reason.NAME_TAKEN)
-            : permissions.toRegister(register.name(), now.atMillis());
-    if (obstacle.isEmpty()
-        && needsInvitation
-        && (invitation.isEmpty() || !codes.isInvitationValid(invitation.get(), now.atMillis()))) {
-      obstacle = Optional.of(Reason.INVITATION_INVALID);
-    }
+    boolean isUninvited =
+        needsInvitation
+            && (invitation.isEmpty() || !codes.isInvitationValid(invitation.get(), now.atMillis()));
     return batch.once(
         RequestIds.registration(register.id()),
         register.name() + '\0' + register.phc(),
-        obstacle,
+        toRegister(register.name(), isUninvited, now),
         now.index(),
         () -> {
           boolean first = permissions.areInForce() && !tables.isAnyRegistered();
@@ -85,6 +79,21 @@ public class AccountRules {
           }
           useInvitation(invitation, needsInvitation, now);
         });
+  }
+
+  private Optional<Reason> toRegister(String name, boolean isUninvited, Moment now)
+      throws SQLException {
+    Optional<Reason> ofName =
+        isTaken(name)
+            ? Optional.of(Reason.NAME_TAKEN)
+            : batch.permissions().toRegister(name, now.atMillis());
+    Optional<Reason> ofEntry =
+        batch.policy().isRegistrationClosed()
+            ? Optional.of(Reason.REGISTRATION_CLOSED)
+            : Optional.of(Reason.INVITATION_INVALID).filter(any -> isUninvited);
+    return batch.ruleSet().checksInvitationBeforeName()
+        ? ofEntry.or(() -> ofName)
+        : ofName.or(() -> ofEntry);
   }
 
   /** Counts a use that wasn't needed, too. Otherwise the code would work again when it is. */

@@ -39,15 +39,17 @@ public record CodeTables(Statements sql) {
         && sql.exists("SELECT 1 FROM chat_invitation_room WHERE code = ?", code.get());
   }
 
-  /** Leaves out the rooms that have become private since the invitation was made. */
-  List<Long> invitedRooms(String code) throws SQLException {
+  /** Returns the rooms of an invitation, with or without those that became private after it. */
+  List<Long> invitedRooms(String code, boolean withHidden) throws SQLException {
     return sql.list(
         """
         SELECT c.id FROM chat_invitation_room r JOIN chat_conversation c ON c.id = r.conversation
-        WHERE r.code = ? AND (c.kind = 'public' OR c.private_from < r.log_index) ORDER BY c.id
+        WHERE r.code = ? AND (? = 1 OR c.kind = 'public' OR c.private_from < r.log_index)
+        ORDER BY c.id
         """,
         row -> row.getLong(1),
-        code);
+        code,
+        withHidden ? 1 : 0);
   }
 
   boolean revokeInvitation(String code) throws SQLException {

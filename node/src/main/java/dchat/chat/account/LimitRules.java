@@ -3,6 +3,7 @@ package dchat.chat.account;
 import dchat.chat.Actor;
 import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
+import dchat.chat.command.AccountCommand.AcceptInvitation;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
@@ -44,6 +45,12 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
     }
     batch.tables().moderation().limitChanged(account.id(), now.index());
     store(account.id(), command.limited(), rooms, now);
+    for (long id : rooms) {
+      if (!before.contains(id)) {
+        members.recordAddition(
+            actor.person().id(), batch.roomMadeAt(id).orElseThrow(), account.id());
+      }
+    }
     if (command.limited()) {
       // The person could go on reading with the token of a bot.
       accounts.endPreparedAccess(account, now);
@@ -70,32 +77,66 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
         .map(id -> Reason.UNKNOWN_ROOM);
   }
 
-  /**
-   * Limits the account that this entry creates, with a valid invitation. An inviter can't give
-   * access to a room that they have lost since.
-   */
+  /** Limits the account that this entry creates, with a valid invitation. */
   void applyInvitation(String code, Moment now) throws SQLException {
-    List<Long> invited = batch.tables().codes().invitedRooms(code);
-    long inviter =
-        new PreparedAccess(batch)
-            .inviter(code, now.atMillis())
-            .flatMap(batch.accounts()::named)
-            .map(Account::id)
-            .orElse(0L);
+    OptionalLong inviter = idOf(new PreparedAccess(batch).inviter(code, now.atMillis()));
+    addTo(invitedRooms(code, inviter), now.index(), inviter, now);
+  }
+
+  /** Adds the sender, a limited account, to the rooms of an invitation. */
+  public ChatResult accept(Actor actor, AcceptInvitation command, Moment now) throws SQLException {
+    if (!batch.permissions().isLimited(actor.person())) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    Account account = actor.account().orElseThrow();
+    Optional<String> inviter = new PreparedAccess(batch).inviter(command.code(), now.atMillis());
+    List<Room> invited = invitedRooms(command.code(), idOf(inviter));
+    if (inviter.isEmpty() || invited.isEmpty() || batch.policy().isRegistrationClosed()) {
+      return new Rejected(Reason.INVITATION_INVALID);
+    }
     List<Room> rooms =
-        invited.stream()
-            .flatMap(id -> batch.roomMadeAt(id).stream())
-            .filter(room -> room.isVisibleTo(OptionalLong.of(inviter)))
-            .toList();
-    Set<Long> publicRooms = new HashSet<>();
+        invited.stream().filter(room -> !room.isVisibleTo(actor.person().id())).toList();
+    if (rooms.isEmpty()) {
+      return new Accepted(now.index(), true);
+    }
+    if (rooms.stream().anyMatch(room -> members.isBannedFrom(room, account, now))) {
+      return new Rejected(Reason.BANNED);
+    }
+    batch.tables().moderation().limitChanged(account.id(), now.index());
+    addTo(rooms, account.id(), idOf(inviter), now);
+    batch.tables().codes().useInvitation(command.code());
+    batch.audit(
+        actor, AuditLog.Act.on(account, "accept-invitation", "invited by " + inviter.get()), now);
+    return new Accepted(now.index(), false);
+  }
+
+  private OptionalLong idOf(Optional<String> name) {
+    return name.flatMap(batch.accounts()::named).stream().mapToLong(Account::id).findAny();
+  }
+
+  /** An inviter can't give access to a room that they have lost since. */
+  private List<Room> invitedRooms(String code, OptionalLong inviter) throws SQLException {
+    boolean withHidden = batch.ruleSet().keepsInvitationsToHiddenRooms();
+    return batch.tables().codes().invitedRooms(code, withHidden).stream()
+        .flatMap(id -> batch.roomMadeAt(id).stream())
+        .filter(room -> room.isVisibleTo(inviter))
+        .toList();
+  }
+
+  private void addTo(List<Room> rooms, long account, OptionalLong by, Moment now)
+      throws SQLException {
+    Set<Long> publicRooms = new HashSet<>(new LimitedRoomTables(batch.tables().sql()).of(account));
     for (Room room : rooms) {
       if (room.isPrivate()) {
-        batch.tables().memberships().admit(room.createdIndex(), now.index());
+        batch.tables().memberships().admit(room.createdIndex(), account);
       } else {
         publicRooms.add(room.createdIndex());
       }
     }
-    store(now.index(), true, publicRooms, now);
+    store(account, true, publicRooms, now);
+    for (Room room : rooms) {
+      members.recordAddition(by, room, account);
+    }
   }
 
   /** Otherwise a person could lose their link, and get a full account through single sign-on. */

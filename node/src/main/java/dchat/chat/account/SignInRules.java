@@ -43,8 +43,10 @@ public class SignInRules {
   }
 
   public ChatResult register(RegisterFrom command, Moment now) throws SQLException {
+    boolean isLimited = tables.isLimited(command.invitation());
     // The first account is the owner's.
-    if (!batch.policy().allowsPasswords(Role.MEMBER) && accountTables.isAnyRegistered()) {
+    if (!batch.policy().allowsPasswords(Role.MEMBER, isLimited)
+        && accountTables.isAnyRegistered()) {
       return new Rejected(Reason.PASSWORDS_OFF);
     }
     // Using it up makes it invalid.
@@ -304,7 +306,8 @@ public class SignInRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     // With a bot's account, a moderator would have a way in that the provider can't close.
-    if (!batch.policy().allowsPasswords(role) || !batch.policy().allowsPasswords(actor.role())) {
+    if (!batch.moderation().mayUsePassword(command.account())
+        || !batch.policy().allowsPasswords(actor.role())) {
       return new Rejected(Reason.PASSWORDS_OFF);
     }
     if (batch.moderation().isDeactivated(command.account())) {

@@ -140,6 +140,10 @@ public sealed interface AccountCommand extends LogCommand {
     }
   }
 
+  /** Adds an existing limited account to the rooms of an {@link InviteLimited}. */
+  @Stored(name = "accept_invitation", format = LogCommand.RULES_OF_0_8_0)
+  record AcceptInvitation(Origin origin, String code) implements AccountCommand, ByAnyAccount {}
+
   /** Makes an invitation invalid. */
   @Stored(name = "revoke_invitation", format = 4)
   record RevokeInvitation(Origin origin, String code) implements AccountCommand, ByModerator {}

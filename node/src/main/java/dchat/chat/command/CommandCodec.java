@@ -222,6 +222,9 @@ public final class CommandCodec {
     int format =
         switch (command) {
           case FoundPolicy found -> Math.max(first, found.rules());
+          case ChangePolicy change
+              when !Policy.knownTo070(change.values()).equals(change.values()) ->
+              LogCommand.RULES_OF_0_8_0;
           case ChangePolicy change when change.values().containsKey(Policy.TWO_FACTOR) ->
               LogCommand.RULES_OF_0_5_0;
           case ChangePolicy change when change.values().containsKey(Policy.PASSWORDS) ->

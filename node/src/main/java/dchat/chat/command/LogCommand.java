@@ -127,7 +127,8 @@ public sealed interface LogCommand extends Sent
       case MessageCommand.MoveMarker move when move.hasConditions() ->
           Optional.of(move.withoutConditions());
       case FoundPolicy found when found.rules() > 0 ->
-          Optional.of(new FoundPolicy(found.values(), rulesBefore(found.rules())));
+          Optional.of(
+              new FoundPolicy(Policy.knownTo070(found.values()), rulesBefore(found.rules())));
       case CleanUp cleanUp when cleanUp.rules() > 0 ->
           Optional.of(
               new CleanUp(
@@ -143,7 +144,10 @@ public sealed interface LogCommand extends Sent
   }
 
   /** The highest format that this version can read. A released format gets no new commands. */
-  int LATEST_FORMAT = 11;
+  int LATEST_FORMAT = 12;
+
+  /** The format of 0.8.0. Its rules apply from its first command on. */
+  int RULES_OF_0_8_0 = 12;
 
   /** The format of 0.7.0. Its rules apply from its first command on. */
   int RULES_OF_0_7_0 = 11;

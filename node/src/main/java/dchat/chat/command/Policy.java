@@ -28,6 +28,9 @@ public record Policy(Map<String, String> values) {
   /** The setting that decides who must have a second factor. Version 0.4.0 lacks it. */
   static final String TWO_FACTOR = "two-factor";
 
+  /** The prefix of the settings for limited accounts. Version 0.7.0 lacks them. */
+  private static final String LIMITED = "limited.";
+
   private static final String UNLIMITED = "unlimited";
   private static final String DAYS = "[1-9][0-9]{0,4}d";
   private static final String LIST = ", separated by commas, in at most 2,000 characters";
@@ -75,11 +78,15 @@ public record Policy(Map<String, String> values) {
     SSO_CLAIM(SsoPolicy.GROUPS_CLAIM, "groups", SsoPolicy.CLAIM_SYNTAX, "the name of a claim"),
     SSO_SCOPES(SsoPolicy.SCOPES, SsoPolicy.NONE, SsoPolicy.SCOPES_SYNTAX, "none, or scopes"),
     PUSH("push", "texts", "texts|names|off", "texts, names or off"),
-    AUDIENCE(NEW_ROOMS, "everybody", "everybody|directory", "everybody or directory");
+    AUDIENCE(NEW_ROOMS, "everybody", "everybody|directory", "everybody or directory"),
+    LIMITED_ADD(LIMITED + "add", "members", "members|moderators", "members or moderators"),
+    LIMITED_PASSWORDS(
+        LIMITED + "passwords", "as-members", "as-members|allow", "as-members or allow");
 
     /** Returns whether the previous version doesn't know the setting. */
     private static boolean isLater(String key) {
       return key.startsWith("files.")
+          || key.startsWith(LIMITED)
           || SsoPolicy.has(key)
           || key.equals(PASSWORDS)
           || key.equals(TWO_FACTOR)
@@ -177,6 +184,18 @@ public record Policy(Map<String, String> values) {
     return changes.keySet().stream().noneMatch(Setting::isLater);
   }
 
+  /** Returns these settings without those that version 0.7.0 would refuse. */
+  static Map<String, String> knownTo070(Map<String, String> settings) {
+    Map<String, String> known = new LinkedHashMap<>(settings);
+    known.keySet().removeIf(key -> key.startsWith(LIMITED));
+    return known;
+  }
+
+  /** Returns whether ordinary members may add limited accounts to rooms, and remove them. */
+  public boolean membersAddLimited() {
+    return is(Setting.LIMITED_ADD, "members");
+  }
+
   public boolean guestsMayRead() {
     return !is(Setting.GUESTS, "deny");
   }
@@ -196,6 +215,11 @@ public record Policy(Map<String, String> values) {
   /** Returns whether people with this role may use a password. A bot's token is its password. */
   public boolean allowsPasswords(Role role) {
     return is(Setting.PASSWORD_USERS, "everybody") || role == Role.OWNER || role == Role.BOT;
+  }
+
+  /** The same for an account that may be limited. */
+  public boolean allowsPasswords(Role role, boolean isLimited) {
+    return allowsPasswords(role) || isLimited && is(Setting.LIMITED_PASSWORDS, "allow");
   }
 
   /** Returns whether a password alone isn't enough for people with this role. */

@@ -43,6 +43,20 @@ public record LimitedRoomTables(Statements sql) {
         "INSERT INTO chat_limited_room (account, conversation) VALUES (?, ?)", account, room);
   }
 
+  void addedBy(long account, long room, long by) throws SQLException {
+    forgetAddition(account, room);
+    sql.update(
+        "INSERT INTO chat_limited_addition (account, conversation, added_by) VALUES (?, ?, ?)",
+        account,
+        room,
+        by);
+  }
+
+  void forgetAddition(long account, long room) throws SQLException {
+    sql.update(
+        "DELETE FROM chat_limited_addition WHERE account = ? AND conversation = ?", account, room);
+  }
+
   void remove(long account, long room) throws SQLException {
     sql.update(
         "DELETE FROM chat_limited_room WHERE account = ? AND conversation = ?", account, room);

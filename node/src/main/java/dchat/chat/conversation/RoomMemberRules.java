@@ -76,7 +76,7 @@ public class RoomMemberRules {
       return new Accepted(now.index(), true);
     }
     // The room has become public meanwhile, and the account is limited.
-    if (!room.get().isPrivate()) {
+    if (!room.get().isPrivate() || !policyLetsAdd(actor, room.get(), command.account())) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     if (batch.moderation().isDeactivated(command.account())) {
@@ -114,6 +114,7 @@ public class RoomMemberRules {
     if (joins && !actor.is(command.account())) {
       if (room.excluded().contains(command.account())) {
         new LimitedRoomTables(tables.sql()).add(command.account(), room.createdIndex());
+        recordAddition(actor.person().id(), room, command.account());
         batch.reloadRooms();
         tell(ChatEvent.Type.ROOM_ADD, actor, room, command.account(), now);
       } else {
@@ -132,7 +133,7 @@ public class RoomMemberRules {
 
   private Optional<Reason> refusal(Actor actor, Room room, Account added, Moment now) {
     // The room may have become private meanwhile, and the sender didn't mean to give access.
-    if (room.isPrivate()) {
+    if (room.isPrivate() || !policyLetsAdd(actor, room, added.id())) {
       return Optional.of(Reason.NOT_ALLOWED);
     }
     Optional<Reason> restricted =
@@ -157,8 +158,44 @@ public class RoomMemberRules {
     return isBannedFrom(room, added, now) ? Optional.of(Reason.BANNED) : Optional.empty();
   }
 
+  private boolean policyLetsAdd(Actor actor, Room room, long account) {
+    return !batch.moderation().isLimited(account)
+        || batch.policy().membersAddLimited()
+        || batch.permissions().moderates(actor, room);
+  }
+
+  private boolean mayRemove(Actor actor, Room room, long account, Moment now) {
+    Permissions permissions = batch.permissions();
+    if (actor.is(account) || permissions.moderates(actor, room)) {
+      return true;
+    }
+    // As with adding, a mute counts only in a public room.
+    boolean couldAdd =
+        batch.policy().membersAddLimited()
+            && !permissions.isLimited(actor.person())
+            && (room.isPrivate()
+                || permissions
+                    .restriction(actor.person(), Optional.of(room.name()), now.atMillis())
+                    .isEmpty());
+    return couldAdd
+        && batch.moderation().isLimited(account)
+        && batch.ruleSet().letsMembersRemoveLimited();
+  }
+
+  /**
+   * Records who added an account to a room, if the account is limited.
+   *
+   * @param by empty for an administrator
+   */
+  public void recordAddition(OptionalLong by, Room room, long account) throws SQLException {
+    if (batch.moderation().isLimited(account) && batch.ruleSet().recordsWhoAddsLimited()) {
+      new LimitedRoomTables(tables.sql()).addedBy(account, room.createdIndex(), by.orElse(0));
+    }
+  }
+
   private void admit(Actor actor, Room room, Account account, Moment now) throws SQLException {
     memberships.admit(room.createdIndex(), account.id());
+    recordAddition(actor.person().id(), room, account.id());
     batch.change(room.withMember(account.id()));
     tell(ChatEvent.Type.ROOM_ADD, actor, room, account.id(), now);
     batch.memberChanged(room, account.id(), now);
@@ -190,7 +227,7 @@ public class RoomMemberRules {
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
     }
-    if (!actor.is(command.account()) && !batch.permissions().moderates(actor, room.get())) {
+    if (!mayRemove(actor, room.get(), command.account(), now)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     if (!isMember(room.get(), command.account()) && !isLimitedTo(room.get(), command.account())) {
@@ -217,6 +254,7 @@ public class RoomMemberRules {
 
   /** Removes a member from a private room, or a limited account from any room. */
   public void remove(Actor actor, Room room, long account, Moment now) throws SQLException {
+    new LimitedRoomTables(tables.sql()).forgetAddition(account, room.createdIndex());
     if (isMember(room, account)) {
       removeMember(room, account, now);
     }

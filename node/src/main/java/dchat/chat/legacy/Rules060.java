@@ -1,9 +1,7 @@
 package dchat.chat.legacy;
 
-import dchat.chat.RuleSet;
-
-/** The rules of 0.6.0, for format 10, where they differ from today's. */
-public class Rules060 extends RuleSet {
+/** The rules of 0.6.0, for format 10, where they differ from those of 0.7.0. */
+public class Rules060 extends Rules070 {
 
   @Override
   public boolean backdatesImportedFiles() {

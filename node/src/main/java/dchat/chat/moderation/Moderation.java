@@ -133,7 +133,7 @@ public record Moderation(
 
   /** Returns whether an account may sign in with a password, or set one. */
   public boolean mayUsePassword(long account) {
-    return policy().allowsPasswords(role(account));
+    return policy().allowsPasswords(role(account), isLimited(account));
   }
 
   /** Returns whether the policy demands a second factor beside an account's password. */

@@ -70,7 +70,8 @@ public final class ModerationHistory {
                             FROM chat_invitation_room r WHERE r.code = i.code)
                         FROM chat_invitation i
                         WHERE uses_left > 0 AND expires_at > :now AND (made_at, code) < (:made, :code)
-                          AND (:all OR code NOT IN (%s))
+                          AND (:all OR code NOT IN (%s) OR made_by = coalesce(
+                            (SELECT name FROM chat_account WHERE id = :me), 'administrator'))
                         ORDER BY made_at DESC, code DESC LIMIT :max
                         """
                             .formatted(SECRET_CODES))

@@ -67,6 +67,7 @@ final class LimitedRoutes {
           /v1/files/{id} GET PUT PATCH
           /v1/files/{id}/preview GET PUT
           /v1/groups GET
+          /v1/invitations/{code}/acceptance POST
           /v1/messages/{index} GET
           /v1/people GET
           /v1/policy GET

@@ -244,6 +244,8 @@ public final class Rejections {
         switch (command) {
           case AccountCommand.ApproveDevice approve ->
               "A bot signs in with its token, not with a code.";
+          case AccountCommand.AcceptInvitation accept ->
+              "You already have a full account. To join a private room, ask one of its members.";
           case AccountCommand.RenewBot renew ->
               "Only owners may do this, and only for a bot that isn't banned.";
           case PeopleCommand.SetDeactivated set ->

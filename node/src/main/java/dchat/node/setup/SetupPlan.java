@@ -166,6 +166,7 @@ record SetupPlan(
         guests = %s
         registration = %s
         new-rooms = directory
+        limited.add = moderators
       }
     }
     """

@@ -235,6 +235,7 @@ class CommandCodecTest {
         new AttentionCommand.FireReminder(),
         new PeopleCommand.SetLimited(MEMBER, 23, true, Optional.of(List.of(0L, 7L))),
         new PeopleCommand.SetLimited(MEMBER, 23, false, Optional.empty()),
+        new AccountCommand.AcceptInvitation(MEMBER, "code"),
         new InviteLimited(MEMBER, "code", 2, 86_400_000, List.of(7L)),
         new AttentionCommand.SetDefaultRoom(MEMBER, "ops", false),
         new InThread(

@@ -82,7 +82,8 @@ class OnceTest {
     assertThat(edit(4, "hi").once(KEY).earlier()).contains(edit(4, "hi"));
     assertThat(new CleanUp().encoded()[0]).isEqualTo((byte) LogCommand.LATEST_FORMAT);
     assertThat(new CleanUp(LogCommand.LATEST_FORMAT, 60_000).earlier())
-        .contains(new CleanUp(10, 60_000));
+        .contains(new CleanUp(11, 60_000));
+    assertThat(new CleanUp(11, 60_000).earlier()).contains(new CleanUp(10, 60_000));
     assertThat(new CleanUp(10, 60_000).earlier()).contains(new CleanUp(9, 60_000));
     assertThat(new CleanUp(9, 60_000).earlier()).contains(new CleanUp(8, 60_000));
     LogCommand previous = new CleanUp(8, 60_000).earlier().orElseThrow();
@@ -93,7 +94,12 @@ class OnceTest {
     var found = new FoundPolicy(Map.of("guests", "deny"));
     assertThat(found.encoded()[0]).isEqualTo((byte) LogCommand.LATEST_FORMAT);
     LogCommand of040 =
-        found.earlier().flatMap(LogCommand::earlier).flatMap(LogCommand::earlier).orElseThrow();
+        found
+            .earlier()
+            .flatMap(LogCommand::earlier)
+            .flatMap(LogCommand::earlier)
+            .flatMap(LogCommand::earlier)
+            .orElseThrow();
     assertThat(of040.encoded()[0]).isEqualTo((byte) 8);
     assertThat(of040.earlier().orElseThrow().encoded()[0]).isEqualTo((byte) 7);
     assertThat(new String(of040.earlier().flatMap(LogCommand::earlier).orElseThrow().encoded()))

@@ -96,7 +96,8 @@ final class LeakProbes {
       Answer reply = ask(request);
       for (String person : EVERYBODY) {
         boolean isShown = reply.body().contains('"' + person + '"');
-        if (isShown && !model.mayKnow(reader, person)) {
+        boolean isAuthor = request.endsWith("/people") && readsMessageOf(person);
+        if (isShown && !isAuthor && !model.mayKnow(reader, person)) {
           add(request + " shows a stranger", person, reply);
         } else if (!isShown && request.endsWith("/people") && model.mustKnow(reader, person)) {
           add(request + " lacks a colleague", person, reply);
@@ -108,6 +109,11 @@ final class LeakProbes {
           .forEach(ids -> ids.forEach(id -> checkRoom(id.asLong(), reply)));
     }
     connections.forEach(Runnable::run);
+  }
+
+  private boolean readsMessageOf(String person) {
+    return model.messages.stream()
+        .anyMatch(it -> it.author.equals(person) && it.exists() && model.reads(reader, it.text()));
   }
 
   private void checkRoom(long id, Answer reply) {

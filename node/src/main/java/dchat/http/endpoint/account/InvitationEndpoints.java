@@ -8,9 +8,11 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Page;
+import dchat.chat.account.Account;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AccountCommand.RevokeInvitation;
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.Origin;
 import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
@@ -30,6 +32,7 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
+import dchat.service.Caller;
 import dchat.service.Tokens;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +65,9 @@ public final class InvitationEndpoints extends Endpoint {
                     post(() -> asAuthority(this::invite)),
                     delete(() -> asAuthority(this::revokeAll)))),
         api.resource(
+            "/v1/invitations/{code}/acceptance",
+            code -> post(() -> asMember((request, by) -> accept(request, by, code)))),
+        api.resource(
             "/v1/invitations/{code}",
             code -> delete(() -> asAuthority((request, by) -> revoke(request, by, code)))));
   }
@@ -75,10 +81,7 @@ public final class InvitationEndpoints extends Endpoint {
     ObjectNode body = Json.object();
     ArrayNode list = body.putArray("invitations");
     for (Invitation invitation : page.items()) {
-      List<Room> rooms =
-          invitation.rooms().stream()
-              .flatMap(id -> services.chat().get().room(id).stream())
-              .toList();
+
       ObjectNode json =
           list.addObject()
               .put("code", invitation.code())
@@ -86,11 +89,30 @@ public final class InvitationEndpoints extends Endpoint {
               .put("uses", invitation.usesLeft())
               .put("expiresAt", Json.time(invitation.expiresAtMillis()));
       if (!invitation.rooms().isEmpty()) {
-        withRooms(json, rooms);
+        describeLimit(json, invitation, by);
       }
     }
     body.put("prev", page.more() ? Place.of(page.items().getLast()).text() : null);
     return Json.response(body);
+  }
+
+  /** Adds the rooms that the invitation still opens, and why it might not work. */
+  private void describeLimit(ObjectNode json, Invitation invitation, Authority reader) {
+    OptionalLong inviter =
+        services.accounts().named(invitation.by()).stream().mapToLong(Account::id).findAny();
+    List<Room> rooms =
+        invitation.rooms().stream()
+            .flatMap(id -> services.chat().get().room(id).stream())
+            .filter(room -> room.isVisibleTo(inviter) && room.isVisibleTo(reader.account()))
+            .toList();
+    withRooms(json, rooms);
+    if (rooms.size() < invitation.rooms().size()) {
+      json.put(
+          "warning",
+          "This link has lost a room, which was deleted or is now closed to the inviter.");
+    } else {
+      LimitEndpoints.passwordWarning(services.policy()).ifPresent(it -> json.put("warning", it));
+    }
   }
 
   /** A place in the list: before this invitation. */
@@ -161,7 +183,20 @@ public final class InvitationEndpoints extends Endpoint {
       throw ProblemType.WRONG_FIELD_TYPE.exception(
           "rooms", "To invite a limited account, set limited and name at least one room.");
     }
-    return names.stream().map(name -> await(lookups.room(name, by.account()))).distinct().toList();
+    return names.stream().map(name -> room(name, by)).distinct().toList();
+  }
+
+  private Room room(String name, Authority by) {
+    if (by.member().isPresent()) {
+      return await(lookups.room(name, by.account()));
+    }
+    String advice = ". To invite people to a private room, run 'dchat login' as a member of it.";
+    return await(
+        lookups.inMemory(
+            () -> services.room(name).filter(room -> !room.isPrivate()),
+            () ->
+                Problem.ofField(
+                    ProblemType.UNKNOWN_ROOM, "room", "There is no public room " + name + advice)));
   }
 
   private static ObjectNode withRooms(ObjectNode json, List<Room> rooms) {
@@ -179,6 +214,23 @@ public final class InvitationEndpoints extends Endpoint {
             "Registration is closed, so nobody could use the invitation. An owner can allow"
                 + " invitations: dchat policy set registration=invite")
         : Rejections.of(reason, "with this name");
+  }
+
+  private HttpResponse accept(Request request, Caller by, String code) {
+    await(request.optionalFields());
+    var command =
+        new AccountCommand.AcceptInvitation(
+            Origin.member(by.session(), request.addressName()),
+            Valid.id("code", Tokens.typedCode(code)));
+    return proposals.submit(request, command, Responses::ok, why -> notAccepted(why).response());
+  }
+
+  private static Problem notAccepted(ChatResult.Reason reason) {
+    return reason == ChatResult.Reason.INVITATION_INVALID
+        ? Problem.of(
+            ProblemType.INVITATION_INVALID,
+            "This invitation is no longer valid, or includes no rooms. Ask for a new one.")
+        : Rejections.of(reason, "");
   }
 
   private HttpResponse revoke(Request request, Authority by, String code) {

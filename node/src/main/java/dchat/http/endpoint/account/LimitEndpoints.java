@@ -58,14 +58,25 @@ public final class LimitEndpoints extends Endpoint {
     long account = await(lookups.account(name)).id();
     ChatView chat = services.chat().get();
     boolean limited = chat.moderation().isLimited(account);
-    List<String> rooms =
+    List<Room> all =
         chat.rooms().values().stream()
-            .filter(
-                room -> limited && !room.isPrivate() && room.isVisibleTo(OptionalLong.of(account)))
-            .map(Room::name)
-            .sorted()
+            .filter(room -> limited && room.isVisibleTo(OptionalLong.of(account)))
             .toList();
-    return Json.response(Json.object().put("limited", limited).putPOJO("rooms", rooms));
+    List<Room> seen = all.stream().filter(room -> room.isVisibleTo(by.account())).toList();
+    return Json.response(
+        Json.object()
+            .put("limited", limited)
+            .putPOJO("rooms", names(seen, false))
+            .putPOJO("privateRooms", names(seen, true))
+            .put("hiddenRooms", all.size() - seen.size()));
+  }
+
+  private static List<String> names(List<Room> rooms, boolean isPrivate) {
+    return rooms.stream()
+        .filter(room -> room.isPrivate() == isPrivate)
+        .map(Room::name)
+        .sorted()
+        .toList();
   }
 
   private HttpResponse limit(Request request, Authority by, String name) {
@@ -99,8 +110,17 @@ public final class LimitEndpoints extends Endpoint {
     return room;
   }
 
+  static Optional<String> passwordWarning(Policy policy) {
+    return policy.allowsPasswords(Role.MEMBER, true)
+        ? Optional.empty()
+        : Optional.of(
+            "Passwords are off, so external people need an account with your single sign-on"
+                + " provider, unless an owner runs 'dchat policy set limited.passwords=allow'.");
+  }
+
   static ObjectNode withWarning(ObjectNode body, Policy policy, List<Room> rooms) {
     List<String> warnings = new ArrayList<>();
+    passwordWarning(policy).ifPresent(warnings::add);
     LimitedAccounts.warning(policy)
         .ifPresent(text -> warnings.add(text + " " + LimitedAccounts.ADVICE));
     if (policy.sso().admitsWithoutInvitation()) {

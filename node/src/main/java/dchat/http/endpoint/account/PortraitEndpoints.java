@@ -14,6 +14,8 @@ import dchat.chat.command.AccountCommand.SetDisplayName;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand.SetPicture;
 import dchat.chat.command.SharedFile;
+import dchat.chat.conversation.LimitedRoomQueries;
+import dchat.chat.conversation.LimitedRoomQueries.Addition;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.file.FileHistory;
@@ -46,9 +48,11 @@ public final class PortraitEndpoints extends Endpoint {
 
   private final FileHistory history;
   private final PeopleQueries queries;
+  private final LimitedRoomQueries limitedRooms;
 
   public PortraitEndpoints(Context context) {
     super(context);
+    limitedRooms = new LimitedRoomQueries(services.history());
     history = new FileHistory(services.history());
     queries = new PeopleQueries(services.history());
   }
@@ -90,6 +94,8 @@ public final class PortraitEndpoints extends Endpoint {
     history.portraits().forEach(one -> pictures.put(one.user(), one.file()));
     ObjectNode body = Json.object();
     ArrayNode people = body.putArray("people");
+    Map<Long, List<Addition>> additions =
+        reader.isPresent() ? limitedRooms.additions(reader.getAsLong()) : Map.of();
     for (Account account : accounts.beginningWith("").filter(known::includes).toList()) {
       Optional<String> picture = Optional.ofNullable(pictures.get(account.name()));
       Optional<PeopleQueries.Status> status = Optional.ofNullable(statuses.get(account.id()));
@@ -103,7 +109,11 @@ public final class PortraitEndpoints extends Endpoint {
         ObjectNode person = people.addObject().put("name", account.name());
         account.displayName().ifPresent(name -> person.put("displayName", name));
         if (limited) {
-          person.put("limited", true).putPOJO("conversationIds", sharedRooms(account, reader));
+          List<Long> rooms = sharedRooms(account, reader);
+          person.put("limited", true).putPOJO("conversationIds", rooms);
+          additions.getOrDefault(account.id(), List.of()).stream()
+              .filter(addition -> rooms.contains(addition.room()))
+              .forEach(addition -> describe(addition, person, known));
         }
         // With its own display name, a limited account could test which names exist.
         if (mistakable.contains(account.id()) && !(limited && reader.orElse(0) == account.id())) {
@@ -116,7 +126,44 @@ public final class PortraitEndpoints extends Endpoint {
         status.ifPresent(shown -> person.set("status", StatusEndpoints.json(shown)));
       }
     }
+    for (Account author : formerMembers(reader, known)) {
+      ObjectNode person = people.addObject().put("name", author.name());
+      author.displayName().ifPresent(name -> person.put("displayName", name));
+      person.put("mistakable", mistakable.contains(author.id()));
+      if (services.moderation().isLimited(author.id())) {
+        person.put("limited", true).putArray("conversationIds");
+      }
+    }
     return body;
+  }
+
+  private void describe(Addition addition, ObjectNode person, VisiblePeople known) {
+    Optional<String> by =
+        addition.by() == 0
+            ? Optional.of("administrator")
+            : services.accounts().withId(addition.by()).filter(known::includes).map(Account::name);
+    by.ifPresent(
+        name ->
+            person
+                .withArray("added")
+                .addObject()
+                .put("conversationId", addition.room())
+                .put("by", name));
+  }
+
+  /** Returns the people whom a limited reader knows only from the messages they left behind. */
+  private List<Account> formerMembers(OptionalLong reader, VisiblePeople known) {
+    if (!services.moderation().isLimited(reader.orElse(0))) {
+      return List.of();
+    }
+    return services.chat().get().rooms().values().stream()
+        .filter(room -> room.isVisibleTo(reader))
+        .flatMap(room -> limitedRooms.recentAuthors(room, reader.getAsLong()).stream())
+        .filter(author -> !known.includes(author))
+        .distinct()
+        .sorted()
+        .flatMap(author -> services.accounts().withId(author).stream())
+        .toList();
   }
 
   private List<Long> sharedRooms(Account account, OptionalLong reader) {

@@ -84,7 +84,11 @@ public final class PreviewEndpoints extends Endpoint {
     return services
         .accounts()
         .beginningWith("")
-        .filter(account -> !policy.allowsPasswords(services.moderation().role(account.id())))
+        .filter(
+            account ->
+                !policy.allowsPasswords(
+                    services.moderation().role(account.id()),
+                    services.moderation().isLimited(account.id())))
         .filter(account -> !linked.contains(account.id()))
         .count();
   }
