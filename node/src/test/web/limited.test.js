@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PEOPLE, POLICY } from './accounts/directory.js';
 import { nameTag, nameWithAccount } from './accounts/faces.js';
-import { externalWords } from './accounts/limited.js';
-import { RoomChoice, openPolicyWarning } from './admin/limits.js';
+import { externalWords, externalsAmong } from './accounts/limited.js';
+import { RoomChoice, openPolicyWarning, readableWords } from './admin/limits.js';
 import { offerFor } from './composer/offers.js';
 import { run } from './composer/slash.js';
 import { copyOf } from './offline/copy.js';
@@ -80,4 +80,26 @@ test('the administration warns unless both ways in are closed', () => {
   assert.match(warning('read-only', 'invite'), /without signing in/);
   assert.match(warning('deny', 'open'), /by registering/);
   assert.equal(warning('deny', 'invite'), '');
+});
+
+test('another room’s customer is completed only in commands', () => {
+  const model = withPeople(limitedTo(OPS), GUS, { name: 'guy', limited: true, conversationIds: [8] });
+  assert.deepEqual(offerFor(model, 'hi @gu', '#ops', ['guy']).values, ['gus']);
+  assert.deepEqual(offerFor(model, '/invite @gu', '#ops', ['guy']).values, ['gus', 'guy']);
+});
+
+test('an external person is recognized however the name is typed', () => {
+  assert.deepEqual(externalsAmong([GUS, { name: 'bob' }], ['bob', 'GUS']), [GUS]);
+});
+
+test('the note says who added an external person', () => {
+  const model = withPeople(limitedTo(OPS), { ...GUS, added: [{ conversationId: 7, by: 'bob' }] });
+  assert.equal(externalWords(model, model.chats['#ops']), 'External member here: Gus (added by bob)');
+});
+
+test('an owner sees all that a customer reads', () => {
+  assert.equal(
+    readableWords({ rooms: ['ops'], privateRooms: ['acme'], hiddenRooms: 2 }),
+    '#ops, #acme (private), 2 private rooms that you aren’t in, and their direct messages',
+  );
 });

@@ -375,6 +375,11 @@ function followCode() {
   if (code) actions.dialog({ kind: 'approve', code, next: { kind: 'approve', code } });
 }
 
+function followInvitation() {
+  const [, invitation] = location.hash.match(/^#invite=([\w-]+)$/) ?? [];
+  if (invitation) actions.dialog({ kind: model.me?.token ? 'accept-invitation' : 'register', invitation });
+}
+
 addEventListener('popstate', ({ state }) => {
   const leavesOverlay = isOverlayEntry && state && !state.overlay && location.hash === hashOf(model);
   isOverlayEntry = Boolean(state?.overlay);
@@ -383,6 +388,7 @@ addEventListener('popstate', ({ state }) => {
   if (!document.querySelector('dialog [data-shown-once]')) actions.set(model.dialog ? { dialog: null, problem: '' } : { drawer: false });
   if (leavesOverlay) return paint();
   followCode();
+  followInvitation();
   const { chat, panel = null, thread, linked, admin } = routeOf(location.hash);
   if (admin) actions.set({ admin, drawer: false, problem: '', dialog: null });
   else if (linked) actions.openMessage(linked);
@@ -426,8 +432,7 @@ if ('serviceWorker' in navigator) {
   navigator.serviceWorker.register(policy?.createScriptURL('/worker.js') ?? '/worker.js').catch(() => {});
 }
 
-const [, invitation] = location.hash.match(/^#invite=([\w-]+)$/) ?? [];
-if (invitation) actions.dialog({ kind: 'register', invitation });
+followInvitation();
 if (returned) actions.returnFromProvider(returned);
 else followCode();
 

@@ -59,6 +59,7 @@ const whose = (words) =>
 /** @param {any} props next: the dialog that waits for the session; why: what it is for */
 function SignIn({ actions, model, name, takeover, next, why, ...state }) {
   const onlyOwners = providerOf(model).passwords === 'owners';
+  const whoMay = providerOf(model).limitedPasswords ? 'External people and owners' : 'Owners';
   const withPassword = form({ done: takeover ? 'Sign in here and end it there' : 'Sign in', submit: (given) => actions.signIn({ ...given, takeover }), ...state },
     field('Account', { ...WEB_NAME, value: name, placeholder: 'carl.mueller', title: 'Your account as it is written after @, without spaces' }),
     field('Password', { name: 'password', type: 'password', autocomplete: 'current-password' }));
@@ -67,7 +68,7 @@ function SignIn({ actions, model, name, takeover, next, why, ...state }) {
     whose('This is'),
     why && h('p', null, why),
     h(ProviderButton, { model, actions, wish: { next }, busy: state.busy }),
-    onlyOwners ? h('details', null, h('summary', null, 'Owners: use a password'), withPassword) : withPassword,
+    onlyOwners ? h('details', null, h('summary', null, `${whoMay}: use a password`), withPassword) : withPassword,
     h('p', null, 'Already here on another device? ', h('button', { onClick: () => actions.showCode(next) }, 'Use a code instead')),
     !onlyOwners && [
       h('p', null, 'New here? ', h('button', { onClick: () => actions.dialog({ kind: 'register', problem: '', next }) }, 'Create an account')),
@@ -87,13 +88,14 @@ export const ACCOUNT_DIALOGS = {
     h('h2', null, 'Create an account'),
     whose(invitation ? 'You are invited to' : 'This is'),
     h(ProviderButton, { model, actions, wish: { invitation, next }, busy: state.busy }),
-    providerOf(model).passwords !== 'owners' && form({ done: 'Create account', submit: actions.register, ...state },
+    providerOf(model).limitedPasswords && h('p', { class: 'faint' }, 'Or, if you were invited as an external person:'),
+    (providerOf(model).passwords !== 'owners' || providerOf(model).limitedPasswords) && form({ done: 'Create account', submit: actions.register, ...state },
       field('Name', { name: 'displayName', value: name, maxLength: 64, autocomplete: 'name', placeholder: 'Carl Müller', autofocus: true, onInput: proposeAccount }),
       field('Account, for signing in and after @', { ...WEB_NAME, autofocus: false, value: name, maxLength: 32, placeholder: 'carl.mueller', onInput: keepAccount }),
       field('Password, at least 8 characters', { ...NEW_PASSWORD, name: 'password' }),
       field(invitation || !guestsWrite(model) ? 'Invitation code' : 'Invitation, if you have one', { name: 'invitation', value: invitation, required: false, autocomplete: 'off' })),
     !invitation && guestsWrite(model) && h('p', { class: 'faint' }, 'With an account, nobody else can write under your name, and you can send direct messages.'),
-    h('p', null, 'Have an account? ', h('button', { onClick: () => actions.dialog({ kind: 'sign-in', problem: '', next }) }, 'Sign in')),
+    h('p', null, 'Have an account? ', h('button', { onClick: () => actions.dialog({ kind: 'sign-in', problem: '', next: invitation ? { kind: 'accept-invitation', invitation } : next }) }, 'Sign in')),
   ],
 
   account: ({ actions, model, ...state }) => [

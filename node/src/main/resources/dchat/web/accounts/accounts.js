@@ -12,6 +12,7 @@ import { send } from '../api/client.js';
 import { api } from '../api/calls.js';
 import { clearCaches } from '../api/site.js';
 import { accountActions } from './account-actions.js';
+import { externalsAmong } from './limited.js';
 import { forget } from '../files/files.js';
 import { unsentOf } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
@@ -59,8 +60,15 @@ export function accounts(world) {
       read(api.people());
     },
 
-    /** Adds people to a private room, up to the first who is refused. @param {string} room @param {string[]} names */
-    async addPeople(room, names) {
+    /** Adds people to a room, up to the first who is refused. Asks first if some are external. @param {string} room @param {string[]} names */
+    async addPeople(room, names, confirmed = false) {
+      if (!confirmed) {
+        // The page's own list may be missing or outdated.
+        const { ok, data } = await attempt(api.people());
+        if (!ok) return;
+        const externals = externalsAmong(data.people, names);
+        if (externals.length) return dialog({ kind: 'add-external', room, names, externals });
+      }
       for (const name of names) if (!(await attempt(api.addMember(room, name))).ok) return;
       dialog(null);
       notify(`${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} in #${room} now.`);

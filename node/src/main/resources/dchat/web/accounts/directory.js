@@ -17,7 +17,7 @@ const WHOLE_NAME = new RegExp(`^${NAME}$`);
 export const isName = (text) => WHOLE_NAME.test(text);
 
 /** @typedef {{text: string, until?: string}} Status */
-/** @typedef {{name: string, displayName?: string, mistakable?: boolean, picture?: string, status?: Status, deactivated?: boolean, limited?: boolean, conversationIds?: number[]}} Person */
+/** @typedef {{name: string, displayName?: string, mistakable?: boolean, picture?: string, status?: Status, deactivated?: boolean, limited?: boolean, conversationIds?: number[], added?: {conversationId: number, by: string}[]}} Person */
 /** @typedef {import('../state/model.js').Model} Model */
 
 /** By the names of the accounts, for each answer of a node. @type {WeakMap<Person[], Map<string, Person>>} */

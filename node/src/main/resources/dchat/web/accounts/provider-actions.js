@@ -68,7 +68,11 @@ export function providerActions(world, { become, device }) {
       return again ? visitProvider({ ...wish, repeated: true }) : showFailure(wish, outcome.reason, outcome.code);
     }
     const former = model().me?.token;
-    become({ name: outcome.data.name, token: outcome.data.token }, next);
+    const isUnused = invitation && !outcome.data.created && !next;
+    become(
+      { name: outcome.data.name, token: outcome.data.token },
+      isUnused ? { kind: 'accept-invitation', invitation } : next,
+    );
     if (former) send(nodes, api.signOut(), { token: former });
     return dispatch({ type: 'set', change: { newcomer: Boolean(outcome.data.created) } });
   }

@@ -8,9 +8,10 @@
 import { h } from '../preact.js';
 import { signInApi } from '../api/sign-in-calls.js';
 import { Quietly, Remote, codeField, field, form } from '../page/forms.js';
+import { isLimited } from './limited.js';
 import { roleOf } from '../state/model.js';
 
-/** @param {Props['model']} model @returns {{enabled?: boolean, name?: string, passwords?: string}} */
+/** @param {Props['model']} model @returns {{enabled?: boolean, name?: string, passwords?: string, limitedPasswords?: boolean}} */
 export const providerOf = (model) => model.data[signInApi.provider().path] ?? {};
 
 /** @param {Props['model']} model */
@@ -48,7 +49,9 @@ export function ProviderLink({ model, actions }) {
 /** Returns whether the reader signs in with a password. The account's dialog has read that. @param {Props['model']} model */
 export const usesPassword = (model) =>
   model.data[signInApi.link().path]?.hasPassword !== false &&
-  (providerOf(model).passwords !== 'owners' || ['owner', 'bot'].includes(roleOf(model) ?? ''));
+  (providerOf(model).passwords !== 'owners' ||
+    (providerOf(model).limitedPasswords && isLimited(model)) ||
+    ['owner', 'bot'].includes(roleOf(model) ?? ''));
 
 /**
  * Asks for the password before a grave change, or for the account's name from people who have none.

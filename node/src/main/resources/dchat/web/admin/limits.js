@@ -10,6 +10,7 @@ import { shownName } from '../accounts/directory.js';
 import { adminApi } from '../api/admin-calls.js';
 import { api } from '../api/calls.js';
 import { roomsLike } from '../rooms/directory-dialog.js';
+import { count } from '../rooms/questions.js';
 import { roomKey } from '../state/conversation.js';
 import { changeForm } from './changes.js';
 import { link, loaded, note, opener, row, searchField, tag } from './parts.js';
@@ -68,6 +69,17 @@ export class RoomChoice extends Component {
 /** @param {object} given the fields of a form */
 export const chosenRooms = (given) => Object.keys(given).flatMap((key) => (key.startsWith('#') ? key.slice(1) : []));
 
+/** @param {{rooms: string[], privateRooms?: string[], hiddenRooms?: number}} limit */
+export const readableWords = ({ rooms, privateRooms = [], hiddenRooms }) =>
+  new Intl.ListFormat('en').format([
+    ...rooms.map(roomKey),
+    ...privateRooms.map((room) => `${roomKey(room)} (private)`),
+    ...(hiddenRooms ? [`${count(hiddenRooms, 'private room')} that you aren’t in`] : []),
+    // Nodes of 0.7.0 list only public rooms.
+    ...(hiddenRooms === undefined ? ['their private rooms'] : []),
+    'their direct messages',
+  ]);
+
 /** @param {Props} props @param {import('./people.js').Account} account */
 export function limitRow(props, { name, limited }) {
   const choose = opener(props, limited ? 'Choose rooms …' : 'Limit …', { kind: 'limit', name });
@@ -78,12 +90,18 @@ export function limitRow(props, { name, limited }) {
     done: 'Remove the limit',
   };
   const lift = opener(props, 'Remove the limit …', { kind: 'confirm', question, call: adminApi.liftLimit(name) });
-  return row('limit', 'Limited', ['Sees only the rooms that it was added to.', openPolicyWarning(props)], choose, lift);
+  return row(
+    'limit',
+    'Limited',
+    [loaded(props, adminApi.limitOf(name), (limit) => `Can read ${readableWords(limit)}.`), openPolicyWarning(props)],
+    choose,
+    lift,
+  );
 }
 
 export const LIMIT_DIALOGS = {
   limit: (/** @type {Props & {name: string}} */ { name, ...props }) =>
-    loaded(props, adminApi.limitOf(name), ({ limited, rooms }) =>
+    loaded(props, adminApi.limitOf(name), ({ limited, rooms, ...others }) =>
       changeForm(
         props,
         {
@@ -98,7 +116,9 @@ export const LIMIT_DIALOGS = {
         openPolicyWarning(props),
         h(RoomChoice, { key: rooms.join(), model: props.model, onlyPublic: true, chosen: rooms }),
         note(
-          'The account keeps its private rooms and direct messages.',
+          limited
+            ? `They can also read ${readableWords({ ...others, rooms: [] })}.`
+            : 'The account keeps its private rooms and direct messages.',
           !limited && ' Its bots and webhooks stop, and private rooms that it owns pass to another member.',
         ),
       ),

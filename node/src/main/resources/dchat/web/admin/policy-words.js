@@ -24,6 +24,11 @@ export const POLICY_WORDS = {
       hint: 'Owners always can, so that they can get in while the single sign-on provider is down.',
       choices: { everybody: 'everybody', owners: 'only owners' },
     },
+    'limited.passwords': {
+      label: 'External people can use a password',
+      hint: 'Choose “always” for customers who have no account with your single sign-on provider.',
+      choices: { 'as-members': 'if members can', allow: 'always' },
+    },
     'two-factor': {
       label: 'Who needs two-factor authentication',
       hint: 'They set it up the next time they sign in with a password. Sessions, bots and single sign-on aren’t affected.',
@@ -67,6 +72,11 @@ export const POLICY_WORDS = {
     'rooms.create': {
       label: 'Who can create rooms',
       choices: { guests: 'everybody who can write', members: 'people with an account', moderators: 'moderators' },
+    },
+    'limited.add': {
+      label: 'Who can add and remove external people',
+      hint: 'They can read the earlier messages of a room that they are added to.',
+      choices: { moderators: 'moderators and the room’s owner', members: 'all full members' },
     },
     'new-rooms': {
       label: 'A new public room appears',

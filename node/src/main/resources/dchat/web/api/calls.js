@@ -69,6 +69,7 @@ export const api = {
   roomPreview: (room) => get(path`/v1/rooms/${room}/preview`),
   setTopic: (room, topic) => put(path`/v1/rooms/${room}/topic`, { topic }),
   members: (room) => get(path`/v1/rooms/${room}/members`),
+  acceptInvitation: (code) => post(path`/v1/invitations/${code}/acceptance`, {}),
   addMember: (room, name) => put(path`/v1/rooms/${room}/members/${name}`),
   removeMember: (room, name) => remove(path`/v1/rooms/${room}/members/${name}`),
   setJoined: (room, on) => (on ? put : remove)(path`/v1/rooms/${room}/members/me`),

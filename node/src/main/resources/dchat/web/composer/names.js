@@ -2,8 +2,10 @@
 /** The names that are suggested after "@". */
 
 import { accountsLike, guestsWrite, isCalled, isDeactivated } from '../accounts/directory.js';
+import { isOutside } from '../accounts/limited.js';
 import { api } from '../api/calls.js';
 import { conversationOf } from '../state/conversation.js';
+import { chatOf } from '../state/model.js';
 import { MAIN, linesIn } from '../state/panes.js';
 import { EVERYBODY } from './audience.js';
 
@@ -32,12 +34,13 @@ export const isMentionable = (model, word, chat) =>
  * @param {import('../state/model.js').Model} model @param {string | null} begun @param {string[]} [registered] names that a node has found
  * @returns {string[]}
  */
-export function namesFor(model, begun, registered = [], chat = model.panes[MAIN].chat) {
+export function namesFor(model, begun, registered = [], chat = model.panes[MAIN].chat, withOutsiders = false) {
   if (begun === null) return [];
   // A full stop may end the sentence, or go on with the name.
   const name = begun.replace(/[.-]+$/, '');
   const isComplete = (/** @type {string} */ one) => one.toLowerCase() === name.toLowerCase();
-  const all = [...peopleIn(model, chat), ...accountsLike(model, name), ...registered];
+  const all = [...peopleIn(model, chat), ...accountsLike(model, name), ...registered]
+    .filter((one) => withOutsiders || isComplete(one) || !isOutside(model, one, chatOf(model, chat)));
   const inRoom = model.me?.token && conversationOf(chat).kind === 'room';
   const several = [...(inRoom ? EVERYBODY.filter((one, index) => index < 2 || isComplete(one)) : []), ...groupsOf(model).map((group) => group.name)];
   if (name !== begun && [...all, ...several].some(isComplete)) return [];

@@ -43,7 +43,7 @@ export function offerFor(model, text, chat, registered = []) {
   const word = begun.slice(1);
   switch (begun[0]) {
     case '@':
-      return people(model, word, chat, registered);
+      return people(model, word, chat, { registered, withOutsiders: /^\/(?!me\s|topic\s)\w/.test(text) });
     case '#':
       return rooms(model, word.toLowerCase(), text.startsWith('/'));
     case '/':
@@ -53,13 +53,13 @@ export function offerFor(model, text, chat, registered = []) {
   }
 }
 
-/** @param {Model} model @param {string} begun @param {Key} chat @param {string[]} registered @returns {Offer} */
-function people(model, begun, chat, registered) {
+/** @param {Model} model @param {string} begun @param {Key} chat @param {{registered: string[], withOutsiders: boolean}} whom @returns {Offer} */
+function people(model, begun, chat, { registered, withOutsiders }) {
   const [first, ...rest] = begun.split(' ');
   // After a complete name, the words may be the message: "@will do" needn't be for Will Dodd.
   const goesOn = rest.length > 0 && isMentionable(model, first, chat);
   if (goesOn && !rest.join('')) return { values: [] };
-  const values = namesFor(model, begun, registered, chat).filter((name) => !goesOn || name !== first);
+  const values = namesFor(model, begun, registered, chat, withOutsiders).filter((name) => !goesOn || name !== first);
   return { values, sure: !goesOn };
 }
 

@@ -158,7 +158,7 @@ export const COMMANDS = [
   { names: ['help', '?'], does: 'show keys and commands', run: (_, model, actions) => actions.dialog({ kind: 'help' }) },
 ];
 
-const NOT_FOR_LIMITED = ['rooms', 'create', 'rename', 'archive', 'unarchive', 'invite', 'ban', 'unban', 'kick'];
+const NOT_FOR_LIMITED = ['rooms', 'create', 'rename', 'archive', 'unarchive', 'invite', 'uninvite', 'ban', 'unban', 'kick'];
 
 /** @param {Model} model */
 export const commandsFor = (model) => COMMANDS.filter(({ names }) => !(NOT_FOR_LIMITED.includes(names[0]) && isLimited(model)));

@@ -4,6 +4,7 @@
 import { h } from '../preact.js';
 import { ACCOUNT_DIALOGS } from '../accounts/account-dialogs.js';
 import { CODE_DIALOGS } from '../accounts/code-dialogs.js';
+import { EXTERNAL_DIALOGS } from '../accounts/external-dialogs.js';
 import { PROVIDER_DIALOGS } from '../accounts/provider-dialogs.js';
 import { TWO_FACTOR_DIALOGS } from '../accounts/two-factor-dialogs.js';
 import { form } from './forms.js';
@@ -25,6 +26,7 @@ import { DIRECT_DIALOGS } from '../direct/direct-dialogs.js';
 const KINDS = {
   ...ACCOUNT_DIALOGS,
   ...CODE_DIALOGS,
+  ...EXTERNAL_DIALOGS,
   ...PROVIDER_DIALOGS,
   ...TWO_FACTOR_DIALOGS,
   ...PERSON_DIALOG,

@@ -13,7 +13,7 @@ import { Remote } from '../page/forms.js';
 import { GENERAL, roomKey } from '../state/conversation.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { count, roomOwnerQuestion } from './questions.js';
-import { isLimited, needsAdding } from '../accounts/limited.js';
+import { addedWords, isLimited, managesExternals, needsAdding } from '../accounts/limited.js';
 
 /** Keeps the room's dialog short. */
 const IN_SUMMARY = 6;
@@ -40,7 +40,7 @@ function list(names, { room, model, actions, all }) {
   const buttons = (name) =>
     name === model.me?.name
       ? needsAdding(model, chat) && opens('Leave …', { kind: 'leave-room', room })
-      : governs && [
+      : (governs || (isLimited(model, name) && managesExternals(model))) && [
           (chat.private || isLimited(model, name)) &&
             h('button', { onClick: () => actions.change(api.removeMember(room, name), api.members(room)) }, 'Remove'),
           chat.private &&
@@ -58,7 +58,15 @@ function list(names, { room, model, actions, all }) {
     h(
       'ul',
       { class: 'rows' },
-      shown.map((name) => h('li', { key: name }, nameWithAccount(model, name), buttons(name))),
+      shown.map((name) =>
+        h(
+          'li',
+          { key: name },
+          nameWithAccount(model, name),
+          isLimited(model, name) && h('small', { class: 'faint' }, addedWords(model, name, chat)),
+          buttons(name),
+        ),
+      ),
     ),
     h(
       'p',

@@ -6,6 +6,8 @@
  * @import { Chat, Model } from '../state/model.js'
  */
 
+import { isName } from '../accounts/directory.js';
+import { api } from '../api/calls.js';
 import { LEVELS, pauseEnd } from '../notifications/levels.js';
 import { questionAbout } from '../reminders/times.js';
 import { GENERAL, conversationOf, roomKey } from '../state/conversation.js';
@@ -64,6 +66,18 @@ export const ROOM_COMMANDS = [
         ? `Nobody can leave ${GENERAL}. You can /mute it.`
         : leave(chat, actions, model),
     ),
+  },
+  {
+    names: ['uninvite'],
+    what: 'NAME',
+    does: 'remove someone from this room',
+    run: withAccount((typed, model, actions, chat) => {
+      const name = typed.replace(/^@/, '');
+      if (chat.kind !== 'room' || !isName(name)) return 'In a room, write /uninvite NAME.';
+      if (['me', model.me?.name.toLowerCase()].includes(name.toLowerCase())) return 'Write /leave instead.';
+      const question = { title: `Remove @${name} from ${chat.key}?`, words: 'Their messages stay.', done: 'Remove' };
+      return actions.dialog({ kind: 'confirm', question, call: api.removeMember(chat.name, name) });
+    }),
   },
   {
     names: ['rooms'],

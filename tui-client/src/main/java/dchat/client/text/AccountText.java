@@ -10,6 +10,7 @@ import dchat.client.api.accounts.AccountCalls.Invitations;
 import dchat.client.api.accounts.AccountCalls.ResetCode;
 import dchat.client.api.accounts.LimitCalls;
 import dchat.client.unicode.Grapheme;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -106,6 +107,19 @@ public final class AccountText {
         done.warning().map("warning: "::concat).stream().toList());
   }
 
+  public static List<String> access(String name, LimitCalls.Access access) {
+    if (!access.limited()) {
+      return List.of(name + " isn't limited, and can read all public rooms");
+    }
+    List<String> lines = new ArrayList<>();
+    access.rooms().forEach(room -> lines.add("#" + room));
+    access.privateRooms().forEach(room -> lines.add("#" + room + " (private)"));
+    lines.add(
+        "private rooms that you aren't in: "
+            + access.hiddenRooms().map(String::valueOf).orElse("unknown; the node is too old"));
+    return lines;
+  }
+
   public static String reactivated(String name) {
     return name + " can sign in again";
   }
@@ -138,7 +152,13 @@ public final class AccountText {
   public static List<String> invitations(Invitations valid) {
     return Formats.list(
         valid.invitations(),
-        one -> one.code() + "  " + terms(one) + ", by " + one.by(),
+        one ->
+            one.code()
+                + "  "
+                + terms(one)
+                + ", by "
+                + one.by()
+                + one.warning().map(". "::concat).orElse(""),
         "there are no valid invitations");
   }
 

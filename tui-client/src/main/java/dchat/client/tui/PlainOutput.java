@@ -262,7 +262,8 @@ final class PlainOutput {
 
   /** Names the external people when their conversation is opened, and when they change. */
   void printExternals(Model model) {
-    String names = String.join(", ", model.externals());
+    String names =
+        model.chat().displayNames().describeExternals(model.chat().currentRoom(), model.me());
     String now = "-- [" + model.chat().current().label() + "] external: " + names;
     if (!names.isEmpty() && !now.equals(externals)) {
       out.println(now);

@@ -158,6 +158,11 @@ public final class AccountCalls {
     return Call.of("DELETE", "/v1/invitations/" + encoded(code));
   }
 
+  /** Adds the sender, a limited account, to the rooms of an invitation. */
+  public static Call<Reply> acceptInvitation(String code) {
+    return Call.of("POST", "/v1/invitations/" + encoded(code) + "/acceptance");
+  }
+
   public static Call<Reply> revokeAllInvitations() {
     return Call.of("DELETE", "/v1/invitations");
   }

@@ -15,6 +15,18 @@ public final class LimitCalls {
   /** Has a warning if the policy lets anybody read the public rooms. */
   public record Limited(Optional<String> warning) {}
 
+  /**
+   * The rooms that a limited account can read.
+   *
+   * @param hiddenRooms counts the private rooms that the reader isn't in; empty before version
+   *     0.8.0
+   */
+  public record Access(
+      boolean limited,
+      List<String> rooms,
+      List<String> privateRooms,
+      Optional<Integer> hiddenRooms) {}
+
   private LimitCalls() {}
 
   /** Reads an account's limit. */

@@ -37,7 +37,11 @@ public final class ProfileCalls {
       Optional<Status> status,
       boolean deactivated,
       boolean limited,
-      List<Long> conversationIds) {}
+      List<Long> conversationIds,
+      List<Added> added) {}
+
+  /** Says who added a limited account to a room. */
+  public record Added(long conversationId, String by) {}
 
   /** The answer of {@link #people}. */
   public record People(List<Person> people) {}

@@ -9,4 +9,5 @@ public record Profiles(
     Map<String, DisplayName> displayNames,
     Map<String, ProfileCalls.Status> statuses,
     Set<String> deactivated,
-    Map<String, List<Long>> limited) {}
+    Map<String, List<Long>> limited,
+    Map<String, Map<Long, String>> addedBy) {}

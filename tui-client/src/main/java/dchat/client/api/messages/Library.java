@@ -161,13 +161,26 @@ public final class Library {
                                 Json.displayNames(reply.body()),
                                 statuses(all),
                                 deactivated(all),
-                                limited(all))));
+                                limited(all),
+                                addedBy(all))));
   }
 
   private static Map<String, List<Long>> limited(ProfileCalls.People all) {
     return all.people().stream()
         .filter(ProfileCalls.Person::limited)
         .collect(Collectors.toMap(ProfileCalls.Person::name, ProfileCalls.Person::conversationIds));
+  }
+
+  private static Map<String, Map<Long, String>> addedBy(ProfileCalls.People all) {
+    Map<String, Map<Long, String>> addedBy = new HashMap<>();
+    for (ProfileCalls.Person person : all.people()) {
+      for (ProfileCalls.Added added : person.added()) {
+        addedBy
+            .computeIfAbsent(person.name(), name -> new HashMap<>())
+            .put(added.conversationId(), added.by());
+      }
+    }
+    return addedBy;
   }
 
   private static Set<String> deactivated(ProfileCalls.People all) {

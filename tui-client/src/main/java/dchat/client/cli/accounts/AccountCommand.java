@@ -53,6 +53,7 @@ import picocli.CommandLine.Spec;
       AccountCommand.Role.class,
       Limits.Limit.class,
       Limits.Unlimit.class,
+      Limits.Rooms.class,
       AccountCommand.Reset.class,
       AccountCommand.RemoveTwoFactor.class,
       Deactivation.Deactivate.class,
@@ -74,7 +75,7 @@ public final class AccountCommand implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "add a command: list, create, name, role, limit, unlimit, reset, remove-two-factor,"
+        "add a command: list, create, name, role, limit, unlimit, rooms, reset, remove-two-factor,"
             + " deactivate, reactivate, holdings,"
             + " sign-out, renew, recover, bans, unban, export, delete or erase");
   }

@@ -71,12 +71,22 @@ public final class InviteCommand implements Callable<Integer> {
 
     @Option(names = "--revoke", paramLabel = "CODE", description = "Revoke this invitation.")
     private Optional<String> revoked = Optional.empty();
+
+    @Option(
+        names = "--accept",
+        paramLabel = "CODE",
+        description = "Join this invitation's rooms with your limited account.")
+    private Optional<String> accepted = Optional.empty();
   }
 
   @Override
   public Integer call() {
     if (instead.list) {
       return api.run(AccountCalls.invitations(), AccountText::invitations);
+    }
+    if (instead.accepted.isPresent()) {
+      String code = Codes.clean(instead.accepted.get());
+      return api.run(AccountCalls.acceptInvitation(code), "you are in the invitation's rooms now");
     }
     if (instead.revokesAll) {
       return api.run(AccountCalls.revokeAllInvitations(), "all invitations are revoked");

@@ -46,6 +46,25 @@ final class Limits {
     }
   }
 
+  /** {@code dchat account rooms}. */
+  @Command(
+      name = "rooms",
+      description = "List the rooms that a limited account can read. For owners.",
+      footer = {"", "Example:", "  dchat account rooms gus"})
+  static final class Rooms implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the account.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      return api.run(
+          LimitCalls.get(name).returning(LimitCalls.Access.class),
+          access -> AccountText.access(name, access));
+    }
+  }
+
   /** {@code dchat account unlimit}. */
   @Command(
       name = "unlimit",

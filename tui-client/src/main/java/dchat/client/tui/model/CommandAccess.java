@@ -9,7 +9,7 @@ public final class CommandAccess {
           """
           /create /rename /archive /unarchive /delete-room /restore /private /default /slow /posting
           /invite /ban /kick /unban /reports /reset /deactivate /reactivate /holdings /mod
-          /health /audit
+          /health /audit /uninvite
           """
               .split("\\s"));
 

@@ -89,7 +89,10 @@ public record Completion(String head, List<String> candidates, int at) {
       case "ROLE" -> fitting(ROLES.stream(), "", word, "");
       case "ROOM" -> fitting(chat.roomNames().stream(), word.startsWith("#") ? "#" : "", word, "");
       case "GROUP" -> fitting(chat.presence().mentionable().groupNames(), "", word, " ");
-      case "", "TEXT" -> Stream.concat(inText(start, word, chat), collectives(word, chat));
+      case "", "TEXT" ->
+          Stream.concat(
+              inText(start, word, chat).filter(found -> !isOutsider(found, chat)),
+              collectives(word, chat));
       default -> inText(start, word, chat);
     };
   }
@@ -110,6 +113,13 @@ public record Completion(String head, List<String> candidates, int at) {
       return people(chat, "@", word, " ");
     }
     return people(chat, "", word, start == 0 ? ": " : " ");
+  }
+
+  /** Keeps one customer's name from being completed in another customer's room. */
+  private static boolean isOutsider(String completed, Chat chat) {
+    String name = completed.replaceAll("[@: ]", "");
+    return chat.displayNames().limited().containsKey(name)
+        && !chat.displayNames().externals(chat.currentRoom(), Optional.empty()).contains(name);
   }
 
   /** These come after all people, so that nobody notifies a whole room by one Tab too few. */

@@ -16,15 +16,28 @@ import java.util.stream.Collectors;
  * only the names of accounts, so an old message shows the present name.
  *
  * @param limited the limited accounts, with the permanent ids of their rooms
+ * @param addedBy who added each limited account, by the permanent id of the room
  */
 public record DisplayNames(
-    Map<String, DisplayName> byAccount, Set<String> deactivated, Map<String, List<Long>> limited) {
+    Map<String, DisplayName> byAccount,
+    Set<String> deactivated,
+    Map<String, List<Long>> limited,
+    Map<String, Map<Long, String>> addedBy) {
   public static final DisplayNames NONE = new DisplayNames(Map.of());
 
   public DisplayNames {
     byAccount = Map.copyOf(byAccount);
     deactivated = Set.copyOf(deactivated);
     limited = Map.copyOf(limited);
+    addedBy = Map.copyOf(addedBy);
+  }
+
+  /** Creates names without a record of who added whom. */
+  public DisplayNames(
+      Map<String, DisplayName> byAccount,
+      Set<String> deactivated,
+      Map<String, List<Long>> limited) {
+    this(byAccount, deactivated, limited, Map.of());
   }
 
   /** Creates the names of a chat whose accounts are all active. */
@@ -43,6 +56,19 @@ public record DisplayNames(
                     : limited.get(name).contains(where.permanentId().orElse(-1)))
         .sorted()
         .toList();
+  }
+
+  /** Lists the {@link #externals}, and then who added them, which a narrow screen may cut off. */
+  public String describeExternals(Conversation where, Optional<String> me) {
+    List<String> names = externals(where, me);
+    var text = new StringBuilder(String.join(", ", names));
+    for (String name : names) {
+      String by = addedBy.getOrDefault(name, Map.of()).get(where.permanentId().orElse(-1));
+      if (by != null && !where.id().isDirect()) {
+        text.append("; ").append(by).append(" added ").append(name);
+      }
+    }
+    return text.toString();
   }
 
   /** Returns whether this is a direct conversation whose other people are all deactivated. */

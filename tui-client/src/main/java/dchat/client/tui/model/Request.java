@@ -81,7 +81,8 @@ public sealed interface Request<T> {
           .map(
               all ->
                   new Answer(
-                      new DisplayNames(all.displayNames(), all.deactivated(), all.limited()),
+                      new DisplayNames(
+                          all.displayNames(), all.deactivated(), all.limited(), all.addedBy()),
                       new Mentionable(all.statuses(), groups(client))));
     }
 

@@ -249,12 +249,7 @@ final class Moderation {
     if (names.isEmpty() || !names.stream().allMatch(Names::isValid) || !isRoom(model)) {
       return error(model, "/invite creates an invitation; /invite NAMES adds people to a room");
     }
-    Step step = Step.of(model);
-    for (String name : names) {
-      String done = name + " is in #" + room(model) + " now";
-      step = step.then(m -> Actions.ask(m, ApiAction.of(RoomCalls.addMember(room(m), name), done)));
-    }
-    return step;
+    return RoomMembers.add(model, names);
   }
 
   /** {@code /leave}. */

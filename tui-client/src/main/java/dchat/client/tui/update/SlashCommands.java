@@ -216,6 +216,7 @@ final class SlashCommands {
         "/invite [N or NAMES]",
         "invite N people; add people to this room",
         member(Moderation::invite));
+    people("/uninvite NAME", "remove someone from this room", member(RoomMembers::remove));
     people(
         "/private", "make this room private", inRoom(member((m, a) -> Moderation.makePrivate(m))));
     people(

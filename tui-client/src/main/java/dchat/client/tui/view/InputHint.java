@@ -41,9 +41,13 @@ public final class InputHint {
                 partners(model.chat().current()).stream())
             .flatMap(some -> some);
     Stream<String> externals =
-        Stream.of(model.externals())
+        Stream.of(
+                model
+                    .chat()
+                    .displayNames()
+                    .describeExternals(model.chat().currentRoom(), model.me()))
             .filter(all -> !all.isEmpty())
-            .map(all -> "external: " + String.join(", ", all));
+            .map(all -> "external: " + all);
     return Stream.concat(externals, names.flatMap(name -> about(model, name).stream()))
         .distinct()
         .collect(Collectors.joining("; "));

@@ -6,6 +6,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.RoomCalls;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Identity;
@@ -124,5 +125,36 @@ class LimitedAccountsTest {
     ann.c.stream(new StreamEvent.Snapshot(ann.c.model.chat().lastIndex(), List.of(OPS), List.of()));
     ann.c.send(new Msg.Focused(false, true));
     assertThat(ann.connect().badge("general")).isOne();
+  }
+
+  @Test
+  void an_external_person_is_added_only_after_a_question() {
+    TestClient c = limiting("gus", startedWith(OPS));
+    c.commands.clear();
+    assertThat(c.enter("/invite bob,gus").lastNote()).contains("nobody was added");
+    assertThat(c.enter("/invite GUS").lastNote()).contains("gus (external)", "earlier messages");
+    assertThat(c.requests()).noneMatch(Request.Action.class::isInstance);
+    assertThat(c.enter("y").enter("/uninvite gus").requests())
+        .contains(
+            new Request.Action<>(RoomCalls.addMember("ops", "gus")),
+            new Request.Action<>(RoomCalls.removeMember("ops", "gus")));
+  }
+
+  @Test
+  void another_rooms_customer_is_completed_only_in_commands() {
+    TestClient c = limiting("bob", startedWith(new Room(Room.GENERAL, TestClient.START), OPS));
+    c.enter("/dm bob").enter("/join general").type("half @bo").press(Key.Name.TAB);
+    assertThat(c.model.pane().draft().editor().text()).isEqualTo("half @bo");
+    c.press(Key.Name.ENTER).type("/invite bo").press(Key.Name.TAB);
+    assertThat(c.model.pane().draft().editor().text()).isEqualTo("/invite bob ");
+  }
+
+  @Test
+  void the_hint_says_who_added_an_external_person() {
+    var names =
+        new DisplayNames(
+            Map.of(), Set.of(), Map.of("gus", List.of(7L)), Map.of("gus", Map.of(7L, "bob")));
+    assertThat(startedWith(OPS).stream(new StreamEvent.PeopleChanged()).people(names).screen())
+        .contains("external: gus; bob added gus");
   }
 }
