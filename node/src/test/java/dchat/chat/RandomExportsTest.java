@@ -46,7 +46,15 @@ class RandomExportsTest {
   @Test
   void mattermost_accepts_the_export_and_everybody_reads_the_same_as_before() throws Exception {
     Set<String> differences = new TreeSet<>();
-    for (int seed = 0; seed < SEEDS; seed++) {
+    List<String> wanted =
+        List.of(
+            "private-periods",
+            "messages-in-deleted-rooms",
+            "former-authors",
+            "moved-times",
+            "limited-accounts");
+    // Each new command changes the random logs, so a rare case may need more seeds.
+    for (int seed = 0; seed < (differences.containsAll(wanted) ? SEEDS : 5 * SEEDS); seed++) {
       try (var chat = new ChatFixture(folder.resolve("node" + seed))) {
         fill(chat, seed);
         Path backup = Exported.backUp(chat, folder.resolve(seed + ".backup"));
@@ -56,13 +64,7 @@ class RandomExportsTest {
         export.json("manifest.json").get("changed").fieldNames().forEachRemaining(differences::add);
       }
     }
-    assertThat(differences)
-        .contains(
-            "private-periods",
-            "messages-in-deleted-rooms",
-            "former-authors",
-            "moved-times",
-            "limited-accounts");
+    assertThat(differences).containsAll(wanted);
   }
 
   private static void fill(ChatFixture chat, int seed) throws Exception {
