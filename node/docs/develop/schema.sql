@@ -363,6 +363,8 @@ CREATE TABLE chat_limited_addition (
   conversation INTEGER NOT NULL,
   -- 0 for an administrator.
   added_by     INTEGER NOT NULL,
+  -- The log index at which the account lost the room, or 0.
+  removed      INTEGER NOT NULL,
   PRIMARY KEY (account, conversation)
 ) STRICT, WITHOUT ROWID;
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PEOPLE, POLICY } from './accounts/directory.js';
+import { EXTERNAL_DIALOGS } from './accounts/external-dialogs.js';
 import { nameTag, nameWithAccount } from './accounts/faces.js';
 import { externalWords, externalsAmong } from './accounts/limited.js';
 import { RoomChoice, openPolicyWarning, readableWords } from './admin/limits.js';
@@ -95,6 +96,13 @@ test('an external person is recognized however the name is typed', () => {
 test('the note says who added an external person', () => {
   const model = withPeople(limitedTo(OPS), { ...GUS, added: [{ conversationId: 7, by: 'bob' }] });
   assert.equal(externalWords(model, model.chats['#ops']), 'External member here: Gus (added by bob)');
+});
+
+test('only a limited account is offered the rooms of an invitation', () => {
+  const words = (...people) =>
+    wordsIn(EXTERNAL_DIALOGS['accept-invitation']({ model: withPeople(limitedTo(OPS), ...people) }));
+  assert.match(words({ ...GUS, name: MEMBER.name }), /Join its rooms/);
+  assert.doesNotMatch(words(GUS), /Join its rooms/);
 });
 
 test('an owner sees all that a customer reads', () => {

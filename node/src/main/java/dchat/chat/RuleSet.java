@@ -148,11 +148,6 @@ public class RuleSet {
     return true;
   }
 
-  /** Returns whether an invitation still opens a room that has become private. */
-  public boolean keepsInvitationsToHiddenRooms() {
-    return true;
-  }
-
   /** Returns whether only people who may register learn that a name is taken. */
   public boolean checksInvitationBeforeName() {
     return true;

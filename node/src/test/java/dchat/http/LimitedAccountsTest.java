@@ -187,7 +187,7 @@ class LimitedAccountsTest extends HttpTest {
   }
 
   @Test
-  void a_room_that_became_private_opens_for_its_members_invitation_but_not_after_a_ban() {
+  void neither_an_invitation_nor_the_end_of_a_ban_opens_a_room_that_became_private() {
     JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
     chat.post("eve", "project", "hi");
     done("olga", "PUT /v1/restrictions/b {'kind':'ban','account':'eve','room':'project'}");
@@ -196,7 +196,10 @@ class LimitedAccountsTest extends HttpTest {
     done("olga", "DELETE /v1/restrictions/b");
 
     assertThat(rooms(done("eve", "GET /v1/rooms"))).isEmpty();
-    assertThat(rooms(register(invitation).get("/v1/rooms").json())).containsExactly("project");
+    assertThat(done("olga", "GET /v1/invitations").toString())
+        .contains("lost a room")
+        .doesNotContain("project");
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).isEmpty();
   }
 
   @Test
@@ -436,6 +439,52 @@ class LimitedAccountsTest extends HttpTest {
   }
 
   @Test
+  void only_a_later_invitation_undoes_a_removal() {
+    String invitation = "{'limited':true,'rooms':['project'],'uses':5}";
+    for (String removal :
+        List.of("DELETE " + PROJECT + "/members/eve", "PUT " + LIMIT + " {'rooms':[]}")) {
+      String earlier = acceptanceOf(invitation);
+      done("olga", removal);
+      assertProblem(ask("eve", earlier), 403, "invitation-invalid");
+      done("eve", acceptanceOf(invitation));
+      assertThat(rooms(done("eve", "GET /v1/rooms"))).containsExactly("project");
+    }
+  }
+
+  @Test
+  void both_sides_learn_why_an_invitation_fails() {
+    chat.createRoom("olga", "next");
+    String accept = acceptanceOf("{'limited':true,'rooms':['next']}");
+    done("olga", "PATCH /v1/rooms/next {'archived':true}");
+    assertThat(ask("eve", accept).body()).contains("room-archived");
+    assertThat(done("olga", "GET /v1/invitations").toString()).contains("archived");
+    done("olga", "PATCH /v1/policy {'registration':'closed'}");
+    assertProblem(ask("eve", accept), 403, "registration-closed");
+    assertThat(done("olga", "GET /v1/invitations").toString()).contains("registration is closed");
+  }
+
+  @Test
+  void ending_a_ban_is_not_an_addition() {
+    chat.createPrivateRoom("ann", "deal");
+    done("ann", "PUT /v1/rooms/deal/members/olga");
+    done("ann", "PUT /v1/rooms/deal/members/eve");
+    done("ann", "DELETE " + PROJECT + "/members/eve");
+    done("olga", "PUT /v1/restrictions/b {'kind':'ban','account':'eve','room':'deal'}");
+    done("olga", "DELETE /v1/restrictions/b");
+    assertThat(rooms(done("eve", "GET /v1/rooms"))).containsExactly("deal");
+    assertThat(done("ann", "GET /v1/people").findValuesAsText("by")).isEmpty();
+  }
+
+  @Test
+  void lifting_a_limit_forgets_who_added_the_account() {
+    chat.post("eve", "project", "hi");
+    done("olga", "DELETE " + LIMIT);
+    chat.makePrivate("ann", "project");
+    done("olga", "PUT " + LIMIT + " {}");
+    assertThat(done("ann", "GET /v1/people").findValuesAsText("by")).isEmpty();
+  }
+
+  @Test
   void an_invitation_lifts_neither_a_limit_nor_a_ban() {
     assertProblem(ask("eve", acceptanceOf("{}")), 403, "invitation-invalid");
     String accept = acceptanceOf("{'limited':true,'rooms':['project']}");
@@ -482,14 +531,14 @@ class LimitedAccountsTest extends HttpTest {
   }
 
   @Test
-  void a_former_member_keeps_only_name_and_label() {
+  void a_former_member_keeps_only_the_label() {
     done("olga", "PUT /v1/accounts/bob/limited {'rooms':['project']}");
     done("bob", "PUT /v1/accounts/me/display-name {'displayName':'Bob Ray'}");
     done("bob", "PUT /v1/accounts/me/status {'text':'at Globex'}");
     chat.post("bob", "project", "bye");
     done("bob", "DELETE " + PROJECT + "/members/me");
     JsonNode people = done("eve", "GET /v1/people");
-    assertThat(people.toString()).contains("Bob Ray").doesNotContain("Globex");
+    assertThat(people.toString()).doesNotContain("Bob Ray", "Globex");
     assertThat(people.findValues("limited")).hasSize(2);
     assertProblem(ask("eve", "GET /v1/dms/bob/messages"), 404, "unknown-account");
   }

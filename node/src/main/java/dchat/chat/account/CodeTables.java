@@ -39,17 +39,27 @@ public record CodeTables(Statements sql) {
         && sql.exists("SELECT 1 FROM chat_invitation_room WHERE code = ?", code.get());
   }
 
-  /** Returns the rooms of an invitation, with or without those that became private after it. */
-  List<Long> invitedRooms(String code, boolean withHidden) throws SQLException {
+  /** Leaves out the rooms that have become private since the invitation was made. */
+  List<Long> invitedRooms(String code) throws SQLException {
     return sql.list(
         """
         SELECT c.id FROM chat_invitation_room r JOIN chat_conversation c ON c.id = r.conversation
-        WHERE r.code = ? AND (? = 1 OR c.kind = 'public' OR c.private_from < r.log_index)
-        ORDER BY c.id
+        WHERE r.code = ? AND (c.kind = 'public' OR c.private_from < r.log_index) ORDER BY c.id
         """,
         row -> row.getLong(1),
+        code);
+  }
+
+  /** Returns whether an account has lost one of an invitation's rooms since it was made. */
+  boolean wasRemovedSince(String code, long account) throws SQLException {
+    return sql.exists(
+        """
+        SELECT 1 FROM chat_invitation_room r
+        JOIN chat_limited_addition a ON a.conversation = r.conversation
+        WHERE r.code = ? AND a.account = ? AND a.removed > r.log_index
+        """,
         code,
-        withHidden ? 1 : 0);
+        account);
   }
 
   boolean revokeInvitation(String code) throws SQLException {

@@ -44,6 +44,11 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
       return new Rejected(Reason.BANNED);
     }
     batch.tables().moderation().limitChanged(account.id(), now.index());
+    for (long id : before) {
+      if (!rooms.contains(id)) {
+        members.recordRemoval(id, account.id(), now);
+      }
+    }
     store(account.id(), command.limited(), rooms, now);
     for (long id : rooms) {
       if (!before.contains(id)) {
@@ -91,7 +96,10 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
     Account account = actor.account().orElseThrow();
     Optional<String> inviter = new PreparedAccess(batch).inviter(command.code(), now.atMillis());
     List<Room> invited = invitedRooms(command.code(), idOf(inviter));
-    if (inviter.isEmpty() || invited.isEmpty() || batch.policy().isRegistrationClosed()) {
+    if (batch.policy().isRegistrationClosed()) {
+      return new Rejected(Reason.REGISTRATION_CLOSED);
+    }
+    if (inviter.isEmpty() || invited.isEmpty()) {
       return new Rejected(Reason.INVITATION_INVALID);
     }
     List<Room> rooms =
@@ -101,6 +109,12 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
     }
     if (rooms.stream().anyMatch(room -> members.isBannedFrom(room, account, now))) {
       return new Rejected(Reason.BANNED);
+    }
+    if (batch.tables().codes().wasRemovedSince(command.code(), account.id())) {
+      return new Rejected(Reason.INVITATION_INVALID);
+    }
+    if (rooms.stream().anyMatch(Room::isArchived)) {
+      return new Rejected(Reason.ROOM_ARCHIVED);
     }
     batch.tables().moderation().limitChanged(account.id(), now.index());
     addTo(rooms, account.id(), idOf(inviter), now);
@@ -116,8 +130,7 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
 
   /** An inviter can't give access to a room that they have lost since. */
   private List<Room> invitedRooms(String code, OptionalLong inviter) throws SQLException {
-    boolean withHidden = batch.ruleSet().keepsInvitationsToHiddenRooms();
-    return batch.tables().codes().invitedRooms(code, withHidden).stream()
+    return batch.tables().codes().invitedRooms(code).stream()
         .flatMap(id -> batch.roomMadeAt(id).stream())
         .filter(room -> room.isVisibleTo(inviter))
         .toList();

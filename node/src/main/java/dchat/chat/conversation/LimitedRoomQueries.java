@@ -12,7 +12,7 @@ public final class LimitedRoomQueries {
   private static final String ADDITIONS =
       """
       SELECT a.account, c.id, a.added_by FROM chat_limited_addition a
-      JOIN chat_conversation c ON c.id = a.conversation WHERE %s ORDER BY c.id
+      JOIN chat_conversation c ON c.id = a.conversation WHERE a.removed = 0 AND %s ORDER BY c.id
       """
           .formatted(Visibility.KNOWN);
 

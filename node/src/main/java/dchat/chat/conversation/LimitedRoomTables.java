@@ -43,13 +43,15 @@ public record LimitedRoomTables(Statements sql) {
         "INSERT INTO chat_limited_room (account, conversation) VALUES (?, ?)", account, room);
   }
 
-  void addedBy(long account, long room, long by) throws SQLException {
+  void recordChange(long account, long room, long by, long removed) throws SQLException {
     forgetAddition(account, room);
     sql.update(
-        "INSERT INTO chat_limited_addition (account, conversation, added_by) VALUES (?, ?, ?)",
+        "INSERT INTO chat_limited_addition (account, conversation, added_by, removed)"
+            + " VALUES (?, ?, ?, ?)",
         account,
         room,
-        by);
+        by,
+        removed);
   }
 
   void forgetAddition(long account, long room) throws SQLException {

@@ -89,6 +89,7 @@ public class RoomMemberRules {
       return new Rejected(Reason.BANNED);
     }
     admit(actor, room.get(), account.get(), now);
+    recordAddition(actor.person().id(), room.get(), command.account());
     batch.audit(
         actor, AuditLog.Act.on(account.get(), "room-add", room.get().name()).in(room.get()), now);
     return new Accepted(now.index(), false);
@@ -189,13 +190,22 @@ public class RoomMemberRules {
    */
   public void recordAddition(OptionalLong by, Room room, long account) throws SQLException {
     if (batch.moderation().isLimited(account) && batch.ruleSet().recordsWhoAddsLimited()) {
-      new LimitedRoomTables(tables.sql()).addedBy(account, room.createdIndex(), by.orElse(0));
+      new LimitedRoomTables(tables.sql())
+          .recordChange(account, room.createdIndex(), by.orElse(0), 0);
+    }
+  }
+
+  /** Keeps a limited account from returning with an earlier invitation. */
+  public void recordRemoval(long room, long account, Moment now) throws SQLException {
+    if (batch.moderation().isLimited(account) && batch.ruleSet().recordsWhoAddsLimited()) {
+      new LimitedRoomTables(tables.sql()).recordChange(account, room, 0, now.index());
+    } else {
+      new LimitedRoomTables(tables.sql()).forgetAddition(account, room);
     }
   }
 
   private void admit(Actor actor, Room room, Account account, Moment now) throws SQLException {
     memberships.admit(room.createdIndex(), account.id());
-    recordAddition(actor.person().id(), room, account.id());
     batch.change(room.withMember(account.id()));
     tell(ChatEvent.Type.ROOM_ADD, actor, room, account.id(), now);
     batch.memberChanged(room, account.id(), now);
@@ -254,7 +264,7 @@ public class RoomMemberRules {
 
   /** Removes a member from a private room, or a limited account from any room. */
   public void remove(Actor actor, Room room, long account, Moment now) throws SQLException {
-    new LimitedRoomTables(tables.sql()).forgetAddition(account, room.createdIndex());
+    recordRemoval(room.createdIndex(), account, now);
     if (isMember(room, account)) {
       removeMember(room, account, now);
     }

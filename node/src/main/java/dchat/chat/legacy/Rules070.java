@@ -15,11 +15,6 @@ public class Rules070 extends RuleSet {
   }
 
   @Override
-  public boolean keepsInvitationsToHiddenRooms() {
-    return false;
-  }
-
-  @Override
   public boolean checksInvitationBeforeName() {
     return false;
   }

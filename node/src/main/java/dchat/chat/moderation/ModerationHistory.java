@@ -40,7 +40,8 @@ public final class ModerationHistory {
   /**
    * An invitation that can still be used.
    *
-   * @param rooms the ids of those that its limited accounts get; none if it creates ordinary ones
+   * @param rooms the ids of those that its limited accounts get; none if it creates ordinary ones.
+   *     A room that has become private since is -1.
    */
   public record Invitation(
       String code,
@@ -66,8 +67,10 @@ public final class ModerationHistory {
                     .createQuery(
                         """
                         SELECT code, made_by, made_at, uses_left, expires_at,
-                          (SELECT string_agg(CAST(conversation AS TEXT), ',')
-                            FROM chat_invitation_room r WHERE r.code = i.code)
+                          (SELECT string_agg(CAST(coalesce(c.id, -1) AS TEXT), ',')
+                            FROM chat_invitation_room r LEFT JOIN chat_conversation c ON c.id = r.conversation
+                              AND (c.kind = 'public' OR c.private_from < r.log_index)
+                            WHERE r.code = i.code)
                         FROM chat_invitation i
                         WHERE uses_left > 0 AND expires_at > :now AND (made_at, code) < (:made, :code)
                           AND (:all OR code NOT IN (%s) OR made_by = coalesce(

@@ -5,5 +5,7 @@ CREATE TABLE chat_limited_addition (
   conversation BIGINT NOT NULL,
   -- 0 for an administrator.
   added_by     BIGINT NOT NULL,
+  -- The log index at which the account lost the room, or 0.
+  removed      BIGINT NOT NULL,
   PRIMARY KEY (account, conversation)
 );

@@ -95,7 +95,7 @@ export const ACCOUNT_DIALOGS = {
       field('Password, at least 8 characters', { ...NEW_PASSWORD, name: 'password' }),
       field(invitation || !guestsWrite(model) ? 'Invitation code' : 'Invitation, if you have one', { name: 'invitation', value: invitation, required: false, autocomplete: 'off' })),
     !invitation && guestsWrite(model) && h('p', { class: 'faint' }, 'With an account, nobody else can write under your name, and you can send direct messages.'),
-    h('p', null, 'Have an account? ', h('button', { onClick: () => actions.dialog({ kind: 'sign-in', problem: '', next: invitation ? { kind: 'accept-invitation', invitation } : next }) }, 'Sign in')),
+    h('p', null, 'Have an account? ', h('button', { onClick: () => actions.dialog({ kind: 'sign-in', problem: '', next: invitation && !next ? { kind: 'accept-invitation', invitation } : next }) }, 'Sign in')),
   ],
 
   account: ({ actions, model, ...state }) => [

@@ -6,7 +6,8 @@ import { api } from '../api/calls.js';
 import { form } from '../page/forms.js';
 import { roomKey } from '../state/conversation.js';
 import { chatOf } from '../state/model.js';
-import { externalWords } from './limited.js';
+import { PEOPLE } from './directory.js';
+import { externalWords, isLimited } from './limited.js';
 
 /** Includes the account, because two customers may have similar names. @param {import('./directory.js').Person} person */
 const fullName = ({ name, displayName }) => (displayName ? `${displayName} (@${name})` : `@${name}`);
@@ -37,11 +38,11 @@ export const EXTERNAL_DIALOGS = {
       if (ok) actions.set({ notice: 'The rooms of this invitation are in your list now.' });
     };
     const register = () => actions.dialog({ kind: 'register', invitation });
+    const who = h('p', null, `You are signed in as @${model.me?.name}.`);
     return [
-      form(
-        { title: 'Accept this invitation?', done: 'Join its rooms', submit, ...state },
-        h('p', null, `You are signed in as @${model.me?.name}.`),
-      ),
+      model.data[PEOPLE] && !isLimited(model)
+        ? [h('h2', null, 'You already have an account'), who]
+        : form({ title: 'Accept this invitation?', done: 'Join its rooms', submit, ...state }, who),
       h('p', null, 'Not you? ', h('button', { onClick: register }, 'Create an account')),
     ];
   },

@@ -96,8 +96,11 @@ final class LeakProbes {
       Answer reply = ask(request);
       for (String person : EVERYBODY) {
         boolean isShown = reply.body().contains('"' + person + '"');
-        boolean isAuthor = request.endsWith("/people") && readsMessageOf(person);
-        if (isShown && !isAuthor && !model.mayKnow(reader, person)) {
+        // A former member's messages keep their "external" label. Nothing else may be shown.
+        String label =
+            "{\"name\":\"%s\",\"limited\":true,\"conversationIds\":[]}".formatted(person);
+        String rest = readsMessageOf(person) ? reply.body().replace(label, "") : reply.body();
+        if (rest.contains('"' + person + '"') && !model.mayKnow(reader, person)) {
           add(request + " shows a stranger", person, reply);
         } else if (!isShown && request.endsWith("/people") && model.mustKnow(reader, person)) {
           add(request + " lacks a colleague", person, reply);

@@ -81,7 +81,6 @@ public final class InvitationEndpoints extends Endpoint {
     ObjectNode body = Json.object();
     ArrayNode list = body.putArray("invitations");
     for (Invitation invitation : page.items()) {
-
       ObjectNode json =
           list.addObject()
               .put("code", invitation.code())
@@ -109,7 +108,11 @@ public final class InvitationEndpoints extends Endpoint {
     if (rooms.size() < invitation.rooms().size()) {
       json.put(
           "warning",
-          "This link has lost a room, which was deleted or is now closed to the inviter.");
+          "This link has lost a room, which was deleted, made private or closed to the inviter.");
+    } else if (services.policy().isRegistrationClosed()) {
+      json.put("warning", "This link doesn't work while registration is closed.");
+    } else if (rooms.stream().anyMatch(Room::isArchived)) {
+      json.put("warning", "Existing accounts can't use this link while a room is archived.");
     } else {
       LimitEndpoints.passwordWarning(services.policy()).ifPresent(it -> json.put("warning", it));
     }

@@ -127,12 +127,11 @@ public final class PortraitEndpoints extends Endpoint {
       }
     }
     for (Account author : formerMembers(reader, known)) {
-      ObjectNode person = people.addObject().put("name", author.name());
-      author.displayName().ifPresent(name -> person.put("displayName", name));
-      person.put("mistakable", mistakable.contains(author.id()));
-      if (services.moderation().isLimited(author.id())) {
-        person.put("limited", true).putArray("conversationIds");
-      }
+      people
+          .addObject()
+          .put("name", author.name())
+          .put("limited", true)
+          .putArray("conversationIds");
     }
     return body;
   }
@@ -151,7 +150,7 @@ public final class PortraitEndpoints extends Endpoint {
                 .put("by", name));
   }
 
-  /** Returns the people whom a limited reader knows only from the messages they left behind. */
+  /** Returns the limited accounts that a limited reader knows only from their messages. */
   private List<Account> formerMembers(OptionalLong reader, VisiblePeople known) {
     if (!services.moderation().isLimited(reader.orElse(0))) {
       return List.of();
@@ -159,7 +158,7 @@ public final class PortraitEndpoints extends Endpoint {
     return services.chat().get().rooms().values().stream()
         .filter(room -> room.isVisibleTo(reader))
         .flatMap(room -> limitedRooms.recentAuthors(room, reader.getAsLong()).stream())
-        .filter(author -> !known.includes(author))
+        .filter(author -> !known.includes(author) && services.moderation().isLimited(author))
         .distinct()
         .sorted()
         .flatMap(author -> services.accounts().withId(author).stream())

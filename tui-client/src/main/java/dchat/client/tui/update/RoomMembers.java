@@ -1,6 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.Names;
+import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Model;
@@ -15,8 +16,15 @@ final class RoomMembers {
   /** Asks first if the person is external, because they will see the room's history. */
   static Step add(Model model, List<String> names) {
     String room = model.chat().current().name();
+    // The cached list of people may be missing or outdated.
+    return Actions.send(model, ProfileCalls.people(), (m, all) -> add(m, room, names, all));
+  }
+
+  private static Step add(Model model, String room, List<String> names, ProfileCalls.People all) {
     Optional<String> external =
-        model.chat().displayNames().limited().keySet().stream()
+        all.people().stream()
+            .filter(ProfileCalls.Person::limited)
+            .map(ProfileCalls.Person::name)
             .filter(name -> names.stream().anyMatch(name::equalsIgnoreCase))
             .sorted()
             .findFirst();

@@ -131,13 +131,22 @@ class LimitedAccountsTest {
   void an_external_person_is_added_only_after_a_question() {
     TestClient c = limiting("gus", startedWith(OPS));
     c.commands.clear();
-    assertThat(c.enter("/invite bob,gus").lastNote()).contains("nobody was added");
-    assertThat(c.enter("/invite GUS").lastNote()).contains("gus (external)", "earlier messages");
-    assertThat(c.requests()).noneMatch(Request.Action.class::isInstance);
+    assertThat(c.enter("/invite bob,gus").externals("gus").lastNote()).contains("nobody was added");
+    assertThat(c.enter("/invite GUS").externals("gus").lastNote())
+        .contains("gus (external)", "earlier messages");
+    assertThat(c.actions()).allMatch(call -> call.method().equals("GET"));
     assertThat(c.enter("y").enter("/uninvite gus").requests())
         .contains(
             new Request.Action<>(RoomCalls.addMember("ops", "gus")),
             new Request.Action<>(RoomCalls.removeMember("ops", "gus")));
+  }
+
+  @Test
+  void the_question_does_not_depend_on_the_cached_list_of_people() {
+    TestClient c = startedWith(OPS).enter("/invite gus");
+    c.replyWith(c.query(c.requests().getLast()), new Outcome.Unavailable<>("no node"));
+    assertThat(c.enter("/invite gus").externals("gus").lastNote()).contains("earlier messages");
+    assertThat(c.actions()).doesNotContain(RoomCalls.addMember("ops", "gus"));
   }
 
   @Test

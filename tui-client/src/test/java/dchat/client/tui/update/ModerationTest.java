@@ -45,7 +45,7 @@ class ModerationTest {
             + " {\"kind\":\"ban\",\"address\":\"10.9.0.0/16\"}",
         "/kick bob | PUT | /v1/restrictions/ID | {\"kind\":\"kick\",\"account\":\"bob\"}",
         "/invite | POST | /v1/invitations | {\"uses\":1,\"expires\":\"7d\"}",
-        "/invite bob | PUT | /v1/rooms/general/members/bob | {}",
+        "/invite bob | GET | /v1/people |",
         "/slow 10 | PATCH | /v1/rooms/general | {\"slowMode\":10}",
         "/slow off | PATCH | /v1/rooms/general | {\"slowMode\":0}",
         "/pins moderators | PUT | /v1/rooms/general/pinning | {\"restricted\":true}",

@@ -89,7 +89,7 @@ class PeopleTest {
 
   @Test
   void a_public_room_lists_who_has_joined_it_and_takes_colleagues() {
-    c.enter("/join ops").enter("/invite bob, @zoe");
+    c.enter("/join ops").enter("/invite bob, @zoe").externals();
     assertThat(c.actions()).map(Call::path).contains("/v1/rooms/ops/members/bob");
     answer("/v1/rooms/ops/members/zoe", "{'index':9}");
     assertThat(c.lastNote()).isEqualTo("zoe is in #ops now");

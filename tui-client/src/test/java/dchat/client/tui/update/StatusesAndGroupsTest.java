@@ -113,6 +113,7 @@ class StatusesAndGroupsTest {
   @Test
   void invite_takes_a_name_as_tab_completes_it() {
     c.enter("/room ops");
-    assertThat(call("/invite @chris ")).isEqualTo(RoomCalls.addMember("ops", "Chris"));
+    assertThat(c.enter("/invite @chris ").externals().actions().getLast())
+        .isEqualTo(RoomCalls.addMember("ops", "Chris"));
   }
 }

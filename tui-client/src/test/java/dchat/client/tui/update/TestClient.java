@@ -7,6 +7,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.Session;
+import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.accounts.TwoFactor;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
@@ -361,6 +362,19 @@ public final class TestClient {
 
   public TestClient people(DisplayNames names) {
     return people(names, new Mentionable(Map.of(), Optional.empty()));
+  }
+
+  /** Answers the lookup before an addition: only these people are limited. */
+  TestClient externals(String... names) {
+    var people =
+        Stream.of(names)
+            .map(
+                name ->
+                    new ProfileCalls.Person(
+                        name, Optional.empty(), false, true, List.of(), List.of()));
+    return reply(
+        query(new Request.Action<>(ProfileCalls.people())),
+        new ProfileCalls.People(people.toList()));
   }
 
   /** Answers the last lookup of a room. */
