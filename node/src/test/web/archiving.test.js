@@ -41,7 +41,7 @@ test('a search result or a link leads into an archived room, also by a former na
   assert.deepEqual(asks[0], { do: 'find-room', chat: '#older' });
   const [model, next] = update(first, found('#older', { name: 'old', formerNames: ['older'] }));
   assert.deepEqual(
-    [model.panes.main.chat, model.chats['#old'].archived, next],
+    [model.pane.chat, model.chats['#old'].archived, next],
     ['#old', true, [{ do: 'open', chat: '#old' }]],
   );
 });

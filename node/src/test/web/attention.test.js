@@ -52,7 +52,7 @@ function backFromLeave(how) {
   const lines = Array.from({ length: 71 }, (_, at) => inOps(91 + at, at === 39 ? { cause: 'mention' } : {}));
   return after(signedIn(AWAY), open('#ops', how), { type: 'page', chat: '#ops', place: 'latest', lines, more: true });
 }
-const arrivedAt = (model, from, to) => update(model, shown(from, to, { moved: true, started: model.panes.main.start }));
+const arrivedAt = (model, from, to) => update(model, shown(from, to, { moved: true, started: model.pane.start }));
 
 test('a mention has its badge although the snapshot has no message of its room', () => {
   const model = signedIn(AWAY);
@@ -112,8 +112,8 @@ test('no marker passes a mention from before the reader joined', () => {
 
 test('Back returns to the place where the reader was, and a click goes to the end', () => {
   const left = after(signedIn({}), open('#ops'), shown(40, 50, { atEnd: false }), open('#general'));
-  assert.deepEqual(after(left, open('#ops', { back: true })).panes.main.start, { index: 40, exact: true });
-  assert.equal(after(left, open('#ops')).panes.main.atEnd, true);
+  assert.deepEqual(after(left, open('#ops', { back: true })).pane.start, { index: 40, exact: true });
+  assert.equal(after(left, open('#ops')).pane.atEnd, true);
 });
 
 test('a mention in a thread numbers its room, and is counted again when the access ends', () => {
@@ -130,7 +130,7 @@ test('nothing is read in a hidden page, or behind the list or a panel of a phone
 test('a jump reads the mention that it shows, and leaves the messages above unread', () => {
   const [model, commands] = arrivedAt(backFromLeave({ line: inOps(130) }), 125, 135);
   assert.deepEqual(commands, [{ do: 'read-items', chat: '#ops', messages: [130] }]);
-  assert.ok(hasSkipped(model, model.chats['#ops'], model.panes.main));
+  assert.ok(hasSkipped(model, model.chats['#ops'], model.pane));
   assert.deepEqual(update(model, shown(126, 136))[1], []);
   assert.deepEqual(arrivedAt(after(model, { type: 'latest' }), 150, 161)[1], []);
 });
@@ -202,7 +202,7 @@ test('a message that was marked as unread, here or elsewhere, stays unread on th
   for (const [model] of [here, receive(read, ['read', { index: 1001, room: 'ops', marker: 154, back: true }])]) {
     const [later, commands] = update(model, shown(150, 161));
     assert.deepEqual([later.chats['#ops'].unread, commands], [7, []]);
-    assert.deepEqual(after(later, open('#general'), open('#ops')).panes.main.start, { index: 155 });
+    assert.deepEqual(after(later, open('#general'), open('#ops')).pane.start, { index: 155 });
   }
 });
 
@@ -325,8 +325,8 @@ test('a link to a message waits until the reader has signed in', () => {
   assert.equal(asked.dialog.kind, 'sign-in');
   const [member, commands] = receive(after(asked, { type: 'become', me: MEMBER }), snapshot({ unread: counts({}) }));
   assert.deepEqual(commands.at(-1), { do: 'find-message', index: 130 });
-  const { panes, linked } = after(member, { type: 'message-found', index: 130, message: inOps(130) });
-  assert.deepEqual([panes.main.chat, panes.main.jump, linked], ['#ops', { id: 'm130' }, 0]);
+  const { pane, linked } = after(member, { type: 'message-found', index: 130, message: inOps(130) });
+  assert.deepEqual([pane.chat, pane.jump, linked], ['#ops', { id: 'm130' }, 0]);
   assert.match(after(member, { type: 'message-found', index: 130 }).notice, /deleted, or you can’t read/);
 });
 
@@ -431,7 +431,7 @@ test('a new room is not marked as read until the counts say whether the reader i
 test('a room whose messages come before the event that adds the reader is not marked as read yet', () => {
   const [model] = receive({ ...signedIn(), visible: true }, ['chat', line(1002, { room: 'plans' })]);
   const opened = after(model, open('#plans'));
-  assert.deepEqual(update(opened, shown(1002, 1002, { started: opened.panes.main.start }))[1], []);
+  assert.deepEqual(update(opened, shown(1002, 1002, { started: opened.pane.start }))[1], []);
 });
 
 test('an open room that another device leaves is read again, because the stream has skipped its edits', () => {

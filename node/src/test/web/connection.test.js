@@ -28,7 +28,7 @@ function failOver(t, state, { link = { phase: 'live' }, silence = 0, standby = '
   );
   const nodes = new Nodes(first, [second, third]);
   if (standby) Object.assign(nodes.standby, { node: standby, answeredAt: 1 });
-  const model = () => ({ cursor: 1, chats: {}, panes: {}, link });
+  const model = () => ({ cursor: 1, chats: {}, pane: { chat: '@bob' }, link });
   return new Promise((resolve) => {
     const connection = new Connection({ nodes, model, dispatch }, (complete) => {
       if (nodes.current !== first) resolve({ pauses, node: nodes.current, ...(complete && { complete }) });

@@ -119,7 +119,7 @@ test('a closed conversation returns when it mentions the reader', () => {
   const rooms = (model) => conversations(model).rooms.map((chat) => chat.key);
   const [there] = update(opened(), { type: 'open', chat: '#ops' });
   const [closed] = update(there, { type: 'close', chat: '#ops' });
-  assert.equal(closed.panes.main.chat, '#general');
+  assert.equal(closed.pane.chat, '#general');
   assert.deepEqual(rooms(closed), ['#general']);
   const [talk] = receive(closed, ['chat', line(3, { room: 'ops' })]);
   assert.deepEqual(rooms(talk), ['#general']);

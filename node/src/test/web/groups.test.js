@@ -48,7 +48,7 @@ test('typing, reactions, edits and read markers reach the group', () => {
 
 test('order, capitals and the own name make no second conversation', () => {
   const [model] = receive(after(opened({ me: MEMBER }), { type: 'open', chat: '@carl,ANN,BOB' }), dm(3, GROUP));
-  assert.deepEqual([Object.keys(model.chats).length, texts(model, model.panes.main.chat)], [3, ['text 3']]);
+  assert.deepEqual([Object.keys(model.chats).length, texts(model, model.pane.chat)], [3, ['text 3']]);
 });
 
 test('/dm takes names with commas, and what follows a space is the text', () => {

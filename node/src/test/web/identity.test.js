@@ -34,7 +34,7 @@ test('a direct message keeps the id under which it was begun when the name passe
 test('a jump survives when its page has to be requested again', () => {
   const jumping = after(started(), { type: 'open', chat: '#ops', line: line(4) }, { type: 'loading', chat: '#ops' });
   const [renamed] = receive(jumping, ['room_change', { index: 10, room: 'sre', renamedFrom: 'ops' }]);
-  assert.deepEqual([renamed.panes.main.start.index, renamed.panes.main.jump.id], [4, 'm4']);
+  assert.deepEqual([renamed.pane.start.index, renamed.pane.jump.id], [4, 'm4']);
 });
 
 test('a restored room gets the marker that nodes have refused meanwhile, but another room does not', () => {

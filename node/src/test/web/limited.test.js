@@ -10,7 +10,6 @@ import { run } from './composer/slash.js';
 import { copyOf } from './offline/copy.js';
 import { MEMBER, after, kept, line, opened, receive, snapshot, typed, wordsIn } from './sample.js';
 import { chatOf, firstModel } from './state/model.js';
-import { MAIN } from './state/panes.js';
 import { update } from './state/update.js';
 
 const OPS = { name: 'ops', topic: '', conversationId: 7 };
@@ -21,15 +20,15 @@ const limitedTo = (...rooms) =>
   withPeople(receive(firstModel({ ...kept, me: MEMBER }), only(...rooms))[0], { name: 'ann', limited: true });
 
 test('without #general, the page opens another room, or else the notes', () => {
-  assert.equal(limitedTo(OPS).panes[MAIN].chat, '#ops');
+  assert.equal(limitedTo(OPS).pane.chat, '#ops');
   const model = limitedTo();
-  assert.deepEqual([model.panes[MAIN].chat, Object.keys(model.chats)], ['@ann', ['@ann']]);
+  assert.deepEqual([model.pane.chat, Object.keys(model.chats)], ['@ann', ['@ann']]);
   assert.match(externalWords(model, model.chats['@ann']), /aren’t in any room/);
 });
 
 test('closing a conversation never leads to a missing #general', () => {
   const direct = after(limitedTo(OPS), { type: 'open', chat: '@bob' });
-  for (const type of ['close', 'leave']) assert.equal(after(direct, { type, chat: '@bob' }).panes[MAIN].chat, '#ops');
+  for (const type of ['close', 'leave']) assert.equal(after(direct, { type, chat: '@bob' }).pane.chat, '#ops');
 });
 
 test('a new limit keeps the draft, and empties the search and the offline copy', () => {

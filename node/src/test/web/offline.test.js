@@ -179,7 +179,7 @@ test('a slow conversation falls back to the copy, which follows deletions, and a
 test('the current messages open at the first unread one, unless the reader has scrolled in the copy', async () => {
   const { device } = await visited();
   const placed = shown(2, 2, { copied: true, moved: true, atEnd: true });
-  const startAfter = async (...reports) => (await returned(device, [], ...reports)).model.panes.main.start;
+  const startAfter = async (...reports) => (await returned(device, [], ...reports)).model.pane.start;
   assert.deepEqual(await startAfter(placed), { index: 2 });
   assert.deepEqual(await startAfter(placed, shown(1, 1, { copied: true, atEnd: false })), { index: 1, exact: true });
 });
@@ -189,14 +189,14 @@ test('the view stays in place when the copy extends a short conversation', async
   await page.receive(snapshot({ cursor: 9, lines: [line(7), line(8), line(9)] }));
   for (const atEnd of [false, true]) {
     await page.tell(shown(7, 8, { atEnd }));
-    const { chats, panes } = presented({ ...page.model, fallback: { lines: [line(1)] } });
-    assert.deepEqual([chats['#general'].copied, panes.main.atEnd], [true, atEnd]);
+    const { chats, pane } = presented({ ...page.model, fallback: { lines: [line(1)] } });
+    assert.deepEqual([chats['#general'].copied, pane.atEnd], [true, atEnd]);
   }
 });
 
 test('the copy marks nothing as read, and what is written there has its conversation’s id', async () => {
   const page = await openedOffline((await visited()).device);
-  const started = page.model.panes.main.start;
+  const started = page.model.pane.start;
   await page.tell(
     shown(1, 2, { started, atEnd: true, copied: true }),
     { type: 'catch-up' },

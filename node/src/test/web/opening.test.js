@@ -16,7 +16,7 @@ test('a room where the reader was in the past is read again, with what waits to 
   const [back, commands] = update(missed, open('#general'));
   assert.ok(isRead(back.chats['#general']));
   assert.deepEqual([commands, back.chats['#general'].live, back.outbox.length], [[{ do: 'open', chat: '#general' }], true, 1]);
-  const read = after(back, page('latest', line(900)), shown(900, 900, { started: back.panes.main.start }));
+  const read = after(back, page('latest', line(900)), shown(900, 900, { started: back.pane.start }));
   assert.deepEqual([texts(read), read.chats['#general'].unread], [['line 900'], 0]);
 });
 
@@ -30,7 +30,7 @@ test('a room that reaches up to now, or leads to a known line, keeps its lines',
   const away = after(opened(), open('#ops'));
   assert.deepEqual(texts(after(away, open('#general'))), ['line 1', 'line 2']);
   const past = after(opened(), page('around', line(1)), open('#ops'), open('#general', { line: line(1) }));
-  assert.deepEqual([texts(past), past.panes.main.atEnd], [['line 1'], false]);
+  assert.deepEqual([texts(past), past.pane.atEnd], [['line 1'], false]);
 });
 
 test('new messages below an old part are read once the reader has asked for the latest', () => {

@@ -49,7 +49,7 @@ function tabOf(served, model = opened()) {
 }
 
 test('after an upgrade, the page reloads once and keeps its position', async () => {
-  const tab = tabOf(() => 'b', withPane(opened(), 'main', { atEnd: false, top: 2 }));
+  const tab = tabOf(() => 'b', withPane(opened(), { atEnd: false, top: 2 }));
   assert.equal(await tab.reloadsAfter(60), 1);
   assert.deepEqual([formerPosition().start, formerPosition()], [{ index: 2, exact: true }, {}]);
 });

@@ -25,7 +25,7 @@ for (const [how, event] of [
   test(`the pane, the draft, unsent messages and muting follow a new name from ${how}`, () => {
     const [model] = receive(busy(), event);
     assert.deepEqual(Object.keys(model.chats), ['#general', '#sre']);
-    assert.deepEqual(model.panes.main, { ...busy().panes.main, chat: '#sre' });
+    assert.deepEqual(model.pane, { ...busy().pane, chat: '#sre' });
     assert.deepEqual(
       [model.drafts, model.muted, model.outbox[0].chat],
       [{ '#sre': { text: 'half a' } }, { '#sre': true }, '#sre'],
@@ -52,12 +52,12 @@ test('links and late answers with a former name lead to the room until another o
     { type: 'rooms', rooms: [{ name: 'ops' }] },
   );
   assert.deepEqual(
-    [Object.keys(late.chats), late.panes.main.chat, texts(late, '#infra')],
+    [Object.keys(late.chats), late.pane.chat, texts(late, '#infra')],
     [['#general', '#infra'], '#infra', ['line 3']],
   );
   const [taken] = receive(model, ['room_add', { id: 'x', room: 'ops', user: 'bob' }], ['room_delete', { room: 'ops' }]);
   for (const one of [taken, after(model, { type: 'room-created', name: 'ops' })])
-    assert.equal(after(one, open('#ops')).panes.main.chat, '#ops');
+    assert.equal(after(one, open('#ops')).pane.chat, '#ops');
 });
 
 test('two rooms that swap their names keep their drafts', () => {

@@ -8,7 +8,7 @@ function browser() {
   const tabs = [];
   const locks = { request(_, granted) { queue.push(granted); if (queue.length === 1) granted(); } };
   const open = (cursor, token) => {
-    const tab = { model: { cursor, panes: {}, chats: {}, me: token && { name: 'ann', token } }, got: [], closed: false };
+    const tab = { model: { cursor, pane: { chat: '@bob' }, chats: {}, me: token && { name: 'ann', token } }, got: [], closed: false };
     const channel = { postMessage: (data) => tabs.filter((other) => other !== tab && !other.closed).forEach((other) => other.channel.onmessage({ data })) };
     tab.channel = channel;
     tab.tabs = new Tabs(() => tab.model, (events) => {
@@ -52,7 +52,7 @@ test('a tab that has missed something, or belongs to someone else, reads its own
 test('a tab that shows a room which the shared stream leaves out reads its own stream', () => {
   const open = browser();
   const [one, two] = [open(5, 'token'), open(5, 'token')];
-  Object.assign(two.model, { panes: { main: { chat: '#ops' } }, chats: { '#ops': { kind: 'room', name: 'ops', joined: false } } });
+  Object.assign(two.model, { pane: { chat: '#ops' }, chats: { '#ops': { kind: 'room', name: 'ops', joined: false } } });
   one.reads(6);
   two.model.cursor = 6;
   one.reads(7);

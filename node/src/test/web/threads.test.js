@@ -263,7 +263,7 @@ test('a link to a reply opens its thread there, with the room at the root', () =
   const linked = after(member(), { type: 'open', chat: '#ops' }, { type: 'link', index: 7 });
   const [model, commands] = update(linked, { type: 'message-found', index: 7, message: reply(7) });
   assert.deepEqual(
-    [hashOf(model), model.panes.main.jump.id, openThread(model).jump],
+    [hashOf(model), model.pane.jump.id, openThread(model).jump],
     ['#/general/thread/m1', 'm1', { id: 'm7', index: 7 }],
   );
   assert.deepEqual(commands.at(-1), { do: 'replies' });
@@ -274,7 +274,7 @@ test('a URL names any root, in any conversation and beside any panel', () => {
     ['#thread', 'a/thread/b #?', null],
     ['@bob,carl', '12-x', 'threads'],
   ]) {
-    const route = routeOf(hashOf({ panel, panes: { main: { chat, thread: { id: thread } } } }));
+    const route = routeOf(hashOf({ panel, pane: { chat, thread: { id: thread } } }));
     assert.deepEqual([route.chat, route.thread, route.panel ?? null], [chat, thread, panel]);
   }
   assert.equal(routeOf('#/ops/thread/cut%2').thread, 'cut%2');

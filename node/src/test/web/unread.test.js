@@ -68,7 +68,7 @@ test('a message that arrives before the reader is neither read nor bold until it
 
 test('a mention from an edit outlasts a marker, and is read when it is shown', () => {
   const model = started({ unread: 1, unreadIndexes: [7], ...EDITED });
-  const read = after(model, shown(5, 7, { started: model.panes.main.start }));
+  const read = after(model, shown(5, 7, { started: model.pane.start }));
   assert.deepEqual([general(read).unread, calls(read)], [0, 1]);
   assert.deepEqual(update(read, shown(2, 7))[1], [{ do: 'read-items', chat: '#general', messages: [2] }]);
 });
@@ -89,7 +89,7 @@ test('a room is loaded again if it was left and joined between two counts', () =
 
 test('a mention that an older node has counted is read when the reader scrolls to it', () => {
   const model = started({ marker: 7, mentions: 1, firstMention: 2 });
-  const below = after(model, shown(5, 7, { started: model.panes.main.start }));
+  const below = after(model, shown(5, 7, { started: model.pane.start }));
   assert.deepEqual(update(below, shown(2, 7))[1], [{ do: 'read-items', chat: '#general', messages: [2] }]);
 });
 
@@ -97,7 +97,7 @@ const REMOVED = ['room_delete', { index: 10, room: 'general' }];
 
 test('what a deleted room has shown does not count for the room that takes its name', () => {
   const renamed = ['room_change', { index: 11, room: 'general', renamedFrom: 'ops' }];
-  assert.equal(receive(after(started(), shown(2, 7)), REMOVED, renamed)[0].panes.main.screen, null);
+  assert.equal(receive(after(started(), shown(2, 7)), REMOVED, renamed)[0].pane.screen, null);
 });
 
 test('a room that the reader has lost gets no marker, which could arrive after being added again', () => {
@@ -171,7 +171,7 @@ test('the first unread direct message is read even if what lies between it and t
 
 test('the line above new messages stays when an older node has not yet received the marker', () => {
   const model = started({ unread: 1 });
-  const read = after(model, shown(2, 7, { started: model.panes.main.start }));
+  const read = after(model, shown(2, 7, { started: model.pane.start }));
   const late = counts({ unread: 1 }, { pending: [{ chat: '#general', index: 7 }] });
   assert.equal(general(after(read, late)).newAfter, 2);
 });
@@ -197,7 +197,7 @@ test('an open thread is read on from where another device has stopped, unless th
   const [open] = tell(after(started(), { type: 'thread', thread: 'm1' }), page);
   function markers(more) {
     const threads = [{ root: 1, id: 'm1', room: 'general', unread: 1, unreadIndexes: [7], ...more }];
-    const report = shown(7, 7, { started: open.panes.main.thread.start });
+    const report = shown(7, 7, { started: open.pane.thread.start });
     return tell(after(open, counts({}, { threads })), report)[1].map(({ index }) => index);
   }
   assert.deepEqual(markers(), [7]);
@@ -244,8 +244,8 @@ test('a room that this page has joined is loaded again only if another device ha
 
 test('a shown mention is reported again after a snapshot, because the reader may have lost the room meanwhile', () => {
   const first = started(EDITED);
-  const reported = after(first, shown(2, 7, { started: first.panes.main.start }));
+  const reported = after(first, shown(2, 7, { started: first.pane.start }));
   const [regained] = receive(reported, snapshot({ cursor: 9, lines, unread: counts(EDITED) }));
-  const [, commands] = update(regained, shown(2, 7, { started: regained.panes.main.start }));
+  const [, commands] = update(regained, shown(2, 7, { started: regained.pane.start }));
   assert.deepEqual(commands, [{ do: 'read-items', chat: '#general', messages: [2] }]);
 });

@@ -12,7 +12,7 @@ const ended = { type: 'become', me: { name: 'ann', ended: 'Signed out on another
 test('a sentence stays in a room that disappears, and is sent nowhere', () => {
   const typing = after(opened(), { type: 'open', chat: '#ops' }, typed('the password is', '#ops'));
   const [model] = receive(typing, deleteOps);
-  assert.deepEqual([model.panes.main.chat, draftOf(model).text], ['#ops', 'the password is']);
+  assert.deepEqual([model.pane.chat, draftOf(model).text], ['#ops', 'the password is']);
   assert.match(obstacle(model, '#ops'), /deleted/);
   const tried = after(model, typed('the password is 1234', '#ops'), sent('the password is 1234', { chat: '#ops' }));
   assert.deepEqual([tried.outbox, draftOf(tried).text], [[], 'the password is 1234']);
@@ -32,7 +32,7 @@ test('a room that disappears while nobody writes there leaves the list', () => {
 test('a room that was deleted while the page was offline keeps its text', () => {
   const typing = after(opened(), { type: 'open', chat: '#ops' }, typed('half a', '#ops'));
   const [model] = receive(typing, snapshot({ rooms: [{ name: 'general', topic: '' }] }));
-  assert.deepEqual([model.panes.main.chat, draftOf(model).text], ['#ops', 'half a']);
+  assert.deepEqual([model.pane.chat, draftOf(model).text], ['#ops', 'half a']);
   assert.ok(obstacle(model, '#ops'));
 });
 
@@ -42,22 +42,22 @@ test('a refused message for a deleted room is still there', () => {
 });
 
 test('the first visit opens #general if the last room is gone', () => {
-  assert.equal(after(opened({ current: '#gone' }), { type: 'room-found', asked: '#gone', room: null }).panes.main.chat, '#general');
+  assert.equal(after(opened({ current: '#gone' }), { type: 'room-found', asked: '#gone', room: null }).pane.chat, '#general');
 });
 
 test('a session that ends while someone writes stops only the sending', () => {
   const there = after(opened({ me: MEMBER, current: '@bob' }), typed('my salary is', '@bob'), ended);
   const [model] = receive(there, snapshot());
-  assert.deepEqual([model.panes.main.chat, draftOf(model).text, model.dialog], ['@bob', 'my salary is', null]);
+  assert.deepEqual([model.pane.chat, draftOf(model).text, model.dialog], ['@bob', 'my salary is', null]);
   assert.equal(after(model, sent('my salary is 4000', { chat: '@bob', who: 'ann' })).outbox.length, 0);
   const again = after(model, { type: 'become', me: { name: 'ann', token: 't2' }, id: 'i' });
-  assert.deepEqual([again.panes.main.chat, draftOf(again).text, obstacle(again, '@bob')], ['@bob', 'my salary is', '']);
+  assert.deepEqual([again.pane.chat, draftOf(again).text, obstacle(again, '@bob')], ['@bob', 'my salary is', '']);
 });
 
 test('nobody sees or sends what someone else has written here', () => {
   const ann = after(opened({ me: MEMBER, current: '@bob' }), typed('secret', '@bob'), sent('refused', { chat: '@bob', who: 'ann' }));
   const bob = after(ann, { type: 'become', me: { name: 'carl', token: 'c' }, id: 'i', elsewhere: true });
-  assert.deepEqual([bob.drafts, bob.outbox, bob.panes.main.chat, bob.chats], [{}, [], '#general', {}]);
+  assert.deepEqual([bob.drafts, bob.outbox, bob.pane.chat, bob.chats], [{}, [], '#general', {}]);
   assert.match(bob.notice, /You are now carl.*kept for ann/);
   // The screen still shows ann's input for a moment.
   assert.deepEqual(after(bob, sent('secret', { who: 'ann' })).outbox, []);
@@ -170,13 +170,13 @@ test('a message whose files were ready late doesn’t move the conversation that
     { type: 'open', chat: '#ops' }, { type: 'scrolled', atEnd: false });
   const [model] = receive(reading, ['chat', line(4)]);
   const late = after(model, sent('look', { who: 'ann' }));
-  assert.deepEqual([late.outbox[0].files.length, late.panes.main.atEnd, late.chats['#general'].unread], [1, false, 1]);
+  assert.deepEqual([late.outbox[0].files.length, late.pane.atEnd, late.chats['#general'].unread], [1, false, 1]);
 });
 
 test('an answer leads to the end, and reads only what is shown there', () => {
   const up = after(opened({ me: MEMBER }), { type: 'scrolled', atEnd: false });
   const [model, commands] = update(receive(up, ['chat', line(3)])[0], sent('yes', { who: 'ann' }));
-  assert.deepEqual([model.panes.main.atEnd, model.chats['#general'].unread, commands], [true, 1, [{ do: 'deliver' }]]);
+  assert.deepEqual([model.pane.atEnd, model.chats['#general'].unread, commands], [true, 1, [{ do: 'deliver' }]]);
   assert.deepEqual(update(model, { type: 'scrolled', shown: { from: 1, to: 3 } })[1], [{ do: 'mark-read', chat: '#general', index: 3 }]);
 });
 
@@ -193,5 +193,5 @@ test('a conversation that doesn’t exist says so', () => {
 
 test('after a sign-out, the page no longer shows where the account was', () => {
   const model = after(opened({ me: MEMBER }), { type: 'open', chat: '#ops', admin: 'admin/rooms/ops' }, { type: 'become', me: null, id: 'x' });
-  assert.deepEqual([model.panes.main.chat, model.admin], ['#general', null]);
+  assert.deepEqual([model.pane.chat, model.admin], ['#general', null]);
 });

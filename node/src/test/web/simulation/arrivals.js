@@ -7,7 +7,6 @@ import assert from 'node:assert/strict';
 import { onEvent } from '../state/events.js';
 import { chatIn } from '../state/lines.js';
 import { chatOf, isLooking } from '../state/model.js';
-import { MAIN } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';
 import { MAX_UNREAD, READER, breaksThrough } from './node.js';
 
@@ -36,7 +35,7 @@ function checkMessage(referee, before, after, message, notifications) {
   const isInRoom = Boolean(!thread || alsoInRoom);
   const isNews = user !== READER && !deleted && !(isInRoom && index <= old.marker);
   const isMention = cause && cause !== 'thread';
-  const isOpen = before.panes[MAIN].chat === key;
+  const isOpen = before.pane.chat === key;
   const isWatched = isLooking(before) && isOpen;
   const level = old.level ?? (from ? 'all' : 'mentions');
   const concerns = isNews && (cause || (level === 'all' && isInRoom && old.joined !== false));

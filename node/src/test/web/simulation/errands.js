@@ -11,7 +11,7 @@ import { cover } from './reader.js';
 export async function runErrand({ page, network, referee, dice, calmDown, idle }) {
   const node = network.leader;
   const joined = node.readable().filter((one) => one.joined && page.model.chats[keyOf(one)]);
-  const here = joined.find((one) => keyOf(one) === page.model.panes[MAIN].chat);
+  const here = joined.find((one) => keyOf(one) === page.model.pane.chat);
   const commit = (user, method, where, path, body) =>
     network.commit({ user, method, path: pathOf(where, user) + path, body }).data.index;
   const post = (where, body) => commit('bob', 'PUT', where, `/messages/m${node.index}`, { text: 'hello', ...body });

@@ -75,7 +75,7 @@ export class Page {
     this.connection = new Connection(world, () => {
       this.run({ do: 'deliver' });
       this.run({ do: 'people' });
-      if (this.model.started) this.run({ do: 'open', chat: this.model.panes[MAIN].chat });
+      if (this.model.started) this.run({ do: 'open', chat: this.model.pane.chat });
     });
     setInterval(() => this.run({ do: 'deliver' }), 1000);
     setInterval(() => this.dispatch({ type: 'set', change: { now: Date.now() } }), 1000);
@@ -124,7 +124,7 @@ export class Page {
     this.copy.follow(message);
     this.keeper.follow(before, next);
     this.connection?.widen();
-    if (before.panes[MAIN].chat !== next.panes[MAIN].chat) this.markers.send();
+    if (before.pane.chat !== next.pane.chat) this.markers.send();
     commands.forEach(this.run);
   };
 
@@ -178,7 +178,7 @@ export class Page {
   /** Returns the conversation and the open thread, each with its pane, its screen and a way to send it messages. */
   views() {
     const model = presented(this.model);
-    const main = model.panes[MAIN];
+    const main = model.pane;
     const thread = openThread(model);
     const views = [{ chat: chatOf(model, main.chat), pane: main }, ...(thread ? [viewOf(model, thread)] : [])];
     const keyOf = ({ id }) => (id === MAIN ? main.visit : id);

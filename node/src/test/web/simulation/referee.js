@@ -170,7 +170,7 @@ export class Referee {
         const isInDoubt = pane.id === MAIN && !isListed && chat.older && chat.lines[0].index > where.marker + 1;
         assert.ok(first !== message || isInDoubt, `not read: message ${index}`);
         // After "Mark as unread", none of the conversation's messages are read, not even in its open thread.
-        if (page.model.panes[MAIN].held && (!root || message.alsoInRoom)) continue;
+        if (page.model.pane.held && (!root || message.alsoInRoom)) continue;
         assert.ok(!mentions.some((item) => item.message === message), `not read: mention ${index}`);
       }
     }
@@ -212,7 +212,7 @@ export class Referee {
 
   /** The page has each message as the node has it, and isn't waiting for anything. */
   checkMessages(model) {
-    const main = model.panes[MAIN];
+    const main = model.pane;
     for (const chat of Object.values(model.chats).filter(({ gone }) => !gone)) {
       const where = chat.kind === 'direct' ? this.node.direct : this.node.named(chat.name);
       assert.ok(where?.readable, `stale room: ${chat.key}`);
@@ -304,7 +304,7 @@ export class Referee {
     const keys = copy?.chats.map(({ key }) => key) ?? [];
     assert.ok(!copy || model.copiedAt === copy.at, 'copy not shown');
     assert.deepEqual(Object.keys(model.chats), keys, 'copy not shown: its conversations');
-    const { chat } = model.panes[MAIN];
+    const { chat } = model.pane;
     const stored = copy?.chats.find(({ key }) => key === chat)?.lines.filter((line) => !line.thread || line.alsoInRoom);
     assert.deepEqual(model.chats[chat]?.lines, stored, 'copy not shown: its messages');
   }

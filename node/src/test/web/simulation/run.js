@@ -7,7 +7,7 @@
 
 import { COPY } from '../offline/copier.js';
 import { presented } from '../offline/reading.js';
-import { MAIN, openThread } from '../state/panes.js';
+import { openThread } from '../state/panes.js';
 import { Dice, seedsIn } from './dice.js';
 import { runErrand } from './errands.js';
 import { Network, URLS, settle } from './network.js';
@@ -43,7 +43,7 @@ async function simulate(seed, trace) {
 
   function onUpdate(message, commands, before, after) {
     trace(message, commands);
-    if (message.events?.some(({ type, data }) => type === 'chat' && `#${data.room}` === before.panes[MAIN].chat))
+    if (message.events?.some(({ type, data }) => type === 'chat' && `#${data.room}` === before.pane.chat))
       referee.count(`arrival while ${page.isCovered ? 'covered' : 'idle'}`, page.hasFocus, !page.isVisible);
     referee.check(() => referee.checkUpdate(message, commands, before, after));
   }
@@ -79,7 +79,7 @@ async function simulate(seed, trace) {
     const before = page.model;
     page.close();
     const copy = storedCopy();
-    await step(() => load(page.profile, page.model.panes[MAIN].chat));
+    await step(() => load(page.profile, page.model.pane.chat));
     referee.check(() => referee.checkReload(before, page.model));
     referee.check(() => referee.checkStart(presented(page.model), copy));
   }

@@ -53,7 +53,7 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
       submit({ type: 'send', text }, { kind: 'edit', target, text }, plain(draft()));
       if (own?.id === target) assert.equal(shown(own).text, text, 'wrong preview: of an edit');
     } else if (text) {
-      if (!thread && page.model.panes[MAIN].atEnd) referee.skipped(chat, page.model.cursor);
+      if (!thread && page.model.pane.atEnd) referee.skipped(chat, page.model.cursor);
       const meant = { kind: 'post', text, replyTo: target, files, thread, alsoInRoom };
       submit({ type: 'send', text }, meant, contentOf({ text: '' }));
       assert.ok(page.views().find((view) => view.pane.id === pane.id).pane.atEnd, 'wrong start: after sending');

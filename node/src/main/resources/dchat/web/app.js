@@ -69,7 +69,7 @@ const narrow = matchMedia('(max-width: 700px)');
 const medium = matchMedia('(max-width: 1000px)');
 const layout = () => ({ narrow: narrow.matches, panelCovers: medium.matches });
 model = { ...model, ...layout(), folded: recall('folded', []), linked: route.linked, admin: route.admin ?? null };
-model = withPane(model, MAIN, route.line ? { ...startAt(route.line.index), jump: { id: route.line.id } } : formerPosition());
+model = withPane(model, route.line ? { ...startAt(route.line.index), jump: { id: route.line.id } } : formerPosition());
 if (route.thread) [model] = update(model, { type: 'thread', thread: route.thread });
 for (const width of [narrow, medium]) width.addEventListener('change', () => actions.set(layout()));
 
@@ -98,7 +98,7 @@ const connection = new Connection(world, (complete) => {
   const turn = nodes.settledAt === Infinity ? connection.stagger() : 0;
   run({ do: 'deliver' });
   // It may have been opened while no node answered.
-  if (model.started) Object.values(model.panes).forEach(({ chat }) => run({ do: 'open', chat }));
+  if (model.started) run({ do: 'open', chat: model.pane.chat });
   if (model.panel === 'search' && model.search.problem) dispatch({ type: 'search', text: model.search.text });
   if (!complete) setTimeout(people, 500);
   const isStale = ({ path }) => !complete || !model.data[path] || model.data[path].problem || model.data[path].outdated;
@@ -116,9 +116,7 @@ const saving = new Set();
 /** The actions of one pane. Those of the main pane also serve the rest of the page. @param {string} pane @param {import('./state/update.js').Handlers} [handlers] */
 function actionsIn(pane, handlers) {
   const thread = threadOf(pane);
-  /** The pane that shows the conversation. */
-  const host = thread ? MAIN : pane;
-  const here = () => model.panes[host].chat;
+  const here = () => model.pane.chat;
   const tell = (message) => dispatch({ pane, ...message }, handlers);
   /** Something that the reader does and that gets its own id. */
   const act = (type, more) => tell({ type, id: newId(Date.now()), at: new Date().toISOString(), ...more });
@@ -128,12 +126,12 @@ function actionsIn(pane, handlers) {
     current: here,
     thread,
     open(chat) {
-      tell({ type: 'open', pane: host, chat, panel: panelBeside() });
+      tell({ type: 'open', chat, panel: panelBeside() });
       // It may be open already, with the focus in a thread beside it.
-      queueMicrotask(() => returnFocus(host));
+      queueMicrotask(() => returnFocus(MAIN));
     },
     /** Shows a message, as nodes send it, in its conversation, perhaps with its thread beside it. */
-    jump: (line, thread) => tell({ type: 'open', pane: host, chat: keyIn(line, model.me?.name), line, thread, panel: panelBeside() }),
+    jump: (line, thread) => tell({ type: 'open', chat: keyIn(line, model.me?.name), line, thread, panel: panelBeside() }),
     markUnread: (chat, line) => tell({ type: 'mark-unread', chat, line }),
     send: (chat, text, who) => act('send', { chat, text, who }),
     tell: (chat, text, forwardedTo) => act('tell', { chat, text, forwardedTo }),
@@ -154,7 +152,7 @@ function actionsIn(pane, handlers) {
       const quoted = linesIn(presented(model), here()).find((other) => other.id === line.replyTo);
       if (thread && line.replyTo === thread) tell({ type: 'first' });
       else if (quoted?.thread && (thread || !quoted.alsoInRoom)) actions.openThread(quoted.thread, quoted);
-      else if (quoted) tell({ type: 'open', pane: host, chat: here(), line: { id: quoted.id, index: quoted.index } });
+      else if (quoted) tell({ type: 'open', chat: here(), line: { id: quoted.id, index: quoted.index } });
       else if (line.thread && !thread) actions.openThread(line.thread, line);
       else run({ do: 'find-quoted', chat: here(), id: line.replyTo });
     },
@@ -271,7 +269,7 @@ function dispatch(message, handlers) {
     push.follow(before, model);
     indicate();
     connection.widen();
-    if (Object.values(before.panes).some(({ id, chat }) => model.panes[id]?.chat !== chat)) world.markers.send();
+    if (before.pane.chat !== model.pane.chat) world.markers.send();
     if (model.preferencesAt > before.preferencesAt) load(api.saved());
     if (isTimeToOffer(before, model)) model = { ...model, offersNotifications: true };
     // On a slow device, the next key comes before the next frame, and it already belongs to the new dialog or conversation.
@@ -285,7 +283,7 @@ function dispatch(message, handlers) {
 const takesKeysElsewhere = (before, after) =>
   before.dialog !== after.dialog || before.panel !== after.panel || before.admin !== after.admin || before.me !== after.me || openThread(before)?.id !== openThread(after)?.id
   || Object.keys({ ...before.drafts, ...after.drafts }).some((key) => before.drafts[key]?.about !== after.drafts[key]?.about)
-  || Object.values(after.panes).some(({ id, chat, jump, thread }) => before.panes[id]?.chat !== chat || before.panes[id].jump !== jump || before.panes[id].thread?.jump !== thread?.jump);
+  || before.pane.chat !== after.pane.chat || before.pane.jump !== after.pane.jump || openThread(before)?.jump !== openThread(after)?.jump;
 
 let painting = false;
 

@@ -6,7 +6,7 @@ import { isOutside } from '../accounts/limited.js';
 import { api } from '../api/calls.js';
 import { conversationOf } from '../state/conversation.js';
 import { chatOf } from '../state/model.js';
-import { MAIN, linesIn } from '../state/panes.js';
+import { linesIn } from '../state/panes.js';
 import { EVERYBODY } from './audience.js';
 
 const MOST = 6;
@@ -34,7 +34,7 @@ export const isMentionable = (model, word, chat) =>
  * @param {import('../state/model.js').Model} model @param {string | null} begun @param {string[]} [registered] names that a node has found
  * @returns {string[]}
  */
-export function namesFor(model, begun, registered = [], chat = model.panes[MAIN].chat, withOutsiders = false) {
+export function namesFor(model, begun, registered = [], chat = model.pane.chat, withOutsiders = false) {
   if (begun === null) return [];
   // A full stop may end the sentence, or go on with the name.
   const name = begun.replace(/[.-]+$/, '');

@@ -7,7 +7,6 @@ import { isName, knownAccounts } from '../accounts/directory.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { parseRestriction } from '../moderation/restrictions.js';
 import { GENERAL, MAX_PARTICIPANTS, directWith, roomKey } from '../state/conversation.js';
-import { MAIN } from '../state/panes.js';
 import { api } from '../api/calls.js';
 import { obstacle } from './writing.js';
 import { ROOM_COMMANDS, showing } from '../rooms/room-commands.js';
@@ -167,7 +166,7 @@ export const commandsFor = (model) => COMMANDS.filter(({ names }) => !(NOT_FOR_L
 export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
 
 /** Runs a command. @param {{name: string, what: string}} typed @param {Model} model @param {any} actions @returns {string} why it can't be done */
-export function run({ name, what }, model, actions, pane = model.panes[MAIN]) {
+export function run({ name, what }, model, actions, pane = model.pane) {
   const command = COMMANDS.find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as text, begin with two slashes.`;
   if (!commandsFor(model).includes(command)) return `Limited accounts can’t use /${name}.`;

@@ -8,7 +8,7 @@
 import { isDeactivated } from '../accounts/directory.js';
 import { NOTHING_UNREAD, chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf } from '../state/conversation.js';
-import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, panesOn, threadOf, threadOfDraft, threadPane, turned, withPane, withThread } from '../state/panes.js';
+import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, threadOf, threadOfDraft, threadPane, turned, withPane, withThread } from '../state/panes.js';
 import { caughtUp } from '../reading/screen.js';
 import { followRenames, sharedId } from '../rooms/renaming.js';
 import { joined } from '../rooms/preferences.js';
@@ -27,7 +27,7 @@ import { homeOf } from '../accounts/limited.js';
  */
 
 /** @param {Model} model @param {Key} [chat] @returns {Draft} */
-export const draftOf = (model, chat = model.panes[MAIN].chat, pane = MAIN) => model.drafts[draftKey(chat, pane)] ?? { text: '' };
+export const draftOf = (model, chat = model.pane.chat, pane = MAIN) => model.drafts[draftKey(chat, pane)] ?? { text: '' };
 
 /** @param {Model} model @param {Key} chat @param {string} pane @param {Draft} draft @returns {Model} */
 function withDraft(model, chat, pane, draft) {
@@ -231,7 +231,7 @@ export const WRITING = {
 
   /** Answers or edits a message, or stops with null. */
   about(model, { pane, about }) {
-    const { chat } = model.panes[pane] ?? model.panes[MAIN];
+    const { chat } = model.pane;
     const draft = alone(draftOf(model, chat, pane));
     // With a correction that waits for a node.
     const shown = about && changed(about.line, changesIn(model.outbox).get(about.line.id));
@@ -262,10 +262,10 @@ export const WRITING = {
     if (open && open.id === thread) {
       return [withThread(next, { ...AT_END, newAfter: null }), open.live ? commands : [...commands, { do: 'replies', latest: true }]];
     }
-    if (chat !== model.panes[pane]?.chat) return [next, commands];
+    if (thread || !isOpen(model, chat)) return [next, commands];
     const { live } = chatOf(model, chat);
-    const [read, more] = live && model.panes[pane].atEnd ? caughtUp(next, pane) : [next, []];
-    const here = withPane(chatOf(read, chat).unread ? read : withChat(read, chat, { newAfter: null }), pane, AT_END);
+    const [read, more] = live && model.pane.atEnd ? caughtUp(next) : [next, []];
+    const here = withPane(chatOf(read, chat).unread ? read : withChat(read, chat, { newAfter: null }), AT_END);
     return [here, [...commands, ...more, ...(live ? [] : [{ do: 'load', chat, latest: true }])]];
   },
 
@@ -364,7 +364,7 @@ export const WRITING = {
       ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text } }, aside: before, files }
       : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files, ...(about && { about }) }, files);
     const next = withDraft(withLine(model, id), chat, pane, alsoInRoom ? { ...draft, alsoInRoom } : draft);
-    const [shown, commands] = thread && chat === model.panes[MAIN].chat ? withOpened(next, thread) : [next, []];
+    const [shown, commands] = thread && chat === model.pane.chat ? withOpened(next, thread) : [next, []];
     return [shown, [...commands, { do: 'focus', pane }, { do: 'deliver' }]];
   },
 
@@ -375,7 +375,7 @@ export const WRITING = {
     const drafts = Object.fromEntries(Object.entries(model.drafts).filter(([key]) => chatOfDraft(key) !== chat));
     const home = homeOf(model, chat);
     const next = withoutPast({ ...model, drafts, outbox, chats }, home);
-    return [panesOn(model, chat).reduce((rest, { id }) => turned(rest, id, home), next), [{ do: 'open', chat: home }]];
+    return [isOpen(model, chat) ? turned(next, home) : next, [{ do: 'open', chat: home }]];
   },
 
   /** Read positions go too, because they name conversations. */
@@ -407,9 +407,9 @@ export const WRITING = {
     const left = before.startsWith('~') ? leftBehind(model, before, id) : [];
     // The title and the URL must not tell the next person where an account was.
     const wasMember = Boolean(model.me?.token || model.me?.ended);
-    const closing = Object.values(model.panes).filter(({ chat }) => wasMember || conversationOf(chat).kind === 'direct');
+    const closes = wasMember || conversationOf(model.pane.chat).kind === 'direct';
     return {
-      ...closing.reduce((rest, pane) => turned(rest, pane.id, GENERAL), next),
+      ...(closes ? turned(next, GENERAL) : next),
       ...(wasMember && { admin: null, problem: '' }),
       drafts: {},
       marks: {},

@@ -9,7 +9,6 @@
 import { titleOf } from '../accounts/directory.js';
 import { conversationOf } from '../state/conversation.js';
 import { calls, hasUnread } from '../state/model.js';
-import { MAIN } from '../state/panes.js';
 import { closeNotifications, isObsolete, reviseNotifications, tellWorker, track } from './shown.js';
 
 /** A message that arrives on the screen is read a frame later, and shouldn't flash in the title. */
@@ -24,7 +23,7 @@ export function indicators(current) {
   function refresh() {
     timer = undefined;
     const model = current();
-    const place = model.admin ? 'Administration' : titleOf(model, conversationOf(model.panes[MAIN].chat));
+    const place = model.admin ? 'Administration' : titleOf(model, conversationOf(model.pane.chat));
     document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${place} – DChat`;
     showBadge(model);
     closeNotifications((one) => isObsolete(model, one));

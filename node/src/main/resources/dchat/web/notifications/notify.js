@@ -7,7 +7,7 @@ import { isObsolete, revisionOf, tellWorker, track } from './shown.js';
 import { noteInput } from '../page/attention.js';
 import { conversationOf, isGroup } from '../state/conversation.js';
 import { isLooking } from '../state/model.js';
-import { openThread, panesOn } from '../state/panes.js';
+import { isOpen, openThread } from '../state/panes.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** After a laptop has slept, many messages arrive at once. */
@@ -55,7 +55,7 @@ export function notifier(model, open) {
 function isSeen(model, news) {
   const { chat, index, thread, reminder } = news;
   if (reminder) return isLooking(model);
-  const pane = thread ? openThread(model) : panesOn(model, chat)[0];
+  const pane = thread ? openThread(model) : isOpen(model, chat) ? model.pane : null;
   const isShown = pane?.screen && (!thread || pane.id === thread) && pane.screen.from <= index && index <= pane.screen.to;
   return (isShown && isLooking(model, thread)) || isObsolete(model, { tag: '', chat, thread, line: news });
 }

@@ -8,7 +8,7 @@
  * @import { Store, World } from './copier.js'
  */
 
-import { MAIN, openThread } from '../state/panes.js';
+import { openThread } from '../state/panes.js';
 import { Copier } from './copier.js';
 import { lacksMessages, lacksReplies, updateWithCopy } from './reading.js';
 
@@ -25,7 +25,7 @@ export function offline(world, store) {
 
   /** @param {Model} model @returns {Model['fallback']} */
   function fallbackFor(model) {
-    const { lines = [], at = model.copiedAt } = copier.partOf(model, model.chats[model.panes[MAIN].chat]) ?? {};
+    const { lines = [], at = model.copiedAt } = copier.partOf(model, model.chats[model.pane.chat]) ?? {};
     const isWaiting = lines.length > 0 && (lacksMessages(model, lines) || lacksReplies(model));
     waitingSince = isWaiting ? Math.min(waitingSince, Date.now()) : Infinity;
     const { fallback } = model;
@@ -36,7 +36,7 @@ export function offline(world, store) {
 
   /** @param {Model} model @returns {Result} */
   function retry(model) {
-    const { chat } = model.panes[MAIN];
+    const { chat } = model.pane;
     const isLoading = model.chats[chat]?.loading || openThread(model)?.loading;
     if (isLoading || model.link.phase === 'offline' || Math.abs(Date.now() - retriedAt) < RETRY) return [model, []];
     retriedAt = Date.now();

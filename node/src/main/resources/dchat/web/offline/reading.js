@@ -25,12 +25,12 @@ export function withCopy(model, copy) {
   );
   const data = { ...copy.rest.data, ...model.data };
   const next = followRenames({ ...model, ...copy.rest, data, chats, copiedAt: copy.at, problem: '' });
-  return next.panes[MAIN].start ? next : withStart(next, MAIN);
+  return next.pane.start ? next : withStart(next);
 }
 
 /** Whether the open conversation is waiting for its first screen. @param {Model} model @param {Line[]} stored */
 export function lacksMessages(model, stored) {
-  const chat = chatOf(model, model.panes[MAIN].chat);
+  const chat = chatOf(model, model.pane.chat);
   const first = chat.lines[0]?.index ?? Infinity;
   const hasMore = isShort(chat) && stored.some((line) => line.index < first && isInRoom(line));
   return hasMore || Boolean(missingStart(model, chat.key));
@@ -49,7 +49,7 @@ export function presented(model) {
 
 /** @param {Model} model @param {Line[]} stored */
 function withMessages(model, stored) {
-  const { chat: key, jump, start, atEnd, inCopy } = model.panes[MAIN];
+  const { chat: key, jump, start, atEnd, inCopy } = model.pane;
   const chat = chatOf(model, key);
   const current = chat.live ? chat.lines : [];
   const lines = [
@@ -60,7 +60,7 @@ function withMessages(model, stored) {
   const hasPlace = start || target || (current.length > 0 && !atEnd);
   const position = start && start === inCopy?.start ? { start: null, atEnd: inCopy.atEnd } : { atEnd: !hasPlace };
   const next = withChat(model, key, { lines, older: true, live: true, loading: false, copied: true });
-  return withPane(next, MAIN, { ...position, jump: target });
+  return withPane(next, { ...position, jump: target });
 }
 
 /** @param {Model} model @param {Line[]} stored */
@@ -78,11 +78,11 @@ function withReplies(model, stored) {
 /** If the reader scrolls in the copy, the current messages open at that place. @param {Model} model @param {Message} report */
 function scrolledInCopy(model, { pane, shown: { from: top }, atEnd, moved, started }) {
   if (threadOf(pane ?? MAIN)) return atEnd === openThread(model)?.atEnd ? model : withThread(model, { atEnd });
-  const { inCopy } = model.panes[MAIN];
+  const { inCopy } = model.pane;
   if (!started && top === inCopy?.top && atEnd === inCopy?.atEnd) return model;
-  if (moved || !inCopy) return withPane(model, MAIN, { inCopy: { top, atEnd, start: started ?? inCopy?.start } });
+  if (moved || !inCopy) return withPane(model, { inCopy: { top, atEnd, start: started ?? inCopy?.start } });
   const position = atEnd ? { atEnd, start: null } : startAt(top);
-  return withPane(model, MAIN, { ...position, jump: null, inCopy: { top, atEnd, start: position.start } });
+  return withPane(model, { ...position, jump: null, inCopy: { top, atEnd, start: position.start } });
 }
 
 /** Wraps `update`. @param {Model} model @param {Message} message @param {Handlers} [own] @returns {Result} */
@@ -94,8 +94,5 @@ export function updateWithCopy(model, message, own) {
   const [next, commands] = update(model, message, own);
   if (!next.copiedAt) return [next, commands];
   const around = commands.find((command) => command.do === 'load')?.around;
-  return [
-    around ? withPane(next, MAIN, startAt(around)) : next,
-    commands.filter((one) => !NEEDS_SNAPSHOT.test(one.do)),
-  ];
+  return [around ? withPane(next, startAt(around)) : next, commands.filter((one) => !NEEDS_SNAPSHOT.test(one.do))];
 }

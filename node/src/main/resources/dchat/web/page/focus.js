@@ -32,7 +32,7 @@ const isCovered = ({ dialog, admin, narrow, panel, drawer }) => dialog || admin 
 /** Focuses the input of a pane, by default the active one. Returns it, unless it is hidden. @param {string} [pane] */
 export function focusInput(pane) {
   if (!shown || isCovered(shown)) return undefined;
-  const { thread } = shown.panes[MAIN];
+  const { thread } = shown.pane;
   if (pane) inThread = pane !== MAIN;
   for (const id of [!(thread && inThread) && MAIN, thread && threadPane(thread.id)]) {
     const input = id ? document.getElementById(inputId(id)) : null;
@@ -57,8 +57,8 @@ export function offerFocus(element) {
 export function settleFocus(model) {
   const before = shown;
   shown = model;
-  const { visit, thread, jump } = model.panes[MAIN];
-  const old = before?.panes[MAIN];
+  const { visit, thread, jump } = model.pane;
+  const old = before?.pane;
   const jumped = jump && jump !== old?.jump;
   const opened = thread && (thread.id !== old?.thread?.id || (thread.jump && thread.jump !== old.thread.jump));
   if (visit !== old?.visit || jumped || opened) {

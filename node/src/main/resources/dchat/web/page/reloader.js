@@ -9,7 +9,7 @@
 
 import { pageHeaders } from '../api/site.js';
 import { playback } from '../files/playback.js';
-import { MAIN, startAt } from '../state/panes.js';
+import { startAt } from '../state/panes.js';
 import { keep } from '../storage/storage.js';
 import { pageVersion } from './version.js';
 
@@ -21,8 +21,8 @@ const IDLE = 30_000;
 const FIRST_PAUSE = 10 * 60_000;
 
 /** Whether a reload would lose nothing. Forms and large files exist only in memory. @param {Model} model */
-function canReload({ dialog, admin, panel, reminder, drafts, outbox, panes }) {
-  const { held, thread } = panes[MAIN];
+function canReload({ dialog, admin, panel, reminder, drafts, outbox, pane }) {
+  const { held, thread } = pane;
   const isUnsaved =
     [...Object.values(drafts), ...outbox].some(({ files }) => files?.length) ||
     outbox.some(({ stored }) => stored === false);
@@ -88,7 +88,7 @@ export class Reloader {
   reload(attempt) {
     // A browser that stores nothing would lose the session and the drafts.
     if (!this.isCalm() || !keep('reloaded', attempt.at)) return;
-    const { atEnd, top } = this.world.model().panes[MAIN];
+    const { atEnd, top } = this.world.model().pane;
     this.last = attempt;
     history.replaceState({ ...history.state, reload: attempt, top: atEnd ? undefined : top }, '');
     location.reload();

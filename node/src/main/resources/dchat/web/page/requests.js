@@ -11,7 +11,6 @@
 
 import { OBSOLETE, send, sessionClient } from '../api/client.js';
 import { whoOf } from '../state/model.js';
-import { MAIN } from '../state/panes.js';
 import { newId } from '../composer/outbox.js';
 
 /** @param {World} world */
@@ -24,8 +23,7 @@ export function requests({ nodes, model, dispatch }) {
 
   /** Returns a check that the reader hasn't typed or gone elsewhere since. Only then may a response change the view. */
   function watchReader() {
-    const place = ({ panes, dialog } = model()) =>
-      JSON.stringify([panes[MAIN].visit, panes[MAIN].thread?.id, dialog?.kind]);
+    const place = ({ pane, dialog } = model()) => JSON.stringify([pane.visit, pane.thread?.id, dialog?.kind]);
     const [before, { drafts }] = [place(), model()];
     // A slash command leaves an empty draft.
     return () =>

@@ -2,7 +2,6 @@
 /** The page's URL: `#/ROOM`, then perhaps `/PANEL` and `/thread/ID`; or `#admin/PAGE`. Pure. */
 
 import { conversationOf, directKey, roomKey } from '../state/conversation.js';
-import { MAIN } from '../state/panes.js';
 
 /** People cut URLs off anywhere. @param {string} id */
 export function decoded(id) {
@@ -33,9 +32,9 @@ export function routeOf(hash) {
 }
 
 /** @param {import('../state/model.js').Model} model */
-export function hashOf({ panes, panel, admin }) {
+export function hashOf({ pane, panel, admin }) {
   if (admin) return `#${admin}`;
-  const { chat, thread } = panes[MAIN];
+  const { chat, thread } = pane;
   const { kind, name, key } = conversationOf(chat);
   const parts = ['#', kind === 'room' ? name : key, panel, thread && `thread/${encodeURIComponent(thread.id)}`];
   return parts.filter(Boolean).join('/');

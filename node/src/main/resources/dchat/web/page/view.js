@@ -23,7 +23,7 @@ import { Timeline } from '../messages/timeline.js';
 import { Trouble } from './trouble.js';
 import { returnFocus } from './focus.js';
 import { isComposing } from './input.js';
-import { MAIN, openThread } from '../state/panes.js';
+import { openThread } from '../state/panes.js';
 import { conversationOf, isGroup, isNotes } from '../state/conversation.js';
 
 /** @type {Record<string, [string, any]>} */
@@ -49,7 +49,7 @@ export function App({ model, actions }) {
     h(Sidebar, { model, actions }),
     h('div', { class: 'shade', onClick: () => actions.set({ drawer: false }) }),
     h('main', null,
-      Object.values(model.panes).map((pane) => h(Pane, { key: pane.id, model, pane, actions: actions.inPane(pane.id) })),
+      h(Pane, { model, pane: model.pane, actions }),
       h(Beside, { model, actions, thread: openThread(model) })),
     model.admin && h(Admin, { key: model.me?.token, model, actions }),
     Panel && h('aside', { class: model.panel, 'aria-label': title, tabIndex: -1, onKeyDown: escape },
@@ -67,7 +67,9 @@ function Pane({ model, pane, actions }) {
   const props = { model, pane, actions, chat: chatOf(model, pane.chat) };
   return h('div', { class: 'pane', 'data-pane': pane.id },
     h(Header, props),
-    pane.id === MAIN && [!pane.thread?.covers && !model.admin && h(Trouble, props), h(Newcomer, props), h(NotificationOffer, props)],
+    !pane.thread?.covers && !model.admin && h(Trouble, props),
+    h(Newcomer, props),
+    h(NotificationOffer, props),
     h(Timeline, { ...props, key: pane.visit }),
     h(JoinBar, props),
     h(Composer, props));

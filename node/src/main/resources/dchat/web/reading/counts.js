@@ -17,7 +17,7 @@ import { directKey, roomKey } from '../state/conversation.js';
 import { eventsAfter } from '../state/journal.js';
 import { asLine, chatIn, isArrival, isInRoom, isRevision } from '../state/lines.js';
 import { chatOf, isFollowed, isOther, isWatching, newChat, reloaded, withChat, withoutLines } from '../state/model.js';
-import { isOpen, panesOn, withPane, withThread } from '../state/panes.js';
+import { isOpen, withPane, withThread } from '../state/panes.js';
 import { withThreadCounts } from '../threads/threads.js';
 import { MAX_UNREAD, isOriginal, setsIn, unreadAfter, unreadSets } from './unread.js';
 
@@ -220,6 +220,6 @@ export function withChange(model, data, event) {
 /** Makes messages unread again. A pane that shows them must not read them at once. @param {Model} model @param {Key} key @param {number} marker */
 export function withMarkerBack(model, key, marker) {
   const next = withChat(model, key, { ...countedHere(model, chatOf(model, key), marker), seenTo: 0, newAfter: marker });
-  const held = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: true, noted: null }), next);
+  const held = isOpen(model, key) ? withPane(next, { held: true, noted: null }) : next;
   return { ...withThread(held, { noted: null }), marks: { ...held.marks, [key]: marker } };
 }

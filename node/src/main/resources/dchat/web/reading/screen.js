@@ -9,20 +9,20 @@
  */
 
 import { chatOf, isLooking, withChat } from '../state/model.js';
-import { panesOn, withPane } from '../state/panes.js';
+import { isOpen, withPane } from '../state/panes.js';
 import { counts, covers, reaches, readUpTo, withMarkerBack } from './counts.js';
 import { isOriginal, unreadAfter, unreadSets } from './unread.js';
 
 /** The position of a pane or thread that opens at an unread message. @param {number} index */
 export const readingFrom = (index) => ({ start: { index }, atEnd: false, jump: null, screen: null, held: false });
 
-/** Turns a pane to the first mention, or to an earlier unread message. @param {Model} model @param {string} id @returns {Model} */
-export function withStart(model, id, onlyMentions = false) {
-  const chat = chatOf(model, model.panes[id].chat);
+/** Turns a pane to the first mention, or to an earlier unread message. @param {Model} model @returns {Model} */
+export function withStart(model, onlyMentions = false) {
+  const chat = chatOf(model, model.pane.chat);
   const unread = chat.unread && !onlyMentions ? chat.marker + 1 : Infinity;
   const index = Math.min(unread, chat.firstMention || Infinity);
   if (index === Infinity) return model;
-  return withPane(withNewLine(model, chat.key), id, readingFrom(index));
+  return withPane(withNewLine(model, chat.key), readingFrom(index));
 }
 
 /** Puts the line "New" above what is unread now. @param {Model} model @param {Key} key */
@@ -34,7 +34,8 @@ export function missingStart(model, key) {
   const chat = chatOf(model, key);
   const isLoaded = (/** @type {number} */ index) =>
     covers(chat, index - 1) && (chat.live || (chat.lines.at(-1)?.index ?? 0) >= index);
-  return panesOn(model, key).find(({ start }) => start && !isLoaded(start.index))?.start?.index;
+  const { start } = model.pane;
+  return isOpen(model, key) && start && !isLoaded(start.index) ? start.index : undefined;
 }
 
 /** Whether there are unread messages above what a pane has shown. @param {Model} model @param {Chat} chat @param {Pane} pane */
@@ -75,33 +76,29 @@ const withRead = (model, key, index) => withChat(model, key, { ...readUpTo(chatO
 export function seen(model) {
   /** @type {Command[]} */ const commands = [];
   let next = model;
-  for (const pane of isLooking(model) ? Object.values(model.panes) : []) {
-    const chat = next.chats[pane.chat];
-    if (!chat || !pane.screen || pane.held || pane.start) continue;
-    const { key, awaitsPaint } = chat;
-    const { to } = pane.screen;
-    const isAtEnd = chat.live && to >= (chat.lines.at(-1)?.index ?? 0);
-    // No event reports that a message has expired.
-    const isExpired = isAtEnd && chat.unreadIndexes[0] <= model.cursor;
-    // A marker stands for all messages before it, so it can't pass one that wasn't shown.
-    const moves = chat.unread > 0 && (to > chat.marker || isExpired) && !chat.added && !hasSkipped(next, chat, pane);
-    if (moves && (chat.joined === false || chat.joining)) {
-      // Another device may have joined this room, and then a stored marker would pass messages that weren't counted.
-      const { marker, unreadIndexes } = readUpTo(chat, isExpired ? model.cursor : Math.min(to, model.cursor));
-      if (marker > chat.marker || unreadIndexes.length < chat.unread)
-        next = withChat(next, key, { marker, ...unreadSets(unreadIndexes, chat.mentionItems) });
-    } else if (moves) {
-      next = withRead(isExpired ? withChat(next, key, unreadAfter(chat, model.cursor)) : next, key, to);
-      commands.push({ do: 'mark-read', chat: key, index: to, ...(awaitsPaint && !chat.mentions && { calm: true }) });
-    }
-    if (awaitsPaint && isAtEnd) next = withChat(withNewLine(next, key), key, { awaitsPaint: false });
-    if ((moves || !chat.unread) && to > (next.marks[key] ?? 0)) next = { ...next, marks: { ...next.marks, [key]: to } };
-    const [noted, request] = shownItems(next, next.chats[key], pane);
-    if (!request) continue;
-    next = withPane(next, pane.id, { noted });
-    commands.push(request);
+  const { pane } = model;
+  const chat = model.chats[pane.chat];
+  if (!isLooking(model) || !chat || !pane.screen || pane.held || pane.start) return [model, []];
+  const { key, awaitsPaint } = chat;
+  const { to } = pane.screen;
+  const isAtEnd = chat.live && to >= (chat.lines.at(-1)?.index ?? 0);
+  // No event reports that a message has expired.
+  const isExpired = isAtEnd && chat.unreadIndexes[0] <= model.cursor;
+  // A marker stands for all messages before it, so it can't pass one that wasn't shown.
+  const moves = chat.unread > 0 && (to > chat.marker || isExpired) && !chat.added && !hasSkipped(next, chat, pane);
+  if (moves && (chat.joined === false || chat.joining)) {
+    // Another device may have joined this room, and then a stored marker would pass messages that weren't counted.
+    const { marker, unreadIndexes } = readUpTo(chat, isExpired ? model.cursor : Math.min(to, model.cursor));
+    if (marker > chat.marker || unreadIndexes.length < chat.unread)
+      next = withChat(next, key, { marker, ...unreadSets(unreadIndexes, chat.mentionItems) });
+  } else if (moves) {
+    next = withRead(isExpired ? withChat(next, key, unreadAfter(chat, model.cursor)) : next, key, to);
+    commands.push({ do: 'mark-read', chat: key, index: to, ...(awaitsPaint && !chat.mentions && { calm: true }) });
   }
-  return [next, commands];
+  if (awaitsPaint && isAtEnd) next = withChat(withNewLine(next, key), key, { awaitsPaint: false });
+  if ((moves || !chat.unread) && to > (next.marks[key] ?? 0)) next = { ...next, marks: { ...next.marks, [key]: to } };
+  const [noted, request] = shownItems(next, next.chats[key], pane);
+  return request ? [withPane(next, { noted }), [...commands, request]] : [next, commands];
 }
 
 /**
@@ -133,18 +130,18 @@ function withAllRead(model, key) {
   const { unreadIndexes, mentionItems } = read.chats[key];
   const later = mentionItems.filter(({ index }) => index > model.cursor);
   const next = withChat(read, key, { ...unreadSets(unreadIndexes, later), newAfter: null });
-  const released = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: false }), next);
+  const released = isOpen(model, key) ? withPane(next, { held: false }) : next;
   return { ...released, marks: { ...released.marks, [key]: model.cursor } };
 }
 
-/** Marks a pane's conversation as read, as far as a marker can go without passing a mention. @param {Model} model @param {string} pane @returns {Result} */
-export function caughtUp(model, pane) {
-  const chat = chatOf(model, model.panes[pane].chat);
+/** Marks a pane's conversation as read, as far as a marker can go without passing a mention. @param {Model} model @returns {Result} */
+export function caughtUp(model) {
+  const chat = chatOf(model, model.pane.chat);
   const { key } = chat;
   const index = chat.mentions ? Math.min(model.cursor, chat.firstMention - 1) : model.cursor;
   if (model.fallback) return [model, []];
   // Until a node has answered, there may be mentions that aren't counted.
-  if (!chat.unread || chat.added || model.panes[pane].held || index <= chat.marker) return [model, []];
+  if (!chat.unread || chat.added || model.pane.held || index <= chat.marker) return [model, []];
   const next = chat.mentions ? withRead(model, key, index) : withAllRead(model, key);
   return [next, [{ do: 'mark-read', chat: key, index }]];
 }
@@ -154,28 +151,25 @@ export const READING = {
   visible: (model, { visible }) => seen({ ...model, visible }),
 
   scrolled(model, report) {
-    const pane = model.panes[report.pane];
+    const { pane } = model;
     const position = scrolledTo(
       pane,
       { ...report, moved: report.moved || !isLooking(model) },
       chatOf(model, pane.chat).lines,
     );
-    return seen(position ? withPane(model, report.pane, position) : model);
+    return seen(position ? withPane(model, position) : model);
   },
 
-  latest(model, { pane }) {
-    const chat = chatOf(model, model.panes[pane].chat);
-    const next = withPane(model, pane, { atEnd: true, jump: null, start: null, screen: null });
+  latest(model) {
+    const chat = chatOf(model, model.pane.chat);
+    const next = withPane(model, { atEnd: true, jump: null, start: null, screen: null });
     return chat.live ? next : [next, [{ do: 'load', chat: chat.key, latest: true }]];
   },
 
   /** While Search is open, the same key closes it. */
-  'catch-up': (model, { pane }) => (model.panel === 'search' ? model : caughtUp(model, pane)),
+  'catch-up': (model) => (model.panel === 'search' ? model : caughtUp(model)),
 
-  'first-unread': (model, { pane, mention }) => [
-    withStart(model, pane, mention),
-    [{ do: 'open', chat: model.panes[pane].chat }],
-  ],
+  'first-unread': (model, { mention }) => [withStart(model, mention), [{ do: 'open', chat: model.pane.chat }]],
 
   'mark-unread': (model, { chat, line }) => [
     withMarkerBack(model, chat, line.index - 1),

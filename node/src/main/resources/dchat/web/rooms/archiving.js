@@ -10,7 +10,7 @@
 
 import { api } from '../api/calls.js';
 import { roomKey } from '../state/conversation.js';
-import { isOpen, panesOn, turned } from '../state/panes.js';
+import { isOpen, turned } from '../state/panes.js';
 import { NOTHING_UNREAD, aboutRoom, chatOf, isOther, withChat } from '../state/model.js';
 import { goneWords, hasText, lost } from '../composer/writing.js';
 import { followRenames } from './renaming.js';
@@ -55,8 +55,5 @@ export function roomFound(model, asked, room) {
 export function roomMissing(model, asked) {
   if (model.chats[asked] || !isOpen(model, asked)) return [model, []];
   if (hasText(model, asked)) return [lost(model, asked, goneWords(asked)), []];
-  return [
-    panesOn(model, asked).reduce((next, { id }) => turned(next, id, homeOf(model)), model),
-    [{ do: 'open', chat: homeOf(model) }],
-  ];
+  return [turned(model, homeOf(model)), [{ do: 'open', chat: homeOf(model) }]];
 }

@@ -49,7 +49,7 @@ export function withRenamed(before, from, to) {
   return followRenames({ ...model, chats: Object.fromEntries(chats), search: { ...model.search, found }, dialog });
 }
 
-/** Moves panes, drafts, unsent messages and settings to the present keys. @param {Model} model @returns {Model} */
+/** Moves the pane, drafts, unsent messages and settings to the present keys. @param {Model} model @returns {Model} */
 export function followRenames(model) {
   /** A text follows its room even if another one has taken the name. @param {string} key @param {any} [text] */
   function present(key, { conversationId, cluster = model.cluster } = {}) {
@@ -63,9 +63,8 @@ export function followRenames(model) {
   // A link can open a room before the page knows its id.
   const idOf = (/** @type {Model['outbox'][0]} */ line) =>
     line.conversationId ?? model.chats[present(line.chat)]?.conversationId;
-  const panes = Object.values(model.panes).filter(hasMoved);
   return {
-    ...panes.reduce((next, { id, chat }) => withPane(next, id, { chat: present(chat) }), model),
+    ...(hasMoved(model.pane) ? withPane(model, { chat: present(model.pane.chat) }) : model),
     chats: rekeyed(model.chats, (key) => present(key)),
     drafts: rekeyed(model.drafts, presentDraft, joined),
     marks: rekeyed(model.marks, present),

@@ -4,7 +4,6 @@
 import { api } from '../api/calls.js';
 import { requests } from '../page/requests.js';
 import { GENERAL, roomKey } from '../state/conversation.js';
-import { MAIN } from '../state/panes.js';
 
 /** @param {import('../page/requests.js').World} world */
 export function roomActions(world) {
@@ -48,7 +47,7 @@ export function roomActions(world) {
     async deleteRoom(room) {
       const { ok } = await submit(model().me?.token ? api.deleteRoom(room) : asGuest('room_delete', room));
       const admin = model().admin && 'admin/rooms';
-      if (ok && model().panes[MAIN].chat === roomKey(room)) dispatch({ type: 'open', chat: GENERAL, admin });
+      if (ok && model().pane.chat === roomKey(room)) dispatch({ type: 'open', chat: GENERAL, admin });
       else if (ok) dispatch({ type: 'set', change: { admin } });
     },
 

@@ -7,7 +7,7 @@
  */
 
 import { conversations, isBold, numberOf } from '../state/model.js';
-import { MAIN, chatOfDraft, isOpen } from '../state/panes.js';
+import { chatOfDraft, isOpen } from '../state/panes.js';
 
 /** Older direct conversations would push the rooms off the screen. */
 const RECENT_DIRECTS = 5;
@@ -18,7 +18,7 @@ export const FOLDABLE = ['starred', 'directs', 'rooms'];
 /** Returns the sections of the sidebar, and how many older direct conversations it leaves out. @param {Model} model */
 export function sections(model) {
   const { rooms, directs } = conversations(model);
-  const main = model.panes[MAIN];
+  const main = model.pane;
   // The open one stays, so that the list doesn't move under the pointer.
   const isCalling = (/** @type {Chat} */ chat) => (chat.key === main.chat ? main.called : numberOf(model, chat) > 0);
   const all = [...directs, ...rooms];
@@ -56,7 +56,7 @@ export function inOrder(model) {
 /** Returns the others, beginning below (1) or above (-1) the open conversation. @param {Model} model @param {number} step */
 export function following(model, step) {
   const all = step > 0 ? inOrder(model) : inOrder(model).reverse();
-  const at = all.findIndex((chat) => chat.key === model.panes[MAIN].chat);
+  const at = all.findIndex((chat) => chat.key === model.pane.chat);
   return [...all.slice(at + 1), ...all.slice(0, Math.max(at, 0))];
 }
 
@@ -68,7 +68,7 @@ export function nextUnread(model, step = 1) {
 
 /** Returns the likeliest places to go: those with a number, the last visited, and other unread ones. @param {Model} model */
 export function likeliest(model) {
-  const others = inOrder({ ...model, folded: [] }).filter((chat) => chat.key !== model.panes[MAIN].chat);
+  const others = inOrder({ ...model, folded: [] }).filter((chat) => chat.key !== model.pane.chat);
   const visited = others.filter((chat) => chat.visit).sort((a, b) => (b.visit ?? 0) - (a.visit ?? 0));
   const calling = others.filter((chat) => numberOf(model, chat) > 0);
   const unread = others.filter((chat) => isBold(model, chat));

@@ -12,7 +12,7 @@ import { keep } from '../storage/storage.js';
 import { readingEffects } from '../reading/reading-effects.js';
 import { missingStart } from '../reading/screen.js';
 import { conversationOf } from './conversation.js';
-import { MAIN, openThread, panesOn } from './panes.js';
+import { isOpen, openThread } from './panes.js';
 import { PAGE, inLines, pageReader } from './pages.js';
 import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
@@ -83,11 +83,11 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     ...threadEffects({ nodes, model, dispatch }),
 
     async open({ chat }) {
-      keep('current', { chat: model().panes[MAIN].chat, who: whoOf(model().me) });
+      keep('current', { chat: model().pane.chat, who: whoOf(model().me) });
       if (model().copiedAt) return;
       if (openThread(model())) commands.replies({});
       const known = model().chats[chat];
-      const isBehind = known?.live === false && panesOn(model(), chat).some((pane) => pane.atEnd);
+      const isBehind = known?.live === false && isOpen(model(), chat) && model().pane.atEnd;
       const start = known?.gone ? undefined : missingStart(model(), chat);
       if (start) await commands.load({ chat, around: start - 1 });
       else if (!known?.gone && (isBehind || (!known?.lines.length && known?.older !== false))) await commands.load({ chat, latest: true });

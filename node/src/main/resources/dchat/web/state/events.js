@@ -11,7 +11,7 @@ import { goneWords, hasText, lost, placed, withConfirmation } from '../composer/
 import { GENERAL, conversationOf, roomKey } from './conversation.js';
 import { recorded } from './journal.js';
 import { asLine, changedBy, chatIn, isInRoom } from './lines.js';
-import { MAIN, isOpen, openThread, panesOn, turned, withPane, withThread } from './panes.js';
+import { isOpen, openThread, turned, withPane, withThread } from './panes.js';
 import { api } from '../api/calls.js';
 import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js';
 import { findMissing, withArchived } from '../rooms/archiving.js';
@@ -106,7 +106,7 @@ const HANDLERS = {
   },
   'thread-typing'(model, event) {
     const thread = openThread(model);
-    const isHere = thread?.id === event.thread && chatIn(model, event) === model.panes[MAIN].chat;
+    const isHere = thread?.id === event.thread && chatIn(model, event) === model.pane.chat;
     if (!isHere || event.user === model.me?.name) return model;
     return withThread(model, { typing: { ...thread?.typing, [event.user]: model.now } });
   },
@@ -177,18 +177,17 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   const fresh = { ...withoutThreads(model), ...lists, chats, marks, cursor, quotes: new Map(), journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
   const [counted] = unread ? withCounts(fresh, { cursor, ...unread }) : [fresh];
   const next = followRenames({ ...counted, started: true });
-  const listed = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));
-  const whole = Object.values(listed.panes).reduce((rest, { id, chat, start, atEnd }) => {
-    const reset = withPane(rest, id, { screen: null, noted: null, called: numberOf(rest, chatOf(rest, chat)) > 0 });
-    return start?.exact ? reset : withStart(withPane(reset, id, { start: null, atEnd: atEnd || Boolean(start) }), id);
-  }, listed);
-  const opening = Object.values(whole.panes).map(({ chat }) => ({ do: whole.chats[chat] ? 'open' : 'find-room', chat }));
+  const listed = placed(next.chats[next.pane.chat] ? next : withUnlisted(next, next.pane.chat, model));
+  const { chat, start, atEnd } = listed.pane;
+  const reset = withPane(listed, { screen: null, noted: null, called: numberOf(listed, chatOf(listed, chat)) > 0 });
+  const whole = start?.exact ? reset : withStart(withPane(reset, { start: null, atEnd: atEnd || Boolean(start) }));
+  const opening = { do: whole.chats[chat] ? 'open' : 'find-room', chat };
   const linked = model.linked ? [{ do: 'find-message', index: model.linked }] : [];
   // The list may be older than the snapshot, and no event reports what has changed in between.
   const people = model.data[PEOPLE] ? [{ do: 'people' }] : [];
   return withLocalSaved([
     withoutKnown(whole, lines),
-    [...opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked, ...people],
+    [opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked, ...people],
   ]);
 }
 
@@ -205,7 +204,7 @@ function withUnlisted(next, chat, { chats, me }) {
   // A room may be archived, which only a node can tell.
   if (!direct && chat !== GENERAL) return next;
   const home = homeOf(next);
-  return panesOn(next, chat).reduce((rest, { id }) => turned(rest, id, home), withChat(next, home, {}));
+  return turned(withChat(next, home, {}), home);
 }
 
 /** @param {Model} model @param {any} data @returns {Result} */
@@ -272,7 +271,7 @@ export function withoutKnown(model, lines) {
 function withLines(model, data, event) {
   const key = chatIn(model, data);
   const change = (/** @type {Line} */ line) => changedBy(line, event);
-  const thread = key === model.panes[MAIN].chat && openThread(model);
+  const thread = key === model.pane.chat && openThread(model);
   const next = thread && thread.root ? withThread(model, { root: change(thread.root), lines: thread.lines.map(change) }) : model;
   return model.chats[key] ? withChat(next, key, { lines: model.chats[key].lines.map(change) }) : next;
 }

@@ -119,7 +119,7 @@
  */
 
 import { GENERAL, conversationOf, keyIn } from './conversation.js';
-import { MAIN, chatOfDraft, isOpen, newPane, newThread, openThread, panesOn, withPane, withThread } from './panes.js';
+import { MAIN, chatOfDraft, isOpen, newPane, newThread, openThread, withPane, withThread } from './panes.js';
 import { api } from '../api/calls.js';
 import { unreadSets } from '../reading/unread.js';
 
@@ -151,7 +151,7 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   cursor: 0,
   /** @type {import('./journal.js').Journal} */ journal: { from: 0, events: [] },
   /** @type {Record<string, Chat>} */ chats: {},
-  /** @type {Record<string, import('./panes.js').Pane>} */ panes: { [MAIN]: newPane(MAIN, current) },
+  pane: newPane(MAIN, current),
   ...NO_THREADS,
   /** What stands beside the conversation. @type {string | null} */ panel,
   /** The page of the administration that covers it, as in the URL: admin/people. @type {string | null} */ admin: null,
@@ -249,7 +249,7 @@ export function withoutPast(model, key) {
 }
 
 /**
- * Forgets the messages of a conversation. Its panes read them again, and keep their places.
+ * Forgets the messages of a conversation. If it is open, the pane reads them again and keeps its place.
  *
  * @param {Model} model @param {Key} key @returns {import('./update.js').Result}
  */
@@ -257,12 +257,14 @@ export function reloaded(model, key) {
   const chat = model.chats[key];
   if (!chat || chat.gone) return [chat ? withChat(model, key, { loading: false }) : model, []];
   const emptied = withChat(model, key, { ...withoutLines(chat), loading: false });
-  const next = panesOn(model, key).reduce((rest, { id, atEnd, start, top, thread }) => withPane(rest, id, {
+  if (!isOpen(model, key)) return [emptied, []];
+  const { atEnd, start, top, thread } = model.pane;
+  const next = withPane(emptied, {
     screen: null,
     start: start ?? (atEnd ? null : { index: top ?? 0, exact: true }),
     thread: thread && { ...newThread(thread.id), covers: thread.covers, jump: thread.root ? null : thread.jump },
-  }), emptied);
-  return [next, isOpen(model, key) ? [{ do: 'open', chat: key }] : []];
+  });
+  return [next, [{ do: 'open', chat: key }]];
 }
 
 /** @param {Model} model @param {Key} key @returns {Chat} */
@@ -365,7 +367,7 @@ export function isLooking(model, thread) {
 
 /** Whether the reader sees the newest line of a conversation. @param {Model} model @param {Key} key */
 export const isWatching = (model, key) =>
-  isLooking(model) && chatOf(model, key).live && panesOn(model, key).some((pane) => pane.atEnd && !pane.held);
+  isLooking(model) && chatOf(model, key).live && isOpen(model, key) && model.pane.atEnd && !model.pane.held;
 
 /** @param {Model} model @returns {number} unread mentions and direct messages */
 export const calls = (model) => Object.values(model.chats).reduce((sum, chat) => sum + numberOf(model, chat), 0);
@@ -381,7 +383,7 @@ const MAX_VISITED = 5;
 
 /** Returns the rooms that the stream has to include although the reader may not have joined them. @param {Model} model */
 export const visitedRooms = (model) =>
-  Object.values(model.panes).map(({ chat }) => chatOf(model, chat))
+  [chatOf(model, model.pane.chat)]
     .filter((chat) => model.me?.token && chat.kind === 'room' && (!model.cursor || chat.joined === false))
     .concat(Object.values(model.chats).filter((chat) => chat.joining))
     .slice(0, MAX_VISITED)

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * A pane shows one conversation, with its own position, draft and input. The list and the URL belong to the main pane.
+ * The pane shows the open conversation. Views get its thread as a second pane, whose id gives it its own draft and input.
  *
  * @typedef {object} Pane
  * @prop {string} id
@@ -77,25 +77,25 @@ export const newThread = (id) => ({
 });
 
 /** @param {Model} model */
-export const openThread = (model) => model.panes[MAIN].thread;
+export const openThread = (model) => model.pane.thread;
 
 /** Changes the open thread, if there is one. @param {Model} model @param {Partial<Thread>} change */
 export function withThread(model, change) {
   const thread = openThread(model);
-  return thread ? withPane(model, MAIN, { thread: { ...thread, ...change } }) : model;
+  return thread ? withPane(model, { thread: { ...thread, ...change } }) : model;
 }
 
 /** Returns the loaded messages of a conversation, and those of its open thread. @param {Model} model @param {Key} chat */
 export function linesIn(model, chat) {
-  const { root, lines = [] } = (chat === model.panes[MAIN].chat && openThread(model)) || {};
+  const { root, lines = [] } = (chat === model.pane.chat && openThread(model)) || {};
   return [...(model.chats[chat]?.lines ?? []), ...(root ? [root] : []), ...lines];
 }
 
 /** Returns the message that a command acts on: the highlighted one while it is on the screen, otherwise the last. @param {Model} model @param {boolean} inThread */
 export function targetOf(model, inThread) {
   const thread = inThread && openThread(model);
-  const { jump, top = 0, bottom = Infinity } = thread || model.panes[MAIN];
-  const all = thread ? [thread.root ?? [], thread.lines].flat() : (model.chats[model.panes[MAIN].chat]?.lines ?? []);
+  const { jump, top = 0, bottom = Infinity } = thread || model.pane;
+  const all = thread ? [thread.root ?? [], thread.lines].flat() : (model.chats[model.pane.chat]?.lines ?? []);
   const lines = all.filter((line) => !line.deleted);
   return lines.find(({ id, index }) => id === jump?.id && top <= index && index <= bottom) ?? lines.at(-1);
 }
@@ -106,22 +106,17 @@ export const threadPane = (root) => `thread/${root}`;
 /** Returns the id of the root if this is a thread's pane. @param {string} pane */
 export const threadOf = (pane) => (pane.startsWith('thread/') ? pane.slice('thread/'.length) : undefined);
 
-/** @param {Model} model @param {string} id @param {Partial<Pane>} change @returns {Model} */
-export function withPane(model, id, change) {
-  return { ...model, panes: { ...model.panes, [id]: { ...model.panes[id], ...change } } };
-}
+/** @param {Model} model @param {Partial<Pane>} change @returns {Model} */
+export const withPane = (model, change) => ({ ...model, pane: { ...model.pane, ...change } });
 
 /** Returns the position with a message at the top, which also outlasts a snapshot. @param {number} index */
 export const startAt = (index) => ({ start: { index, exact: true }, atEnd: false });
 
-/** Turns a pane to the end of a conversation. @param {Model} model @param {string} id @param {Key} chat */
-export const turned = (model, id, chat) => withPane(model, id, newPane(id, chat, (model.panes[id]?.visit ?? 0) + 1));
+/** Turns the pane to the end of a conversation. @param {Model} model @param {Key} chat */
+export const turned = (model, chat) => withPane(model, newPane(MAIN, chat, model.pane.visit + 1));
 
 /** @param {Model} model @param {Key} chat */
-export const panesOn = (model, chat) => Object.values(model.panes).filter((pane) => pane.chat === chat);
-
-/** @param {Model} model @param {Key} chat */
-export const isOpen = (model, chat) => panesOn(model, chat).length > 0;
+export const isOpen = (model, chat) => model.pane.chat === chat;
 
 /** Returns where a pane keeps its draft for a conversation. @param {Key} chat @param {string} pane */
 export const draftKey = (chat, pane) => (pane === MAIN ? chat : `${chat}/${pane}`);

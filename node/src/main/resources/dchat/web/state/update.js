@@ -7,7 +7,7 @@ import { isInRoom, replayed } from './lines.js';
 import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from './model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
 import { conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
-import { MAIN, isOpen, openThread, panesOn, turned, withPane } from './panes.js';
+import { MAIN, isOpen, openThread, turned, withPane } from './panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
 import { RECOUNT, counts, withCounts } from '../reading/counts.js';
 import { READING, withNewLine, withStart } from '../reading/screen.js';
@@ -84,15 +84,15 @@ const HANDLERS = {
     const reply = line?.thread ? line : null;
     const root = reply ? { id: reply.thread, index: reply.root?.index ?? reply.index } : line;
     const [next, commands] = shown(model, { ...message, line: root });
-    if (!thread) return [openThread(next)?.covers ? withPane(next, MAIN, { thread: null }) : next, commands];
-    const [both, more] = withOpened(root ? withPane(next, MAIN, { jump: { id: root.id, quiet: true } }) : next, thread, reply);
+    if (!thread) return [openThread(next)?.covers ? withPane(next, { thread: null }) : next, commands];
+    const [both, more] = withOpened(root ? withPane(next, { jump: { id: root.id, quiet: true } }) : next, thread, reply);
     return [both, [...commands, ...more]];
   },
 
   /** Opens a thread of the main pane's conversation, which stays where it is, or closes it. */
   thread(model, { thread, line, panel = model.panel }) {
     const next = { ...model, panel, admin: null, drawer: false };
-    return thread ? withOpened(next, thread, line) : withPane(next, MAIN, { thread: null });
+    return thread ? withOpened(next, thread, line) : withPane(next, { thread: null });
   },
 
   /** Follows a link to a message. Before the first snapshot, that waits for it. */
@@ -113,14 +113,9 @@ const HANDLERS = {
   },
   'room-created': (model, { name }) => withNameTaken(model, name),
 
-  'close-pane'(model, { pane }) {
-    const { [pane]: closed, ...panes } = model.panes;
-    return withoutLeft({ ...model, panes }, closed.chat);
-  },
-
   /** Takes a conversation off the list. */
   close(model, { chat }) {
-    const [next, commands] = chat === model.panes[MAIN].chat ? update(model, { type: 'open', chat: homeOf(model, chat) }) : [model, []];
+    const [next, commands] = chat === model.pane.chat ? update(model, { type: 'open', chat: homeOf(model, chat) }) : [model, []];
     return withLocalSaved([{ ...next, closed: { ...next.closed, [chat]: true } }, commands]);
   },
 
@@ -145,14 +140,16 @@ const HANDLERS = {
       return [next, [...commands, RECOUNT]];
     }
     const changed = withoutKnown(withChat(known, chat, { ...withPage(old, place, lines, more), loading: false }), lines);
+    if (!isOpen(model, chat)) return changed;
+    const { start, atEnd } = model.pane;
     // A whole page of the reader's own messages may come before the first unread one.
-    const isOpening = place === 'after' && more && panesOn(model, chat).some(({ start }) => start && !start.exact);
+    const isOpening = place === 'after' && more && start && !start.exact;
     if (isOpening && !lines.some((line) => counts(model, line))) return [changed, [{ do: 'load', chat, newer: true }]];
     // What a pane has shown isn't next to these lines.
-    const replaced = place === 'latest' || place === 'around' ? panesOn(model, chat) : [];
+    const replaced = place === 'latest' || place === 'around';
     // A reader at the end stays there. Page by page, a busy room would never be caught up with.
-    const behind = place !== 'around' && !changed.chats[chat].live && panesOn(model, chat).some((pane) => pane.atEnd);
-    return [replaced.reduce((rest, { id }) => withPane(rest, id, { screen: null }), changed), behind ? [{ do: 'load', chat, latest: true }] : []];
+    const behind = place !== 'around' && !changed.chats[chat].live && atEnd;
+    return [replaced ? withPane(changed, { screen: null }) : changed, behind ? [{ do: 'load', chat, latest: true }] : []];
   },
 
   /** There may be no such conversation, for example after a step back in the browser. */
@@ -163,8 +160,8 @@ const HANDLERS = {
     return model.chats[chat] ? withChat(model, chat, { loading: false }) : model;
   },
 
-  more(model, { pane, newer = false }) {
-    const chat = chatOf(model, model.panes[pane].chat);
+  more(model, { newer = false }) {
+    const chat = chatOf(model, model.pane.chat);
     const useful = newer ? !chat.live : chat.older;
     return chat.loading || chat.gone || !useful ? model : [model, [{ do: 'load', chat: chat.key, newer }]];
   },
@@ -206,31 +203,30 @@ function missingWords(model, { kind, key, name }) {
   return kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`;
 }
 
-/** Shows a conversation in a pane, which may be a new one: its first unread message, its end, or a given message. @param {Model} model @param {any} message @returns {Result} */
-function shown(model, { pane, chat, panel = model.panel, line = null, admin = null, back = false }) {
-  const left = model.panes[pane]?.chat;
-  const same = chat === left;
-  const there = same ? model : entered(model, pane, chat, line);
+/** Shows a conversation: its first unread message, its end, or a given message. @param {Model} model @param {any} message @returns {Result} */
+function shown(model, { chat, panel = model.panel, line = null, admin = null, back = false }) {
+  const same = isOpen(model, chat);
+  const there = same ? model : entered(model, chat, line);
   const listed = { ...withoutLocal(there, 'closed', chat), panel, admin, drawer: false, linked: 0 };
-  const position = { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd, held: false, ...(line && { start: null, screen: null, top: line.index }) };
-  const placed = withPane(listed, pane, position);
+  const position = { jump: line && { id: line.id }, atEnd: !line && there.pane.atEnd, held: false, ...(line && { start: null, screen: null, top: line.index }) };
+  const placed = withPane(listed, position);
   const { place } = chatOf(model, chat);
-  const opened = back && place && !same ? withPane(placed, pane, { start: { index: place, exact: true }, atEnd: false })
-    : line || (same && !chatOf(model, chat).unread && !chatOf(model, chat).mentions) ? placed : withStart(placed, pane);
+  const opened = back && place && !same ? withPane(placed, { start: { index: place, exact: true }, atEnd: false })
+    : line || (same && !chatOf(model, chat).unread && !chatOf(model, chat).mentions) ? placed : withStart(placed);
   const known = !line || chatOf(there, chat).lines.some((other) => other.id === line.id);
-  const commands = known ? (same && chatOf(model, chat).lines.length && !opened.panes[pane].start ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }];
+  const commands = known ? (same && chatOf(model, chat).lines.length && !opened.pane.start ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }];
   if (model.chats[chat]) return [opened, commands];
   return conversationOf(chat).kind === 'room' ? [opened, [...commands, { do: 'find-room', chat }]] : [withChat(opened, chat, {}), commands];
 }
 
-/** Turns a pane to another conversation. @param {Model} model @param {string} pane @param {import('./conversation.js').Key} key @param {Line | null} line */
-function entered(model, pane, key, line) {
+/** Turns a pane to another conversation. @param {Model} model @param {import('./conversation.js').Key} key @param {Line | null} line */
+function entered(model, key, line) {
   const chat = chatOf(model, key);
-  const { chat: left, atEnd, top } = model.panes[pane] ?? {};
+  const { chat: left, atEnd, top } = model.pane;
   const noted = model.chats[left] ? withChat(model, left, { place: atEnd ? undefined : top }) : model;
   const current = line && chat.joined !== false ? noted : withoutPast(noted, key);
-  const there = withNewLine(withoutLeft(turned(current, pane, key), left), key);
-  const next = withPane(there, pane, { called: numberOf(model, chat) > 0 });
+  const there = withNewLine(withoutLeft(turned(current, key), left), key);
+  const next = withPane(there, { called: numberOf(model, chat) > 0 });
   // A notice or a problem was about the conversation that is left.
-  return pane === MAIN && next.chats[key] ? { ...withChat(next, key, { visit: next.panes[pane].visit }), notice: '', problem: '' } : next;
+  return next.chats[key] ? { ...withChat(next, key, { visit: next.pane.visit }), notice: '', problem: '' } : next;
 }

@@ -14,13 +14,13 @@ import { unreadSets } from '../reading/unread.js';
 import { withoutKnown } from '../state/events.js';
 import { isInRoom, replayed } from '../state/lines.js';
 import { NOTHING_UNREAD, chatOf, isLooking, reloaded, withPage } from '../state/model.js';
-import { MAIN, draftKey, newPane, openThread, threadPane, withThread } from '../state/panes.js';
+import { MAIN, draftKey, newPane, openThread, threadPane, withPane, withThread } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf, withKnown, withSummary, withoutRead } from './threads.js';
 
 /** Returns a thread as a timeline and a composer need it. @param {Model} model @param {Thread} thread @returns {{chat: Chat, pane: Pane}} */
 export function viewOf(model, thread) {
   const { id, root, older, live, loading, marker, newAfter, atEnd, jump, start, screen, held } = thread;
-  const { chat: key } = model.panes[MAIN];
+  const { chat: key } = model.pane;
   const lines = root && !older ? [root, ...thread.lines] : thread.lines;
   const own = { lines, older, live, loading, marker, newAfter, copied: thread.copied, typing: thread.typing ?? {} };
   const chat = { ...chatOf(model, key), ...NOTHING_UNREAD, ...own };
@@ -36,7 +36,7 @@ export function viewOf(model, thread) {
  */
 export function markerIn(model, { root, marker = 0, messages, more }) {
   // Nodes have refused markers while the reader was out of the room.
-  const readTo = chatOf(model, model.panes[MAIN].chat).added ? 0 : (model.threads.get(root.index)?.readTo ?? 0);
+  const readTo = chatOf(model, model.pane.chat).added ? 0 : (model.threads.get(root.index)?.readTo ?? 0);
   // This page's marker may be ahead, unless another device has marked replies as unread.
   const listed = model.unreadThreads.find((one) => one.root === root.index);
   const read = listed ? Math.min(marker, (listed.firstMention || Infinity) - 1) : Math.max(marker, readTo);
@@ -52,7 +52,7 @@ function withRead(model, { id, root }, index, more = {}) {
   const isUrgent = isFollowing(model, root) || model.threadActivity > 0;
   return [
     { ...next, unreadThreads: withoutRead(model.unreadThreads, { thread: id, index }) },
-    [{ do: 'mark-read', chat: model.panes[MAIN].chat, thread: id, index, calm: !isUrgent, ...more }],
+    [{ do: 'mark-read', chat: model.pane.chat, thread: id, index, calm: !isUrgent, ...more }],
   ];
 }
 
@@ -74,7 +74,7 @@ const HANDLERS = {
   /** `place` is as in a conversation. A page `around` a reply also says whether there are `newer` ones. */
   page(model, thread, page) {
     const { place, more, newer, marker, isKnown } = page;
-    const { chat } = model.panes[MAIN];
+    const { chat } = model.pane;
     const whole = {
       ...page,
       lines: [page.root, ...page.lines],
@@ -121,7 +121,7 @@ const HANDLERS = {
       ...chatOf(next, chat.key).mentionItems.filter((item) => item.messageIndex ?? item.isPlaceholder),
       ...(next.unreadThreads.find(({ id }) => id === thread.id)?.mentionItems ?? []),
     ];
-    const lines = model.panes[MAIN].held ? chat.lines.filter((line) => !isInRoom(line)) : chat.lines;
+    const lines = model.pane.held ? chat.lines.filter((line) => !isInRoom(line)) : chat.lines;
     const [noted, request] = shownItems(next, { ...chat, lines, ...unreadSets([], mentionItems) }, thread);
     return request ? [withThread(next, { noted }), [...commands, request]] : [next, commands];
   },
@@ -163,12 +163,12 @@ const HANDLERS = {
     if (!root) return model;
     const left = !following && { leftAt: summaryOf(model, root).lastReply };
     const next = withKnown(model, root.index, { following, ...left });
-    return [next, [{ do: 'follow', chat: model.panes[MAIN].chat, root, following }]];
+    return [next, [{ do: 'follow', chat: model.pane.chat, root, following }]];
   },
 
   /** Moves the draft of a thread that is gone below that of its conversation, where its writer decides about it. */
   'move-draft'(model, { id }) {
-    const { chat } = model.panes[MAIN];
+    const { chat } = model.pane;
     const { [draftKey(chat, threadPane(id))]: moved, ...drafts } = model.drafts;
     if (!moved) return model;
     const there = drafts[chat] ?? { text: '' };
@@ -176,8 +176,10 @@ const HANDLERS = {
     const files = [...(there.files ?? []), ...(moved.files ?? [])];
     const text = [there[part], moved.aside, moved.text].filter(Boolean).join('\n');
     const draft = { ...there, [part]: text, ...(files.length && { files }) };
-    const panes = { ...model.panes, [MAIN]: { ...model.panes[MAIN], thread: null } };
-    return [{ ...model, panes, drafts: { ...drafts, [chat]: draft } }, [{ do: 'focus', pane: MAIN }]];
+    return [
+      { ...withPane(model, { thread: null }), drafts: { ...drafts, [chat]: draft } },
+      [{ do: 'focus', pane: MAIN }],
+    ];
   },
 };
 

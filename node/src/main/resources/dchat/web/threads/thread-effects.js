@@ -6,7 +6,7 @@ import { OBSOLETE } from '../api/client.js';
 import { requests } from '../page/requests.js';
 import { asLine } from '../state/lines.js';
 import { PAGE, inLines, pageReader } from '../state/pages.js';
-import { MAIN, openThread, threadPane } from '../state/panes.js';
+import { openThread, threadPane } from '../state/panes.js';
 import { IN_THREAD, markerIn } from './replies.js';
 import { withKnown } from './threads.js';
 
@@ -27,7 +27,7 @@ export function threadEffects(world) {
       const thread = openThread(model());
       const isFirst = !newer && !older && !latest && around === undefined;
       if (!thread || (isFirst && (thread.root || thread.loading))) return;
-      const { chat } = model().panes[MAIN];
+      const { chat } = model().pane;
       // A page or a link may be ahead of the stream, and a lagging node would deny that the thread exists.
       const known = thread.jump ?? thread.root ?? model().chats[chat]?.lines.find(({ id }) => id === thread.id);
       const mine = ++turn;

@@ -29,7 +29,7 @@ import { notification } from '../notifications/levels.js';
 import { counts, reaches } from '../reading/counts.js';
 import { MAX_UNREAD, setsIn, unreadAfter } from '../reading/unread.js';
 import { MOST_LINES, chatOf } from '../state/model.js';
-import { MAIN, linesIn, newThread, openThread, withPane, withThread } from '../state/panes.js';
+import { linesIn, newThread, openThread, withPane, withThread } from '../state/panes.js';
 
 /** Nodes list at most so many unread threads. */
 const MAX_LISTED = 100;
@@ -96,7 +96,7 @@ function withStoredMarker(model, threads) {
   const thread = openThread(model);
   const { unreadIndexes = [], mentionItems = [] } = threads.find(({ root }) => root === thread?.root?.index) ?? {};
   if (!thread || thread.held || !unreadIndexes.length || unreadIndexes.length >= MAX_UNREAD) return model;
-  const inRoom = chatOf(model, model.panes[MAIN].chat).mentionItems.filter((item) =>
+  const inRoom = chatOf(model, model.pane.chat).mentionItems.filter((item) =>
     thread.lines.some(({ index }) => index === item.index),
   );
   const first = Math.min(unreadIndexes[0], ...[...mentionItems, ...inRoom].map(({ index }) => index));
@@ -112,7 +112,7 @@ export function withOpened(model, id, reply) {
     return [withThread(model, { jump, atEnd: false, start: null, screen: null, held: false }), []];
   }
   const thread = { ...newThread(id), jump, covers: old?.covers ?? model.narrow };
-  return [withPane(model, MAIN, { thread }), model.started ? [{ do: 'replies' }] : []];
+  return [withPane(model, { thread }), model.started ? [{ do: 'replies' }] : []];
 }
 
 const startsFollowing = (cause = '') => !/^(here|channel|)$/.test(cause);
@@ -142,7 +142,7 @@ export function withReply([before, earlier], key, line) {
     commands.push(...notification(model, chatOf(model, key), line, true));
   }
   const thread = openThread(model);
-  if (!thread || thread.id !== line.thread || key !== model.panes[MAIN].chat) return [model, commands];
+  if (!thread || thread.id !== line.thread || key !== model.pane.chat) return [model, commands];
   const grows = thread.root && thread.live && index > (thread.lines.at(-1)?.index ?? 0);
   const isFull = thread.lines.length >= MOST_LINES;
   // What somebody is reading further up must stay.
