@@ -386,7 +386,7 @@ test('reading a room leaves the notifications of its threads and reminders', () 
 
 test('the title of a hidden page changes without a frame or a timer', (t) => {
   globalThis.navigator ??= {};
-  globalThis.document = {};
+  globalThis.document = { querySelector() {} };
   globalThis.addEventListener ??= () => {};
   t.after(() => delete globalThis.document);
   indicators(() => ({ ...signedIn(AWAY), visible: false }))();

@@ -20,7 +20,7 @@ function loaded(t) {
     addEventListener,
     Notification,
     window: { Notification },
-    document: { hasFocus: () => true },
+    document: { hasFocus: () => true, querySelector() {} },
     navigator: { serviceWorker: { addEventListener, ready, getRegistration: () => ready } },
   };
   for (const [name, value] of Object.entries(globals))

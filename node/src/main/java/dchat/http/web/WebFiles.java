@@ -43,7 +43,7 @@ final class WebFiles {
 
   /** The service worker keeps these. The build makes the bundle: see {@code src/build}. */
   private static final List<String> ASSETS =
-      List.of("bundle.js", "icon.svg", "icon.png", "manifest.webmanifest");
+      List.of("bundle.js", "icon.svg", "icon-unread.svg", "icon.png", "manifest.webmanifest");
 
   private static final String SOURCE_MAP = "bundle.js.map";
 

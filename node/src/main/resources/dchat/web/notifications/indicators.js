@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * What the reader sees outside of the page: its title, the number on the app's icon, and notifications. None of it may
+ * What the reader sees outside of the page: its title, the icons of the tab and the app, and notifications. None of it may
  * wait for an animation frame, because a hidden window gets none.
  *
  * @import { Model } from '../state/model.js'
@@ -10,6 +10,7 @@ import { titleOf } from '../accounts/directory.js';
 import { conversationOf } from '../state/conversation.js';
 import { calls, hasUnread } from '../state/model.js';
 import { closeNotifications, isObsolete, reviseNotifications, tellWorker, track } from './shown.js';
+import { watchSound } from './sound.js';
 
 /** A message that arrives on the screen is read a frame later, and shouldn't flash in the title. */
 const DELAY = 100;
@@ -25,6 +26,7 @@ export function indicators(current) {
     const model = current();
     const place = model.admin ? 'Administration' : titleOf(model, conversationOf(model.pane.chat));
     document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${place} – DChat`;
+    showDot(calls(model) > 0);
     showBadge(model);
     closeNotifications((one) => isObsolete(model, one));
     reviseNotifications(model);
@@ -34,6 +36,7 @@ export function indicators(current) {
     if (data.shown?.length && !data.isRetry) setTimeout(() => tellWorker({ list: true, isRetry: true }), RETRY);
     refresh();
   });
+  watchSound();
   tellWorker({ list: true });
   // A suspended page may have missed the worker's reports.
   for (const type of ['visibilitychange', 'focus'])
@@ -42,6 +45,13 @@ export function indicators(current) {
     if (current().visible) timer ??= setTimeout(refresh, DELAY);
     else refresh();
   };
+}
+
+/** A pinned tab has no title. @param {boolean} isWanted */
+function showDot(isWanted) {
+  const icon = document.querySelector('link[rel=icon]');
+  const url = icon?.getAttribute(isWanted ? 'data-unread' : 'data-read');
+  if (url && url !== icon?.getAttribute('href')) icon?.setAttribute('href', url);
 }
 
 let shown = '';

@@ -9,6 +9,7 @@ import { chatOf, levelOf } from '../state/model.js';
 import { LEVELS, isPaused, pauseEnd } from './levels.js';
 import { HOME_SCREEN, chosen, needsHomeScreen } from './push.js';
 import { QuietDialog } from './quiet-dialog.js';
+import { setSound, wantsSound } from './sound.js';
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/conversation.js').Key}} Props */
 
@@ -67,6 +68,12 @@ function Pause({ model, actions }) {
   );
 }
 
+function SoundChoice() {
+  const onChange = (/** @type {any} */ { target }) => setSound(target.checked);
+  const box = h('input', { type: 'checkbox', defaultChecked: wantsSound(), onChange });
+  return h('label', { class: 'check' }, box, 'Play a sound on this device');
+}
+
 export const NOTIFICATION_DIALOGS = {
   levels: Levels,
   pause: Pause,
@@ -76,6 +83,7 @@ export const NOTIFICATION_DIALOGS = {
 /** Lets the reader turn notifications on and off, and pause them. @param {{model: import('../state/model.js').Model, actions: any}} props */
 export const NotificationChoice = ({ model, actions }) => [
   h(DeviceChoice, { model, actions }),
+  h(SoundChoice, null),
   model.personal &&
     h(
       'p',

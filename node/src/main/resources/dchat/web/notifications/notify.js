@@ -3,6 +3,7 @@
 
 import { withForwardLabel } from '../messages/links.js';
 import { isSilent } from './push.js';
+import { playSound, wantsSound } from './sound.js';
 import { isObsolete, revisionOf, tellWorker, track } from './shown.js';
 import { noteInput } from '../page/attention.js';
 import { conversationOf, isGroup } from '../state/conversation.js';
@@ -18,6 +19,8 @@ const TOGETHER = 400;
  * @typedef {(chat: Key, line: {id: string, index: number, thread?: string}) => void} Open
  */
 
+const mayShow = () => 'Notification' in window && Notification.permission === 'granted' && !isSilent();
+
 /** A notification replaces the one with the same tag. @param {News} news */
 const tagOf = ({ chat, thread, reminder }) => (reminder || thread ? `${chat} ${reminder ?? thread}` : chat);
 
@@ -26,7 +29,7 @@ export function notifier(model, open) {
   /** @type {Map<string, News>} */ const latest = new Map();
   navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && tapped(data.open, { ...data.line, thread: data.thread }));
   return (/** @type {News} */ news) => {
-    if (!('Notification' in window) || Notification.permission !== 'granted' || isSilent()) return;
+    if (!mayShow() && !wantsSound()) return;
     const tag = tagOf(news);
     if (!latest.has(tag)) setTimeout(() => show(/** @type {News} */ (latest.get(tag))), TOGETHER);
     latest.set(tag, news);
@@ -44,6 +47,8 @@ export function notifier(model, open) {
     latest.delete(tagOf(news));
     const worker = (await navigator.serviceWorker?.getRegistration())?.active;
     if (isSeen(model(), news)) return;
+    playSound(model(), news);
+    if (!mayShow()) return;
     const current = { ...news, ...revisionOf(model(), news.chat, news.id) };
     // The worker knows whether another tab has the focus, and what this browser has shown already.
     if (worker) worker.postMessage({ news: current });

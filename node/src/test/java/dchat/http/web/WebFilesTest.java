@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class WebFilesTest {
   private static final int MAX_BYTES = 200_000;
   private static final List<String> ASSETS =
-      List.of("bundle.js", "icon.svg", "icon.png", "manifest.webmanifest");
+      List.of("bundle.js", "icon.svg", "icon-unread.svg", "icon.png", "manifest.webmanifest");
 
   private final WebFiles served = WebFiles.load();
   private final String base = "/web/" + served.version() + "/";
