@@ -195,3 +195,20 @@ test('after a sign-out, the page no longer shows where the account was', () => {
   const model = after(opened({ me: MEMBER }), { type: 'open', chat: '#ops', admin: 'admin/rooms/ops' }, { type: 'become', me: null, id: 'x' });
   assert.deepEqual([model.pane.chat, model.admin], ['#general', null]);
 });
+
+const uploading = () =>
+  after(opened({ me: MEMBER }), { type: 'attach', chat: '#general', files: [{ id: 'f' }] }, sent('the log', { who: 'ann' }));
+const about = (act, index) => ({ type: 'about', about: { act, line: line(index) } });
+const cancel = { type: 'cancel-upload', id: 'x1' };
+
+test('a cancelled upload returns its text, and the draft keeps its quote', () => {
+  const model = after(uploading(), about('reply', 1), typed('next'), cancel);
+  const draft = draftOf(model);
+  assert.deepEqual([model.outbox, draft.text, draft.files, draft.about.line.id], [[], 'the log\nnext', [], 'm1']);
+});
+
+test('an unsaved edit survives a cancelled upload, a reply and another edit', () => {
+  const editing = after(uploading(), about('edit', 1), typed('corrected'), cancel, about('reply', 2), about('edit', 2));
+  assert.deepEqual([draftOf(editing).text, draftOf(editing).about.line.id], ['corrected', 'm1']);
+  assert.equal(draftOf(after(editing, { type: 'about', about: null })).text, 'the log');
+});

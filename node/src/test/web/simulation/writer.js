@@ -61,9 +61,12 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
   }
 
   function begin(act, about) {
+    const present = draftOf(page.model, chat.key, pane.id);
+    const isUnsaved = draft().act === 'edit' && present.text !== present.about.line.text;
     const before = plain(draft());
     const texts = act === 'edit' && { text: shown(about).text, aside: before.text };
-    expectDraft({ type: 'about', about: { act, line: about } }, { ...before, ...texts, act, target: about.id });
+    const expected = isUnsaved ? draft() : { ...before, ...texts, act, target: about.id };
+    expectDraft({ type: 'about', about: { act, line: about } }, expected);
     if (dice.chance(0.6)) send();
   }
 
@@ -115,7 +118,7 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
     referee.count(type);
     if (type !== 'rewrite') return;
     const expected = [`${text}\n${before.text}`.trim(), [...files.map((file) => file.id), ...before.files]];
-    assert.deepEqual([draft(input).text, draft(input).files], expected, 'wrong draft: after rewrite');
+    assert.deepEqual([plain(draft(input)).text, draft(input).files], expected, 'wrong draft: after rewrite');
   }
 
   const queue = page.model.outbox.filter((one) => one.chat === chat.key && one.thread === thread && !one.kind);

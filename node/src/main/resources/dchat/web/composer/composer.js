@@ -14,7 +14,7 @@ import { pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
-import { attachedTo, draftOf, obstacle, parse, readOnly } from './writing.js';
+import { attachedTo, draftOf, isShownIn, obstacle, parse, readOnly } from './writing.js';
 import { isGroup } from '../state/conversation.js';
 import { MAIN, inputId } from '../state/panes.js';
 import { ThreadDrafts } from '../threads/summary.js';
@@ -22,6 +22,7 @@ import { homeOf } from '../accounts/limited.js';
 
 /** How long a typing notice stays visible. */
 const TYPING = 5000;
+const NOT_SENT = 'Your last message hasn’t been sent yet.';
 const GROWS = CSS.supports('field-sizing', 'content');
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat, pane: import('../state/panes.js').Pane}} Props */
@@ -121,6 +122,7 @@ export class Composer extends Component {
       this.setState({ problem: '' });
       this.fit();
     } else if (old.model.drafts !== model.drafts) this.fit();
+    if (this.state.problem === NOT_SENT && !model.outbox.length && model !== this.sentFrom) this.setState({ problem: '' });
     this.completion.follow(old.model);
   }
 
@@ -195,7 +197,12 @@ export class Composer extends Component {
 
   /** The same key as in terminals and other chats. */
   editLast() {
-    const { model, actions, chat } = this.props;
+    const { model, actions, chat, pane } = this.props;
+    // Until the next painting, the model lacks the message that was just sent.
+    if (model === this.sentFrom || model.outbox.some((line) => !line.kind && line.who === whoOf(model.me) && isShownIn(model, line, pane))) {
+      this.setState({ problem: NOT_SENT });
+      return;
+    }
     const last = chat.lines.findLast((line) => line.member && line.user === model.me?.name && !line.deleted);
     if (last && chat.live && !chat.archived && model.me?.token) actions.about('edit', last);
   }
@@ -219,14 +226,24 @@ export class Composer extends Component {
     // The screen may be behind, so what counts is the input itself.
     const typed = this.ready(this.input.value);
     const files = actions.attached(chat.key);
-    if (!typed.trim() && !files.length) return;
-    const command = draftIn(this.props).about?.act === 'edit' ? { text: typed } : parse(typed, this.pastedWord);
+    const { about } = draftIn(this.props);
+    if (!typed.trim() && !files.length) {
+      if (about?.act !== 'edit') return;
+      // The edit ends whatever the answer is. Otherwise the next message would replace this one.
+      this.leave();
+      actions.dialog({ kind: 'delete-message', chat: chat.key, line: chat.lines.find(({ id }) => id === about.line.id) ?? about.line });
+      return;
+    }
+    const command = about?.act === 'edit' ? { text: typed } : parse(typed, this.pastedWord);
     // Commands such as /unarchive work in an archived room.
     if (obstacle(model, chat.key, actions.thread) && ('text' in command || chat.gone || model.me?.ended)) {
       this.input.parentElement?.querySelector('.obstacle')?.animate([{ outline: '3px solid currentColor' }, {}], 600);
       return;
     }
-    const say = (/** @type {string} */ text) => actions.send(chat.key, text, whoOf(model.me));
+    const say = (/** @type {string} */ text) => {
+      this.sentFrom = model;
+      actions.send(chat.key, text, whoOf(model.me));
+    };
     if ('text' in command) say(command.text);
     else {
       const problem = files.length ? 'A command can’t have files. Remove them, or begin with two slashes to send this as text.' : run(command, model, { ...actions, say }, this.props.pane);

@@ -52,7 +52,7 @@ function outgoing(line, model, actions) {
         free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && h('button', { onClick: () => actions.asFile(line) }, 'Send as a file'),
         free && refused && button('rewrite', 'Edit'),
         free && refused && button('retry', mine ? 'Try again' : `Send as ${me?.name}`),
-        (refused || idle || uploading) && button('drop', uploading ? 'Cancel' : 'Discard'))));
+        uploading ? button('cancel-upload', 'Cancel') : (refused || idle) && button('drop', 'Discard'))));
 }
 
 /** @param {import('../state/model.js').Model} model @param {Key} chat */

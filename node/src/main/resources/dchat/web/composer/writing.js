@@ -68,6 +68,10 @@ export function attachedTo(model, chat, pane = MAIN) {
 const alone = ({ text, about, aside = '', files, alsoInRoom }) =>
   ({ text: about?.act === 'edit' ? aside : text, ...(files?.length && { files }), ...(alsoInRoom && { alsoInRoom }) });
 
+/** @param {Draft} draft */
+const hasUnsavedEdit = ({ text, about }) => about?.act === 'edit' && text.trim() && text !== about.line.text;
+const FINISH_EDIT = 'Save or cancel your edit first.';
+
 /** @param {Draft} draft @param {import('../files/files.js').SharedFile[]} more @returns {Draft} */
 const withFiles = (draft, more) => ({ ...draft, files: [...(draft.files ?? []), ...more].slice(0, MOST_FILES) });
 
@@ -232,6 +236,7 @@ export const WRITING = {
   /** Answers or edits a message, or stops with null. */
   about(model, { pane, about }) {
     const { chat } = model.pane;
+    if (about && hasUnsavedEdit(draftOf(model, chat, pane))) return { ...model, notice: FINISH_EDIT };
     const draft = alone(draftOf(model, chat, pane));
     // With a correction that waits for a node.
     const shown = about && changed(about.line, changesIn(model.outbox).get(about.line.id));
@@ -331,6 +336,11 @@ export const WRITING = {
 
   drop: (model, { id }) => [withLine(model, id), [{ do: 'deliver' }]],
 
+  'cancel-upload'(model, message) {
+    const { text } = model.outbox.find(({ id }) => id === message.id) ?? {};
+    return WRITING[text ? 'rewrite' : 'drop'](withLine(model, message.id, { files: undefined }), message);
+  },
+
   /** Sends a message without waiting for uploads. Earlier texts go too, so that texts keep their order. */
   'send-now'(model, { pane, id }) {
     const line = model.outbox.find((waiting) => waiting.id === id);
@@ -350,7 +360,9 @@ export const WRITING = {
     if (!line) return model;
     const { chat, text, thread } = line;
     const pane = thread ? threadPane(thread) : asking;
-    const { text: before, files = [], alsoInRoom = line.alsoInRoom } = alone(draftOf(model, chat, pane));
+    const present = draftOf(model, chat, pane);
+    if (line.target && hasUnsavedEdit(present)) return { ...model, notice: FINISH_EDIT };
+    const { text: before, files = [], alsoInRoom = line.alsoInRoom } = alone(present);
     /** @param {string} [wanted] */
     function find(wanted) {
       const found = linesIn(model, chat).find((other) => other.id === wanted);
@@ -358,12 +370,13 @@ export const WRITING = {
       if (!found && wanted && thread && thread !== openThread(model)?.id) return { id: wanted, user: '', text: '' };
       return found?.deleted ? undefined : found;
     }
-    const [target, answered] = [find(line.target), find(line.replyTo)];
+    const [target, answered] = [find(line.target), find(line.replyTo ?? (present.about?.act === 'reply' ? present.about.line.id : undefined))];
     const about = answered && { act: /** @type {const} */ ('reply'), line: { id: answered.id, user: answered.user, text: answered.text } };
     const draft = target
       ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text } }, aside: before, files }
       : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files, ...(about && { about }) }, files);
-    const next = withDraft(withLine(model, id), chat, pane, alsoInRoom ? { ...draft, alsoInRoom } : draft);
+    const merged = hasUnsavedEdit(present) ? { ...present, aside: draft.text, files: draft.files } : draft;
+    const next = withDraft(withLine(model, id), chat, pane, alsoInRoom ? { ...merged, alsoInRoom } : merged);
     const [shown, commands] = thread && chat === model.pane.chat ? withOpened(next, thread) : [next, []];
     return [shown, [...commands, { do: 'focus', pane }, { do: 'deliver' }]];
   },

@@ -19,7 +19,8 @@ const beginning = (text) => h('blockquote', null, clean(text).slice(0, 200));
 /** @type {Record<string, (props: any) => any>} */
 export const MESSAGE_DIALOGS = {
   'delete-message': ({ actions, chat, line }) =>
-    form({ title: 'Delete this message?', done: 'Delete', submit: () => { actions.remove(chat, line.id); actions.dialog(null); } }, beginning(line.text)),
+    form({ title: 'Delete this message?', done: 'Delete', submit: () => { actions.remove(chat, line.id); actions.dialog(null); } }, beginning(line.text),
+      line.files?.length > 0 && h('p', null, 'Its files will be deleted too.')),
 
   picture: (props) => h(Viewer, props),
 
