@@ -1,8 +1,7 @@
 // @ts-check
 /** Chooses an emoji for a message or as a reaction. */
 
-import { REACTIONS } from '../messages/deeds.js';
-import { emojis, matching, recent, remember } from './emoji.js';
+import { REACTIONS, emojis, matching, recent, remember } from './emoji.js';
 import { isEnter } from '../page/input.js';
 import { Component, h } from '../preact.js';
 

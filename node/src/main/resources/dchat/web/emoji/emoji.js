@@ -3,8 +3,10 @@
 
 import { pageVersion } from '../page/version.js';
 import { keep, recall } from '../storage/storage.js';
-import { REACTIONS } from '../messages/deeds.js';
 import { pastedIn } from '../messages/pasted.js';
+
+/** The same as in the terminal client, with the same keys. */
+export const REACTIONS = ['👍', '❤️', '😂', '🎉', '👀', '✅'];
 
 const MOST_SUGGESTED = 6;
 const MOST_RECENT = 24;

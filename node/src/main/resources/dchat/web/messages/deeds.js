@@ -3,16 +3,16 @@
 
 import { Component, h } from '../preact.js';
 import { api } from '../api/calls.js';
+import { REACTIONS, recent } from '../emoji/emoji.js';
 import { copied } from '../page/input.js';
 import { PATHS } from '../page/icons.js';
 import { summaryOf } from '../threads/threads.js';
 import { linkTo } from './links.js';
 import { isSaved } from './saved.js';
 
-/** The same as in the terminal client, with the same keys. */
-export const REACTIONS = ['👍', '❤️', '😂', '🎉', '👀', '✅'];
-
-const IN_BAR = 3;
+/** The bar offers these until the reader has picked other emoji. */
+const QUICK = ['👍', '👀', '✅'];
+const DISMISSING = ['pointerdown', 'wheel', 'keydown'];
 
 export const ICONS = {
   reply: 'M8 5L3.5 9.5L8 14M4 9.5h7.5c3 0 5 2 5 5.5',
@@ -32,7 +32,7 @@ export const ICONS = {
 
 /**
  * @typedef {object} Deed
- * @prop {string} key     pressed while the message has the focus
+ * @prop {string} key     pressed while the message has the focus; empty if there is none
  * @prop {string} label
  * @prop {string} [icon]
  * @prop {string} [emoji]
@@ -57,8 +57,8 @@ export function deedsFor(line, model, actions) {
   const saved = isSaved(model, line);
   /** A dialog is about this message, even if another conversation is opened meanwhile. @param {string} kind */
   const dialog = (kind) => () => actions.dialog({ kind, line, chat: actions.current() });
-  const react = REACTIONS.map((emoji, index) =>
-    ({ key: String(index + 1), label: `React with ${emoji}`, emoji, act: () => actions.react(line, emoji) }));
+  const react = [...new Set([...recent(), ...QUICK, ...REACTIONS])].map((emoji) =>
+    ({ key: String(REACTIONS.indexOf(emoji) + 1 || ''), label: `React with ${emoji}`, emoji, act: () => actions.react(line, emoji) }));
   const copyLink = async () => {
     const link = linkTo(line.index);
     if (await copied(link)) actions.set({ notice: 'Link copied. It works for everyone who can read this conversation.' });
@@ -66,15 +66,17 @@ export function deedsFor(line, model, actions) {
   };
   const save = () => actions.change(api.setSaved(actions.current(), line.id, !saved), api.saved());
   const pin = () => actions.change(api.setPin(actions.current(), line.id, !line.pinned));
+  const showReactions = () => actions.dialog({ kind: 'reactions', chat: actions.current(), id: line.id });
   const hasThread = line.thread || summaryOf(model, line).replies;
   const openThread = () => actions.openThread(line.thread ?? line.id, line.thread && line);
   return [
     ...(writes && me.token ? [...react, { key: '+', label: 'Other reactions', icon: 'react', act: dialog('react') }] : []),
-    writes && (posts || actions.thread) && { key: 'r', label: 'Reply', icon: 'reply', act: () => actions.about('reply', line) },
+    writes && (posts || actions.thread) && { key: 'r', label: 'Reply with a quote', icon: 'reply', behind: !actions.thread, act: () => actions.about('reply', line) },
     !actions.thread && (hasThread || !actions.archived()) && { key: 't', label: hasThread ? 'Open thread' : 'Start a thread', icon: 'thread', act: openThread },
     writes && own && (posts || actions.thread) && { key: 'e', label: 'Edit', icon: 'edit', act: () => actions.about('edit', line) },
-    { key: 'l', label: 'Copy link', icon: 'link', act: copyLink },
-    me?.token && { key: 'b', label: saved ? 'Remove from Saved' : 'Save for later', icon: 'save', on: saved, act: save },
+    { key: 'l', label: 'Copy link', icon: 'link', behind: true, act: copyLink },
+    me?.token && { key: 'b', label: saved ? 'Remove from Saved' : 'Save for later', icon: 'save', on: saved, behind: true, act: save },
+    Object.keys(line.reactions ?? {}).length > 0 && { key: 'w', label: 'Who reacted', icon: 'react', behind: true, act: showReactions },
     me && { key: 'f', label: 'Forward', icon: 'forward', behind: true, act: dialog('forward') },
     me?.token && { key: 'm', label: 'Remind me', icon: 'remind', behind: true, act: dialog('remind') },
     me?.token && { key: 'u', label: 'Mark unread', icon: 'unread', behind: true, act: () => actions.markUnread(actions.current(), line) },
@@ -97,8 +99,29 @@ function keepInView(bar) {
   if (bar && list) bar.style.marginTop = `${Math.max(0, list.getBoundingClientRect().top - bar.getBoundingClientRect().top)}px`;
 }
 
+/** Keeps a menu in its place on the screen while new messages move its row. @param {HTMLElement | null} menu */
+function fixInPlace(menu) {
+  if (!menu) return;
+  const { top, left, height } = menu.getBoundingClientRect();
+  Object.assign(menu.style, { position: 'fixed', inset: '0 auto auto 0' });
+  // Some browsers position it relative to the pane, because that is a CSS container.
+  const origin = menu.getBoundingClientRect();
+  menu.style.top = `${Math.max(0, Math.min(top, innerHeight - height)) - origin.top}px`;
+  menu.style.left = `${left - origin.left}px`;
+}
+
 /** @extends {Component<{deeds: Deed[]}, {menu: '' | 'up' | 'down'}>} */
 export class DeedBar extends Component {
+  dismiss = (/** @type {any} */ { target }) => this.state.menu && !target.closest?.('.deeds') && this.setState({ menu: '' });
+
+  componentDidMount() {
+    for (const type of DISMISSING) addEventListener(type, this.dismiss, { passive: true });
+  }
+
+  componentWillUnmount() {
+    for (const type of DISMISSING) removeEventListener(type, this.dismiss);
+  }
+
   /** The menu opens to the side that has more room. @param {any} event */
   toggle({ currentTarget }) {
     const list = currentTarget.closest('.lines').getBoundingClientRect();
@@ -109,14 +132,15 @@ export class DeedBar extends Component {
   /** @param {{deeds: Deed[]}} props */
   render({ deeds }) {
     const { menu } = this.state;
-    const front = deeds.filter(({ emoji, behind }) => !behind && (!emoji || REACTIONS.indexOf(emoji) < IN_BAR));
+    const front = deeds.filter(({ emoji, behind }, at) => !behind && (!emoji || at < QUICK.length));
     const rest = deeds.filter(({ behind }) => behind);
     const close = () => this.setState({ menu: '' });
     return deeds.length > 0 && h('span', { class: 'deeds', ref: keepInView, onKeyDown: (event) => event.key === 'Escape' && close() },
-      front.map(({ key, label, icon = '', emoji, on, act }) =>
-        h('button', { key, title: `${label} (${key})`, 'aria-label': label, 'aria-keyshortcuts': key, onClick: act }, emoji ?? iconOf(icon, on))),
+      front.map(({ key, label, icon = '', emoji, act }) =>
+        h('button', { key: emoji ?? key, title: key ? `${label} (${key})` : label, 'aria-label': label, 'aria-keyshortcuts': key, onClick: () => { close(); act(); } },
+          emoji ?? iconOf(icon))),
       rest.length > 0 && h('button', { title: 'More', 'aria-label': 'More', 'aria-expanded': Boolean(menu), onClick: (event) => this.toggle(event) }, iconOf('more')),
-      menu && h('span', { class: `others ${menu}`, onClick: close }, rest.map(({ key, label, icon = '', act }) =>
-        h('button', { key, 'aria-label': label, onClick: act }, iconOf(icon), label, h('kbd', null, key.toUpperCase())))));
+      menu && h('span', { class: `others ${menu}`, ref: fixInPlace, onClick: close }, rest.map(({ key, label, icon = '', on, act }) =>
+        h('button', { key, 'aria-label': label, onClick: act }, iconOf(icon, on), label, h('kbd', null, key.toUpperCase())))));
   }
 }

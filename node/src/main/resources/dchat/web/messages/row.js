@@ -7,7 +7,7 @@
 
 import { Files } from '../files/attachments.js';
 import { content } from './content.js';
-import { DeedBar, deedsFor, isMouse } from './deeds.js';
+import { DeedBar, deedsFor } from './deeds.js';
 import { PEOPLE, POLICY, shownName, statusOf } from '../accounts/directory.js';
 import { faceOf, nameTag, statusTag } from '../accounts/faces.js';
 import { h } from '../preact.js';
@@ -38,7 +38,13 @@ export const inputsOf = (line, model) => [
   alertState(model, line),
   line.text.includes('#/message/') && model.quotes,
   line.id === openThread(model)?.id,
+  isBeingEdited(line, model),
 ];
+
+/** @param {Line} line @param {Model} model */
+const isBeingEdited = (line, model) =>
+  line.user === model.me?.name &&
+  Object.values(model.drafts).some(({ about }) => about?.act === 'edit' && about.line.id === line.id);
 
 /** Alerts of several lines would run together. @param {Line} line @param {Line} before */
 const continues = (line, before) =>
@@ -63,7 +69,8 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
   const saved = !line.deleted && isSaved(model, line);
   const root = line.id === actions.thread;
   const opened = !root && line.id === openThread(model)?.id;
-  const looks = Object.entries({ line: true, follows, called: reaches(line, me), found, pending, root, opened });
+  const [called, editing] = [reaches(line, me), isBeingEdited(line, model)];
+  const looks = Object.entries({ line: true, follows, called, editing, found, pending, root, opened });
   const { text: hinted, hint } = model.hints.get(line.id) ?? {};
   const text = ownText(line, model);
   const showVersions = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
@@ -118,9 +125,8 @@ const quote = (line, model, actions) =>
 
 /** @param {Line} line @param {Model} model @param {any} actions */
 function reactions(line, model, actions) {
-  // Without a mouse, there is no other way to see the names.
-  const press = (/** @type {Event} */ event, /** @type {string} */ emoji) =>
-    isMouse(event) && actions.member() && !actions.archived()
+  const press = (/** @type {string} */ emoji) =>
+    actions.member() && !actions.archived()
       ? actions.react(line, emoji)
       : actions.dialog({ kind: 'reactions', chat: actions.current(), id: line.id });
   return h(
@@ -133,7 +139,7 @@ function reactions(line, model, actions) {
           key: emoji,
           title: names.map((name) => shownName(model, name)).join(', '),
           'aria-pressed': names.includes(model.me?.name ?? ''),
-          onClick: (/** @type {Event} */ event) => press(event, emoji),
+          onClick: () => press(emoji),
         },
         emoji,
         ' ',

@@ -72,8 +72,8 @@ export class Timeline extends Component {
         ref: (list) => (this.list = list),
         onScroll: () => this.scrolled(),
         // A finger sends this event, too, just before its tap. The bar would appear under it and take the tap.
-        onPointerOver: (event) => isMouse(event) && this.activate(event, false),
-        onPointerLeave: (event) => isMouse(event) && !(usesKeyboard() && this.list?.matches(':focus-within')) && this.setState({ active: null }),
+        onPointerOver: (event) => this.followsMouse(event) && this.activate(event, false),
+        onPointerLeave: (event) => this.followsMouse(event) && !(usesKeyboard() && this.list?.matches(':focus-within')) && this.setState({ active: null }),
         onFocusOut: (event) => usesKeyboard() && event.relatedTarget?.matches('textarea') && this.setState({ active: null }),
         onClickCapture: (event) => this.guard(event),
         onClick: (event) => this.activate(event, true),
@@ -227,6 +227,11 @@ export class Timeline extends Component {
     this.filled = true;
     if (this.below() < NEAR && !chat.live) actions.dispatch({ type: 'more', newer: true });
     else if (this.list.scrollTop < NEAR && chat.older) actions.dispatch({ type: 'more' });
+  }
+
+  /** An open menu stays until the reader closes it. */
+  followsMouse(event) {
+    return isMouse(event) && !this.list?.querySelector('.deeds .others');
   }
 
   /** Only one line at a time shows its actions. */

@@ -14,6 +14,7 @@ export function UnreadBar({ model, actions, chat, pane }) {
   const tell = (/** @type {string} */ type) => () => actions.dispatch({ type, chat: chat.key });
   const skipped = hasSkipped(model, chat, pane);
   const below = chat.unread > 0 && (!chat.live || (chat.lines.at(-1)?.index ?? 0) > (pane.screen?.to ?? 0));
+  const count = chat.unread > 99 ? '99+' : chat.unread;
   const isLeft = skipped || (pane.held && chat.unread > 0);
   const mention = !actions.thread && toMention({ model, actions, chat, pane });
   return h(
@@ -24,7 +25,13 @@ export function UnreadBar({ model, actions, chat, pane }) {
         'p',
         { class: 'skipped' },
         skipped
-          ? h('button', { onClick: tell('first-unread') }, '↑ First', detail(' unread', 'filler'))
+          ? h(
+              'button',
+              { onClick: tell('first-unread') },
+              '↑ First',
+              detail(' unread', 'filler'),
+              detail(` (${count})`),
+            )
           : h('span', null, 'Marked', detail(' unread', 'filler')),
         h('button', { onClick: tell('mark-read') }, 'Mark', detail(' as', 'filler'), ' read'),
       ),

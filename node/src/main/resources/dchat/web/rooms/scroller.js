@@ -5,7 +5,7 @@ import { Component, createRef, h } from '../preact.js';
 
 const hasBadge = (/** @type {Element} */ entry) => Boolean(entry.querySelector('.count'));
 
-/** @extends {Component<{tools: import('../preact.js').ComponentChild}>} */
+/** @extends {Component<{tools: import('../preact.js').ComponentChild, onPointer: (event: Event) => void}>} */
 export class Scroller extends Component {
   list = createRef();
   /** The unread entries above and below the visible ones, the nearest first. @type {Element[][]} */
@@ -15,11 +15,15 @@ export class Scroller extends Component {
   measure = () => {
     const { top, bottom } = this.list.current.getBoundingClientRect();
     this.hidden = [[], []];
+    /** A conversation can have two rows. It counts once, and only if neither is visible. */
+    const rows = new Map();
     for (const entry of this.list.current.querySelectorAll('.unread')) {
       const { y, height } = entry.getBoundingClientRect();
-      if (y + height / 2 < top) this.hidden[0].unshift(entry);
-      if (y + height / 2 > bottom) this.hidden[1].push(entry);
+      const side = [y + height / 2 < top, y + height / 2 > bottom].indexOf(true);
+      if (side < 0 || !rows.has(entry.dataset.chat)) rows.set(entry.dataset.chat, { entry, side });
     }
+    for (const { entry, side } of rows.values()) this.hidden[side]?.push(entry);
+    this.hidden[0].reverse();
     const summary = String(this.hidden.map((entries) => [entries.length, entries.some(hasBadge)]));
     if (summary !== this.drawn) this.forceUpdate();
     this.drawn = summary;
@@ -37,7 +41,8 @@ export class Scroller extends Component {
       const button = { class: look, tabIndex: -1, 'aria-label': `${length} unread ${side}`, onClick };
       return length > 0 && h('button', button, `${'↑↓'[at]} ${length} unread`);
     });
-    const list = h('div', { class: 'lists', ref: this.list, onScroll: this.measure }, this.props.children);
+    const pointer = { onPointerMove: this.props.onPointer, onPointerLeave: this.props.onPointer };
+    const list = h('div', { class: 'lists', ref: this.list, onScroll: this.measure, ...pointer }, this.props.children);
     const top = h('p', { class: 'edge' }, above || h('span', null, 'Conversations'), this.props.tools);
     return [top, list, h('p', { class: 'edge' }, below)];
   }

@@ -8,6 +8,7 @@
 
 import { conversations, isBold, numberOf } from '../state/model.js';
 import { chatOfDraft, isOpen } from '../state/panes.js';
+import { presentKey } from './renaming.js';
 
 /** Older direct conversations would push the rooms off the screen. */
 const RECENT_DIRECTS = 5;
@@ -22,15 +23,14 @@ export function sections(model) {
   // The open one stays, so that the list doesn't move under the pointer.
   const isCalling = (/** @type {Chat} */ chat) => (chat.key === main.chat ? main.called : numberOf(model, chat) > 0);
   const all = [...directs, ...rooms];
-  const others = all.filter((chat) => !isCalling(chat));
-  const plain = others.filter((chat) => !chat.starred);
+  const plain = all.filter((chat) => !chat.starred);
   const talks = plain.filter((chat) => chat.kind === 'direct');
   const stays = (/** @type {Chat} */ chat) =>
-    isBold(model, chat) || isOpen(model, chat.key) || hasUnsent(model, chat.key);
+    isCalling(chat) || isBold(model, chat) || isOpen(model, chat.key) || hasUnsent(model, chat.key);
   /** @param {string} section @param {Chat[]} chats */
   const fold = (section, chats) => (model.folded.includes(section) ? chats.filter(stays) : chats);
   const shown = talks.filter((chat, at) => model.allDirects || at < RECENT_DIRECTS || stays(chat));
-  const starred = others.filter((chat) => chat.starred).sort((a, b) => a.key.localeCompare(b.key));
+  const starred = all.filter((chat) => chat.starred).sort((a, b) => a.key.localeCompare(b.key));
   const plainRooms = plain.filter((chat) => chat.kind === 'room');
   return {
     calling: all.filter(isCalling),
@@ -38,8 +38,23 @@ export function sections(model) {
     starred: fold('starred', starred),
     directs: fold('directs', shown),
     rooms: fold('rooms', plainRooms),
+    added: /** @type {Chat[]} */ ([]),
     omitted: model.folded.includes('directs') ? 0 : talks.length - shown.length,
   };
+}
+
+/**
+ * Returns earlier sections with current contents. Conversations that they lack go below all rows, so that none moves.
+ *
+ * @param {Model} model @param {ReturnType<typeof sections>} before
+ */
+export function heldSections(model, before) {
+  const lists = [before.calling, before.starred, before.directs, before.rooms, before.added];
+  const current = lists.map((chats) => chats.flatMap(({ key }) => model.chats[presentKey(model, key)] ?? []));
+  const [calling, starred, directs, rooms, added] = current;
+  const listed = new Set(current.flat());
+  added.push(...inOrder(model).filter((chat) => !listed.has(chat)));
+  return { ...before, calling, starred, directs, rooms, added };
 }
 
 /** @param {Model} model @param {Key} key */
@@ -50,7 +65,7 @@ const hasUnsent = (model, key) =>
 /** Returns the conversations from the top of the sidebar to its bottom. @param {Model} model */
 export function inOrder(model) {
   const { calling, starred, directs, rooms } = sections(model);
-  return [...calling, ...starred, ...directs, ...rooms];
+  return [...new Set([...calling, ...starred, ...directs, ...rooms])];
 }
 
 /** Returns the others, beginning below (1) or above (-1) the open conversation. @param {Model} model @param {number} step */

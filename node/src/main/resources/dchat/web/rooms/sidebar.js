@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * The reader's conversations. Those with a mention or a direct message come first.
+ * The reader's conversations. Those with a mention or a direct message also have a shortcut at the top.
  *
  * @import { Chat, Model } from '../state/model.js'
  * @typedef {{model: Model, actions: any}} Props
@@ -13,18 +13,44 @@ import { dayWords, spanWords, timeOf } from '../messages/text.js';
 import { isPaused, isQuiet } from '../notifications/levels.js';
 import { badge, icon, iconButton } from '../page/icons.js';
 import { PATIENCE } from '../page/trouble.js';
-import { h } from '../preact.js';
+import { Component, h } from '../preact.js';
 import { isGroup } from '../state/conversation.js';
 import { isBold, isMuted, mentionsInAll, numberOf, showsCluster } from '../state/model.js';
 import { chatOfDraft } from '../state/panes.js';
 import { keep } from '../storage/storage.js';
 import { Scroller } from './scroller.js';
-import { FOLDABLE, nextUnread, sections } from './sections.js';
+import { FOLDABLE, heldSections, nextUnread, sections } from './sections.js';
 import { isLimited } from '../accounts/limited.js';
 
-/** @param {Props} props */
-export function Sidebar({ model, actions }) {
-  const { calling, hasStarred, starred, directs, rooms, omitted } = sections(model);
+/** Holds the order while the pointer is over the list, or a phone's drawer is open. @extends {Component<Props>} */
+export class Sidebar extends Component {
+  isPointing = false;
+  layout = '';
+  /** @type {ReturnType<typeof sections> | undefined} */ shown;
+
+  /** @param {Event} event */
+  onPointer = ({ type }) => {
+    if (this.isPointing && type !== 'pointermove') this.forceUpdate();
+    this.isPointing = type === 'pointermove';
+  };
+
+  /** People leave the pointer on the list while they type. */
+  componentDidMount() {
+    addEventListener('keydown', this.onPointer);
+  }
+
+  render() {
+    const { model } = this.props;
+    const layout = String([model.me?.name, model.started, !model.countedAt, model.allDirects, model.folded]);
+    const holds = (model.narrow ? model.drawer : this.isPointing) && model.started && layout === this.layout;
+    this.layout = layout;
+    this.shown = holds && this.shown ? heldSections(model, this.shown) : sections(model);
+    return drawSidebar(this.props, this.shown, this.onPointer);
+  }
+}
+
+/** @param {Props} props @param {ReturnType<typeof sections>} shown @param {(event: Event) => void} onPointer */
+function drawSidebar({ model, actions }, { calling, hasStarred, starred, directs, rooms, added, omitted }, onPointer) {
   const online = new Map(model.people.connected.map((name) => [name, 'here']));
   for (const name of model.people.idle ?? []) online.set(name, 'idle');
   const member = model.me?.token;
@@ -34,8 +60,12 @@ export function Sidebar({ model, actions }) {
     h(
       'ul',
       null,
-      chats.map((chat) => entry({ model, actions }, chat, online, chat === stop)),
+      chats.map((chat) =>
+        h('li', { key: chat.key }, entry({ model, actions }, chat, online, { isTabStop: chat === stop })),
+      ),
     );
+  const shortcuts = calling.map((chat) => entry({ model, actions }, chat, online, { isShortcut: true }));
+  const caption = (/** @type {string} */ title) => h('h2', null, h('span', { class: 'section' }, title));
   /** @param {string} label @param {string} kind @param {import('../preact.js').ComponentChild} sign */
   const opener = (label, kind, sign) =>
     h('button', { class: 'quiet', 'aria-label': label, title: label, onClick: () => actions.dialog({ kind }) }, sign);
@@ -57,8 +87,8 @@ export function Sidebar({ model, actions }) {
     h(Shortcuts, { model, actions }),
     h(
       Scroller,
-      { tools: h(UnreadTools, { model, actions }) },
-      calling.length > 0 && [h('h2', null, h('span', { class: 'section' }, 'For you')), list(calling)],
+      { tools: h(UnreadTools, { model, actions }), onPointer },
+      calling.length > 0 && [caption('For you'), h('div', { class: 'for-you' }, shortcuts)],
       hasStarred && [heading('starred', 'Starred'), list(starred)],
       (directs.length > 0 || member) &&
         heading('directs', 'Direct messages', member && opener('New direct message', 'new-direct', '+')),
@@ -72,6 +102,7 @@ export function Sidebar({ model, actions }) {
         !isLimited(model) && opener('New room', 'new-room', '+'),
       ),
       list(rooms),
+      added.length > 0 && [caption('New'), list(added)],
     ),
     h(
       'footer',
@@ -137,7 +168,7 @@ function UnreadTools({ model, actions }) {
 /** The conversations are one Tab stop, and the arrows move between them. @param {KeyboardEvent} event */
 function moveFocus(event) {
   const nav = /** @type {HTMLElement} */ (event.currentTarget);
-  const entries = /** @type {HTMLElement[]} */ ([...nav.querySelectorAll('li button')]);
+  const entries = /** @type {HTMLElement[]} */ ([...nav.querySelectorAll('[data-chat]')]);
   const at = entries.indexOf(/** @type {HTMLElement} */ (event.target));
   const to = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: entries.length - 1 }[event.key];
   if (at < 0 || to === undefined || event.altKey) return;
@@ -161,10 +192,13 @@ function signOf(chat, online) {
 const rewind = (nav) => nav?.querySelector('.lists')?.scrollTo(0, 0);
 
 /** Preact calls this once when an entry becomes the open one, so the reader can still scroll away. @param {HTMLElement | null} button */
-const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });
+function reveal(button) {
+  const rows = [...(button?.closest('.lists')?.querySelectorAll('.current') ?? [])];
+  if (!rows.some((row) => row.matches(':hover'))) rows[0]?.scrollIntoView({ block: 'nearest' });
+}
 
-/** @param {Props} props @param {Chat} chat @param {Map<string, string>} online @param {boolean} isTabStop */
-function entry({ model, actions }, chat, online, isTabStop) {
+/** @param {Props} props @param {Chat} chat @param {Map<string, string>} online @param {{isTabStop?: boolean, isShortcut?: boolean}} options */
+function entry({ model, actions }, chat, online, { isTabStop, isShortcut }) {
   const muted = isMuted(model, chat);
   const current = chat.key === actions.current() && !model.admin;
   const draft =
@@ -179,25 +213,23 @@ function entry({ model, actions }, chat, online, isTabStop) {
   /** @param {string} words */
   const unseen = (words) => h('span', { class: 'unseen' }, words);
   return h(
-    'li',
-    { key: chat.key },
-    h(
-      'button',
-      {
-        class: looks.filter(Boolean).join(' '),
-        tabIndex: isTabStop ? 0 : -1,
-        'aria-current': current ? 'page' : undefined,
-        'aria-description': bold && !number ? 'unread' : undefined,
-        ref: current && !model.narrow ? reveal : undefined,
-        onClick: () => actions.open(chat.key),
-      },
-      signOf(chat, online),
-      h('span', { class: 'text' }, chat.kind === 'room' ? chat.name : h('bdi', null, titleOf(model, chat))),
-      muted && h('span', { class: 'sign', title: 'Muted' }, icon('muted'), unseen('muted')),
-      draft && h('span', { class: 'sign', title: 'Unsent draft' }, '✎'),
-      refused && h('span', { class: 'sign alarm', title: 'A message wasn’t sent' }, '!', unseen('not sent')),
-      badge(number, 'count call'),
-    ),
+    'button',
+    {
+      key: chat.key,
+      'data-chat': chat.key,
+      class: [...looks, current && 'current'].filter(Boolean).join(' '),
+      tabIndex: isTabStop ? 0 : -1,
+      'aria-current': current && !isShortcut ? 'page' : undefined,
+      'aria-description': bold && !number ? 'unread' : undefined,
+      ref: current && !isShortcut && !model.narrow ? reveal : undefined,
+      onClick: () => actions.open(chat.key),
+    },
+    signOf(chat, online),
+    h('span', { class: 'text' }, chat.kind === 'room' ? chat.name : h('bdi', null, titleOf(model, chat))),
+    muted && h('span', { class: 'sign', title: 'Muted' }, icon('muted'), unseen('muted')),
+    draft && h('span', { class: 'sign', title: 'Unsent draft' }, '✎'),
+    refused && h('span', { class: 'sign alarm', title: 'A message wasn’t sent' }, '!', unseen('not sent')),
+    badge(number, 'count call'),
   );
 }
 

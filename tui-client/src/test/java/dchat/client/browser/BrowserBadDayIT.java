@@ -98,7 +98,7 @@ class BrowserBadDayIT {
       banOffice(client, olga, ann, bob);
       restoreBackup(client, server, restored, List.of(olga, ann, bob));
 
-      bob.locator("nav").getByText("plans").click();
+      bob.locator("nav li").getByText("plans").click();
       assertThat(lines(bob)).hasText(new String[] {"step 1", "step 2", "step 3", "back again"});
       note("all messages are there, and everybody can write");
     } catch (AssertionError | PlaywrightException e) {
@@ -115,7 +115,7 @@ class BrowserBadDayIT {
     assertThat(ann.locator("dialog")).containsText("2 other people and all guests lose access");
     picture("private-question", ann);
     press(ann, "Make it private");
-    assertThat(bob.locator("nav").getByText("plans")).isHidden();
+    assertThat(bob.locator("nav li").getByText("plans")).isHidden();
     note("ann has made #plans private, and bob can't see it any more");
     press(olga, "Admin");
     OwnersFirstDay.open(olga, "Rooms");
@@ -125,7 +125,7 @@ class BrowserBadDayIT {
     press(olga, "Make it public …");
     picture("private-undo-question", olga);
     press(olga, "Make it public");
-    assertThat(bob.locator("nav").getByText("plans")).isVisible();
+    assertThat(bob.locator("nav li").getByText("plans")).isVisible();
     note("olga has restored it under Admin");
   }
 
@@ -175,7 +175,7 @@ class BrowserBadDayIT {
         client.request("PUT", "/v1/restrictions/r1", Optional.of(ban), TIMEOUT, progress -> {});
     assertThat(answer).isInstanceOf(Outcome.Done.class);
     assertThat(ann.getByText("banned").first()).isVisible();
-    bob.locator("nav").getByText("plans").click();
+    bob.locator("nav li").getByText("plans").click();
     picture("office-banned", ann);
     note("the office's addresses are banned, and ann is locked out there");
     press(olga, "Admin");

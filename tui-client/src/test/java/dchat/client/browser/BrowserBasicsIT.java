@@ -70,7 +70,7 @@ class BrowserBasicsIT {
     bob.keyboard().press("Enter");
     say(bob, "only for you");
     assertThat(lines(bob).last()).hasText("only for you");
-    assertThat(ann.locator("nav .count.call")).hasText("1 unread");
+    assertThat(ann.locator("nav li .count.call")).hasText("1 unread");
     ann.locator("nav li", new Page.LocatorOptions().setHasText("bob")).click();
     assertThat(lines(ann).last()).hasText("only for you");
     assertThat(ann.locator("nav .count")).hasCount(0);
@@ -109,7 +109,7 @@ class BrowserBasicsIT {
     maya.locator(".latest").click();
     assertThat(maya.locator("[data-id=b150]")).isInViewport();
     DemoInBrowser.press(maya, "Mark as read");
-    assertThat(entry).not().hasClass("unread");
+    assertThat(entry).hasClass("current");
     assertThat(maya.locator(".hints button")).hasCount(0);
     assertThat(maya.locator(".lines")).hasJSProperty("clientHeight", height);
 

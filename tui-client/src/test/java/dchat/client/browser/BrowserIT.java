@@ -82,7 +82,9 @@ class BrowserIT {
     joe.getByLabel("React with 👍").click();
     assertThat(ida.locator(".reactions").last()).hasText("👍 1");
     assertThat(joe.locator(".reactions button")).hasAttribute("aria-pressed", "true");
-    joe.getByLabel("Reply").click();
+    joe.locator("[data-id]").last().hover();
+    DemoInBrowser.press(joe, "More");
+    DemoInBrowser.press(joe, "Reply with a quote");
     say(joe, "at two");
     assertThat(lines(ida).last()).hasText("ida lunch at one?at two");
     ida.locator(".quote").last().hover();
@@ -233,7 +235,7 @@ class BrowserIT {
     kim.getByText("Advanced").click();
     kim.getByLabel("Messages per person").selectOption("60");
     say(lee, "two");
-    assertThat(kim.locator("nav .unread")).containsText("general");
+    assertThat(kim.locator("nav li .unread")).containsText("general");
     assertThat(kim.getByLabel("Topic")).hasValue("half a to");
     assertThat(kim.getByLabel("Messages per person")).hasValue("60");
   }

@@ -130,7 +130,7 @@ class BrowserLinksIT {
   }
 
   private static void forward(Page page) {
-    page.locator("nav").getByText("pay").click();
+    page.locator("nav li").getByText("pay").click();
     page.locator("[data-id=m]").hover();
     press(page, "More");
     press(page, "Forward");
@@ -143,7 +143,7 @@ class BrowserLinksIT {
     page.keyboard().press("Enter");
     assertThat(page.locator(".troubles")).containsText("Forwarded to #general.");
     assertThat(page.locator("h1")).containsText("pay");
-    page.locator("nav").getByText("general").click();
+    page.locator("nav li").getByText("general").click();
   }
 
   private static void pasteAndCopy(Page page) {

@@ -33,7 +33,7 @@ class BrowserRoomsIT {
       assertThat(ann.locator("h1")).hasText("#plans");
       say(ann, "hello");
       assertThat(lines(ann).last()).hasText("hello");
-      Locator shown = olga.locator("nav").getByText("plans");
+      Locator shown = olga.locator("nav li").getByText("plans");
       assertThat(shown).isVisible();
 
       say(ann, "/topic");
@@ -56,7 +56,7 @@ class BrowserRoomsIT {
       press(ann, "New room");
       ann.getByText("Restore a deleted room").click();
       press(ann, "Restore");
-      assertThat(ann.locator("nav").getByText("plans")).isVisible();
+      assertThat(ann.locator("nav li").getByText("plans")).isVisible();
       Assertions.assertThat(demo.browser.errors()).isEmpty();
     }
   }
@@ -72,7 +72,7 @@ class BrowserRoomsIT {
       press(ann, "Create room");
       assertThat(ann.locator("h1")).hasText("#plans");
       say(ann, "the red fish");
-      bob.locator("nav").getByText("plans").click();
+      bob.locator("nav li").getByText("plans").click();
       assertThat(lines(bob)).hasText("the red fish");
       DemoInBrowser.type(bob, "half a sentence");
 
@@ -83,13 +83,13 @@ class BrowserRoomsIT {
       carl.navigate(demo.page("plans").toString());
       DemoInBrowser.reload(carl);
       assertThat(carl.locator("h1")).hasText("#launch");
-      carl.locator("nav").getByText("general").click();
+      carl.locator("nav li").getByText("general").click();
 
       say(ann, "/archive");
       press(ann, "Archive");
       assertThat(bob.locator(".obstacle")).containsText("#launch is archived");
       bob.keyboard().press("Enter");
-      assertThat(carl.locator("nav").getByText("launch")).isHidden();
+      assertThat(carl.locator("nav li").getByText("launch")).isHidden();
       say(carl, "/search fish");
       assertThat(carl.locator(".hit mark")).hasText("fish");
       Assertions.assertThat(WebBrowser.accessibilityProblems(carl)).isEmpty();
@@ -118,7 +118,7 @@ class BrowserRoomsIT {
       press(ann, "Start");
       assertThat(ann.locator("h1")).hasText("bob, carl");
       say(ann, "just us");
-      carl.locator("nav").getByText("ann, bob").click();
+      carl.locator("nav li").getByText("ann, bob").click();
       assertThat(lines(carl)).hasText("just us");
       say(bob, "/dm carl,ann agreed");
       assertThat(lines(ann)).hasText(new String[] {"just us", "agreed"});

@@ -118,7 +118,10 @@ class BrowserTextsIT {
     say(paul, "the plan");
     assertThat(lines(paul).last()).hasText("the plan");
     paul.locator("[data-id]").last().hover();
+    button(paul, "More").click();
     button(paul, "Save for later").click();
+    paul.locator("[data-id]").last().hover();
+    button(paul, "More").click();
     button(paul, "Copy link").click();
     assertThat(paul.locator(".troubles")).containsText("Link copied");
     String link = (String) paul.evaluate("navigator.clipboard.readText()");

@@ -81,7 +81,7 @@ record OwnersFirstDay(DemoInBrowser demo, Page owner) {
     choose(owner, "Who can post", "some");
     assertThat(owner.getByText("These can post")).isVisible();
     picture("3-room");
-    bob.locator("nav").getByText("news").click();
+    bob.locator("nav li").getByText("news").click();
     assertThat(bob.locator(".obstacle")).isVisible();
 
     press(owner, "Add people …");

@@ -36,7 +36,7 @@ final class RandomClicks {
           const [x, y] = [left + width / 2, top + height / 2];
           const name = (element.ariaLabel || element.title || element.textContent).slice(0, 30);
           const isExcluded = element.matches('[aria-label=Edit], .attach')
-            || (element.matches('nav li *') && !element.textContent.match(`${user}-|general`));
+            || (element.matches('nav [data-chat]') && !element.textContent.match(`${user}-|general`));
           return !isExcluded && element.contains(document.elementFromPoint(x, y)) ? { x, y, name } : [];
         };
         const pick = (all, share) => all[Math.floor(all.length * share)];
