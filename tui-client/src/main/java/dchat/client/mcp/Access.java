@@ -7,11 +7,11 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
 import dchat.client.api.cluster.RememberedNodes;
 import dchat.client.api.rooms.Room;
+import dchat.client.local.StateFolder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 
 /** Keeps the server on one account and, with {@code --rooms}, on the same rooms. */
@@ -35,23 +35,26 @@ final class Access {
   }
 
   synchronized View open() {
-    List<Room> rooms = allowedRooms();
-    Set<String> external = unwrap(client.library().profiles()).limited().keySet();
-    return new View(client, rooms, !roomNames.isEmpty(), external);
+    return view(allowedRooms());
+  }
+
+  private View view(List<Room> rooms) {
+    return new View(client, rooms, !roomNames.isEmpty(), unwrap(client.library().profiles()));
   }
 
   /** Reads the session for each call, so that signing in again needs no restart. */
   synchronized List<Room> allowedRooms() {
     Optional<Session> session = sessions.apply(client.session().map(Session::name).or(() -> name));
-    require(session.isPresent(), "Not signed in. " + ToolException.SIGN_IN);
+    String folder = StateFolder.of(System.getenv()) + " (set by XDG_STATE_HOME). ";
+    require(session.isPresent(), "Not signed in: no session in " + folder + ToolException.SIGN_IN);
     client.use(session);
     RememberedNodes.fallBack(client);
     knowsNodes = knowsNodes || client.survey(Duration.ofSeconds(2)).best().isPresent();
     List<Room> rooms = new ArrayList<>(unwrap(client.library().rooms(false)));
     rooms.addAll(unwrap(client.library().rooms(true)));
-    if (roomIds.isEmpty()) {
+    if (roomIds.size() < roomNames.size()) {
       // Keep ids, because another room can take over a name.
-      roomIds = roomNames.stream().map(new View(client, rooms, true, Set.of())::roomId).toList();
+      roomIds = roomNames.stream().map(view(rooms)::roomId).toList();
     }
     boolean restricted = !roomNames.isEmpty();
     rooms.removeIf(room -> restricted && !roomIds.contains(room.conversationId().orElse(-1)));

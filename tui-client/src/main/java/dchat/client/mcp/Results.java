@@ -10,6 +10,7 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 final class Results {
   static final int MAX_CHARS = 20_000;
   private static final int EXCERPT_CHARS = 800;
+  private static final int MAX_REACTORS = 30;
 
   private Results() {}
 
@@ -55,15 +57,25 @@ final class Results {
       json.put("text", text.substring(0, text.offsetByCodePoints(0, EXCERPT_CHARS)));
       json.put("truncated", true);
     }
-    if (message.standing() == ChatEvent.Standing.MEMBER
-        && view.external().contains(message.user())) {
-      json.put("external", true);
+    if (message.standing() == ChatEvent.Standing.MEMBER) {
+      Optional.ofNullable(view.people().displayNames().get(message.user()))
+          .ifPresent(shown -> json.put("displayName", shown.name()));
+      if (view.people().limited().containsKey(message.user())) {
+        json.put("external", true);
+      }
     }
+    MessageLink.parse(text.substring(text.lastIndexOf('\n') + 1))
+        .filter(last -> last.base().isPresent())
+        .ifPresent(last -> json.put("forwards", last.toString()));
     var details = message.details();
     Stream.of("deleted", "edited", "pinned").filter(details::is).forEach(is -> json.put(is, true));
     details.answered().ifPresent(quote -> json.putObject("quotes").put(quote.user(), quote.text()));
     details.files().forEach(file -> json.withArray("files").add(Sanitizer.line(file.name())));
     details.reactions().forEach((emoji, by) -> json.withObject("reactions").put(emoji, by.size()));
+    for (var reaction : details.reactions().entrySet()) {
+      var names = json.withObject("reactedBy").putArray(reaction.getKey());
+      reaction.getValue().stream().limit(MAX_REACTORS).forEach(names::add);
+    }
     message.root().ifPresent(root -> json.put("thread", root.index()));
     message.summary().ifPresent(thread -> json.put("replies", thread.replies()));
     String link = MessageLink.of(view.client(), message.index()).toString();

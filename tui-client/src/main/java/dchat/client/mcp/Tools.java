@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Describes the tools to the assistant and runs its calls. */
 final class Tools {
@@ -35,6 +36,7 @@ final class Tools {
       Find messages and thread replies, newest first. All words must match, so use one or two. \
       No OR, synonyms or verb forms, but the last word may be a stem: invoic. Syntax: "a phrase" \
       from:ann from:me in:ops in:@bob has:file before:2026-03-01 after:2026-02 on:yesterday. \
+      before: and after: exclude the day or month that they name. Pins can't be searched. \
       Filters work alone too. If a match has thread or replies, read it for the outcome. Before \
       you report a decision, search for its main word alone: it may have been changed elsewhere.\
       """;
@@ -43,6 +45,7 @@ final class Tools {
       Read messages, oldest first. Give either conversation (#ops, @bob, @bob,carl) for its latest \
       messages and replies, or message (a link or its number) for its untruncated text and its \
       thread or neighbours. since (2026-03-01 or 2026-03-01T09:30) starts at that time. \
+      If a message has forwards, read that link for the original. \
       For more, repeat the call with cursor=olderCursor or newerCursor. ~ marks guests and webhooks.\
       """;
   private static final String LIST = "List rooms with their topics, and direct conversations.";
@@ -50,7 +53,7 @@ final class Tools {
       """
       Post Markdown text as the user, only if the user asked for it. Give either conversation \
       (#ops, @bob) or thread (the link of the message to reply to). Mentions may notify at most \
-      20 people. Repeating the identical call within ten minutes doesn't post twice.\
+      20 people. If a call fails, repeat it before you post anything else: it won't post twice.\
       """;
   private static final String PAGING = " For more, repeat the call with cursor=nextCursor.";
 
@@ -96,8 +99,10 @@ final class Tools {
 
   private CallToolResult call(
       boolean reads, BiFunction<View, JsonNode, ObjectNode> run, JsonNode args) {
+    UnaryOperator<String> explain = error -> error;
     try {
       View view = access.open();
+      explain = view::explain;
       ObjectNode result = Results.object().put("notice", NOTICE).put("user", view.account());
       result.put("now", Results.time(Instant.now())).setAll(run.apply(view, args));
       // Reads go by name, and the name may have passed to a forbidden room in the meantime.
@@ -105,7 +110,10 @@ final class Tools {
       ToolException.require(!changed, "A room has just changed. Repeat the same call.");
       return CallToolResult.builder().addTextContent(result.toString()).build();
     } catch (ToolException e) {
-      return CallToolResult.builder().addTextContent(e.getMessage()).isError(true).build();
+      return CallToolResult.builder()
+          .addTextContent(explain.apply(e.getMessage()))
+          .isError(true)
+          .build();
     }
   }
 }

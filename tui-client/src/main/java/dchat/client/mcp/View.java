@@ -5,19 +5,20 @@ import static dchat.client.mcp.ToolException.unwrap;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
+import dchat.client.api.accounts.Profiles;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Library;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.api.rooms.Room;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The part of the chat that one tool call may see. If restricted, that is only these rooms. */
-record View(ClusterClient client, List<Room> rooms, boolean restricted, Set<String> external) {
+record View(ClusterClient client, List<Room> rooms, boolean restricted, Profiles people) {
+  private static final Pattern UNKNOWN_ACCOUNT = Pattern.compile("There is no account (\\S+)\\.");
   private static final Pattern IN_FILTER = Pattern.compile("(?iU)(?<!\\S)in:\\s*(\\S*)");
 
   Library library() {
@@ -49,6 +50,18 @@ record View(ClusterClient client, List<Room> rooms, boolean restricted, Set<Stri
     boolean known = room(id).isPresent() || id.isDirect() && id.isValid() && !restricted;
     require(known, "'" + label + "' not found. Use a #room or @account from list_conversations.");
     return room(id).map(Room::id).orElse(id);
+  }
+
+  /** Adds similar names to a node's complaint about an unknown account. */
+  String explain(String error) {
+    Matcher unknown = UNKNOWN_ACCOUNT.matcher(error);
+    List<String> similar =
+        unknown.matches() && !restricted
+            ? library().names(unknown.group(1)).answer().orElse(List.of())
+            : List.of();
+    return similar.isEmpty()
+        ? error
+        : error + " Did you mean @" + String.join(", @", similar) + "?";
   }
 
   ChatEvent message(String link) {

@@ -94,6 +94,8 @@ class McpIT {
         assertThat(ann.call("read", "message", open).get("items").findValuesAsText("text"))
             .isEqualTo(replies);
         assertThat(readEverything(ann)).contains("party").doesNotContain("board", "layoffs");
+        assertThat(ann.error("post", "conversation", "@bo", "text", "done")).contains("mean @bob?");
+        ann.call("post", "conversation", "@bob", "text", "done");
         ann.call("post", "conversation", "@bob", "text", "done");
         assertThat(ann.call("read", "conversation", "@bob").findValuesAsText("text"))
             .containsExactly("done");

@@ -79,6 +79,10 @@ final class StubChat implements AutoCloseable {
     if (!("Bearer " + token).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       send(exchange, 401, Results.object().put("code", "session-ended"));
     } else if (uri.getPath().equals("/chat")) {
+      if (posts.stream().noneMatch(post -> post.get("id").equals(body.get("id")))) {
+        say(100 + messages.size(), body.path("room").asText(), body.path("text").asText())
+            .set("id", body.get("id"));
+      }
       posts.add(body);
       send(
           exchange,
@@ -103,7 +107,12 @@ final class StubChat implements AutoCloseable {
     ObjectNode json = Results.object();
     switch (path[path.length - 1]) {
       case "cluster" -> json.put("node", "stub").put("role", "leader").putArray("members");
-      case "people" -> json.putArray("people").addObject().put("name", "Gus").put("limited", true);
+      case "people" ->
+          json.putArray("people")
+              .addObject()
+              .put("name", "Gus")
+              .put("displayName", "Gus Lee")
+              .put("limited", true);
       case "audience" ->
           json.put("notified", notified).put("confirm", false).set("misnamed", misnamed);
       case "rooms", "unread" -> conversations(json, uri.getQuery().contains("archived"));

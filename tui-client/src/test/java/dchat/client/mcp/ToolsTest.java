@@ -254,7 +254,7 @@ class ToolsTest {
   }
 
   @Test
-  void a_repeated_post_keeps_its_id_for_ten_minutes() {
+  void a_retry_keeps_its_id_but_a_periodic_report_does_not() {
     posting = Optional.of(new Posting(Duration.ofMillis(200), () -> now));
     Object[] args = {"conversation", "ops", "text", "done"};
     chat.confirmsPosts = false;
@@ -265,12 +265,31 @@ class ToolsTest {
           assertThat(chat.posts).isNotEmpty();
         });
     chat.confirmsPosts = true;
-    for (int minutes : List.of(9, 9, 11)) {
+    for (int minutes : List.of(9, 1, 5)) {
       now = now.plus(Duration.ofMinutes(minutes));
       eventually(Duration.ofSeconds(30), () -> call("post", args));
       assertThat(chat.posts.stream().map(post -> post.get("id")).distinct())
-          .hasSize(minutes < 10 ? 1 : 2);
+          .hasSize(minutes == 5 ? 2 : 1);
     }
+  }
+
+  @Test
+  void the_same_text_is_posted_again_after_any_other_message() {
+    List.of("DOWN", "up", "DOWN", "DOWN")
+        .forEach(text -> call("post", "conversation", "ops", "text", text));
+    assertThat(chat.posts.stream().map(post -> post.get("id")).distinct()).hasSize(3);
+    chat.say(103, "ops", "up again");
+    call("post", "conversation", "ops", "text", "DOWN");
+    assertThat(chat.posts.stream().map(post -> post.get("id")).distinct()).hasSize(4);
+  }
+
+  @Test
+  void results_have_display_names_and_mark_forwards() {
+    String link = chat.url() + "/#/message/1";
+    chat.say(2, "ops", "look\n" + link).put("user", "Gus");
+    JsonNode message = call("read", "conversation", "ops").at("/items/0");
+    assertThat(message.path("displayName").asText()).isEqualTo("Gus Lee");
+    assertThat(message.path("forwards").asText()).isEqualTo(link);
   }
 
   private Access access(Optional<String> rooms) {
