@@ -140,6 +140,10 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
     return without(wordStart(), cursor, join(wordStart(), cursor));
   }
 
+  public Editor cutNextWord() {
+    return without(cursor, wordRight().cursor, join(cursor, wordRight().cursor));
+  }
+
   public Editor cutToStart() {
     return without(0, cursor, join(0, cursor));
   }

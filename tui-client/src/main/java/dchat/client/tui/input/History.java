@@ -19,7 +19,12 @@ public record History(List<String> lines, int at, String draft) {
     lines = List.copyOf(lines);
   }
 
+  /** Adds a line, after the draft that an earlier line has displaced. */
   public History add(String line) {
+    return (isAtEnd() || draft.isBlank() ? this : append(draft)).append(line);
+  }
+
+  private History append(String line) {
     List<String> more = new ArrayList<>(lines);
     if (more.isEmpty() || !more.getLast().equals(line)) {
       more.add(line);
@@ -66,7 +71,7 @@ public record History(List<String> lines, int at, String draft) {
     if (typed.isBlank() || shows(typed)) {
       return this;
     }
-    History longer = add(typed);
+    History longer = append(typed);
     int added = typed.equals(lines.getLast()) ? 0 : 1;
     int removed = lines.size() + added - longer.lines.size();
     return new History(longer.lines, Math.max(0, at - removed), draft);

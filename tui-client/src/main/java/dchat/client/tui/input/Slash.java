@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 public final class Slash {
   /** Includes slips such as {@code /dm@bob}, which would otherwise post a private text. */
   private static final Pattern COMMAND =
-      Pattern.compile("/(?:$|(?:[A-Za-z0-9-]+|\\?)(?:$|[\\s\\p{Z}\\p{Cf}@#]))");
+      Pattern.compile(
+          "/(?:$|(?i:dm|msg|query)[,;:]|(?:[A-Za-z0-9-]+|\\?)(?:$|[\\s\\p{Z}\\p{Cf}@#]))");
 
   private static final Pattern POSTING = Pattern.compile("/(?:me|msg|dm|query|forward|upload)\\s");
 

@@ -1,6 +1,5 @@
 package dchat.client.tui.model;
 
-import dchat.client.tui.input.History;
 import dchat.client.tui.outbox.Pending;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,14 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a person has left behind here: unfinished input, earlier input and messages that wait.
- * Nobody else sees it, and nothing of it is sent under another name. It is there again when they
- * return.
+ * What a person has left behind here: unfinished input and messages that wait. Nobody else sees it,
+ * and nothing of it is sent under another name. It is there again when they return.
  *
  * @param drafts by conversation or thread
  */
-public record Desk(Map<Place, Drafts.Kept> drafts, History history, List<Pending> pending) {
-  static final Desk EMPTY = new Desk(Map.of(), History.EMPTY, List.of());
+public record Desk(Map<Place, Drafts.Kept> drafts, List<Pending> pending) {
+  static final Desk EMPTY = new Desk(Map.of(), List.of());
 
   public Desk {
     drafts = Map.copyOf(drafts);
@@ -28,6 +26,6 @@ public record Desk(Map<Place, Drafts.Kept> drafts, History history, List<Pending
     allDrafts.putAll(drafts);
     List<Pending> allPending = new ArrayList<>(pending);
     allPending.addAll(later.pending);
-    return new Desk(allDrafts, later.history.after(history), allPending);
+    return new Desk(allDrafts, allPending);
   }
 }

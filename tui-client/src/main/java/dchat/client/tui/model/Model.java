@@ -2,7 +2,6 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
-import dchat.client.tui.input.History;
 import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.outbox.Pending;
 import java.time.Instant;
@@ -110,7 +109,7 @@ public record Model(
 
   /** Returns whether terms and log indexes are shown: to owners, and in the demo. */
   public boolean showsFigures() {
-    return !extras.isEmpty() || identity instanceof Identity.Member && ui.isOwner();
+    return !extras.isEmpty() || identity instanceof Identity.Member && ui.role().isOwner();
   }
 
   public Model me(String name) {
@@ -212,12 +211,11 @@ public record Model(
    */
   public Model away() {
     Map<String, Desk> more = new HashMap<>(desks);
-    more.merge(
-        me.orElse(""), new Desk(Drafts.kept(chat), pane().history(), outbox.pending()), Desk::and);
+    more.merge(me.orElse(""), new Desk(Drafts.kept(chat), outbox.pending()), Desk::and);
     return desks(more)
         .chat(Chat.EMPTY.presence(chat.presence()))
         .outbox(outbox.pending(List.of()))
-        .ui(ui.search(Optional.empty()))
+        .ui(ui.search(Optional.empty()).alerts(Alerts.NONE))
         .marks(Marks.START)
         .mode(pane().draft(Draft.EMPTY).mode());
   }
@@ -235,7 +233,7 @@ public record Model(
             .toList();
     Map<String, Desk> more = new HashMap<>(desks);
     if (!stay.isEmpty()) {
-      more.merge(me.orElse(""), new Desk(Map.of(), History.EMPTY, stay), Desk::and);
+      more.merge(me.orElse(""), new Desk(Map.of(), stay), Desk::and);
     }
     return desks(more).outbox(outbox.pending(along)).marks(Marks.START).me(name);
   }
@@ -245,12 +243,10 @@ public record Model(
     Desk desk = desks.getOrDefault(name, Desk.EMPTY);
     Map<String, Desk> others = new HashMap<>(desks);
     others.remove(name);
-    Model with =
-        desks(others)
-            .me(name)
-            .chat(Drafts.restored(chat, desk.drafts()))
-            .outbox(outbox.recalled(desk.pending()));
-    return with.pane(with.pane().history(pane().history().after(desk.history())));
+    return desks(others)
+        .me(name)
+        .chat(Drafts.restored(chat, desk.drafts()))
+        .outbox(outbox.recalled(desk.pending()));
   }
 
   /** Returns all unfinished messages to store, by user and place. */
@@ -284,7 +280,6 @@ public record Model(
                 name,
                 new Desk(
                     desk.drafts(),
-                    desk.history(),
                     desk.pending().stream().filter(p -> !p.id().equals(id)).toList())));
     return desks(changed);
   }

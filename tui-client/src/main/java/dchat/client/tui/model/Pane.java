@@ -147,6 +147,18 @@ public record Pane(
     return mode instanceof Mode.Picking(long index) ? OptionalLong.of(index) : scroll.highlight();
   }
 
+  /** Returns the message that is being edited. */
+  public Optional<Line> edited() {
+    return about().filter(about -> about.act() == Mode.Act.EDIT).map(Mode.About::line);
+  }
+
+  /** Returns whether a message is being edited or, if none is, is the chosen one. */
+  public boolean marks(Line line) {
+    return edited()
+        .map(one -> one.index() == line.index())
+        .orElse(chosen().equals(OptionalLong.of(line.index())));
+  }
+
   public Pane highlight(OptionalLong next) {
     return scroll(new Scroll(anchor(), next));
   }

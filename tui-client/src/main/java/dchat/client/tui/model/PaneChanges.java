@@ -18,9 +18,19 @@ public final class PaneChanges {
     }
     Pane pane = chat.pane().withoutEarlierLine();
     Conversation left =
-        chat.currentRoom().main(state -> state.left(pane.draft(), chat.currentRoom().isJoined()));
+        chat.currentRoom()
+            .main(
+                state ->
+                    state
+                        .left(pane.draft(), chat.currentRoom().isJoined())
+                        .history(pane.history()));
+    PlaceState kept = chat.room(id).main();
     Pane next =
-        pane.place(Place.of(id)).draft(chat.room(id).main().draft()).withCutOf(pane).atEnd();
+        pane.place(Place.of(id))
+            .draft(kept.draft())
+            .history(kept.history())
+            .withCutOf(pane)
+            .atEnd();
     Chat rest =
         (left.gone().isPresent() || left.isArchived()) && !left.hasDraft()
             ? chat.removing(left.id())

@@ -2,6 +2,7 @@ package dchat.client.tui.model;
 
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.UnreadSet;
+import dchat.client.tui.input.History;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,14 +15,25 @@ import java.util.stream.Stream;
  *
  * @param loaded the part that the reader can see
  * @param draft the unfinished input, while no pane has it
+ * @param history the earlier input of a conversation and its threads, while no pane has it
  * @param root that of a thread, once it is known
  * @param isCounted false until a page of a thread has said how far the reader had read
  */
 public record PlaceState(
-    Lines loaded, Reading reading, Draft draft, Optional<Line> root, boolean isCounted) {
+    Lines loaded,
+    Reading reading,
+    Draft draft,
+    History history,
+    Optional<Line> root,
+    boolean isCounted) {
   static PlaceState empty(Place place) {
     return new PlaceState(
-        Lines.UNKNOWN, Reading.NONE, Draft.EMPTY, Optional.empty(), !place.isThread());
+        Lines.UNKNOWN,
+        Reading.NONE,
+        Draft.EMPTY,
+        History.EMPTY,
+        Optional.empty(),
+        !place.isThread());
   }
 
   /** Returns the lines to show. */
@@ -203,20 +215,24 @@ public record PlaceState(
 
   public PlaceState loaded(UnaryOperator<Lines> change) {
     Lines next = change.apply(loaded);
-    return next == loaded ? this : new PlaceState(next, reading, draft, root, isCounted);
+    return next == loaded ? this : new PlaceState(next, reading, draft, history, root, isCounted);
   }
 
   public PlaceState reading(Reading next) {
-    return next == reading ? this : new PlaceState(loaded, next, draft, root, isCounted);
+    return next == reading ? this : new PlaceState(loaded, next, draft, history, root, isCounted);
   }
 
   PlaceState draft(Draft next) {
-    return new PlaceState(loaded, reading, next, root, isCounted);
+    return new PlaceState(loaded, reading, next, history, root, isCounted);
+  }
+
+  PlaceState history(History next) {
+    return new PlaceState(loaded, reading, draft, next, root, isCounted);
   }
 
   PlaceState root(Optional<Line> next, boolean counted) {
     return next.equals(root) && counted == isCounted
         ? this
-        : new PlaceState(loaded, reading, draft, next, counted);
+        : new PlaceState(loaded, reading, draft, history, next, counted);
   }
 }

@@ -30,7 +30,7 @@ public sealed interface Question {
   /** Asks whether to send a request although somebody loses something. */
   record GoOn(ApiAction<?> change) implements Question {}
 
-  /** Asks whether a long text was pasted on purpose. */
+  /** Asks whether to send a long paste as several messages. */
   record Paste(String text) implements Question {}
 
   /** Asks whether to send a text as a file, because it is too long for a message. */
@@ -99,10 +99,8 @@ public sealed interface Question {
       case Copy any -> "forward a quoted copy (c) or only a link (l)? ";
       case AsFile(String text) -> "too long for a message; send it as a file? y/n ";
       case Paste(String text) ->
-          text.length() > TextSplitter.LONGEST_MESSAGE
-              ? "send %d pasted lines as %d messages? y/n "
-                  .formatted(text.lines().count(), TextSplitter.of(text).size())
-              : "insert %d pasted lines as one message? y/n ".formatted(text.lines().count());
+          "send %d pasted lines as %d messages? y/n "
+              .formatted(text.lines().count(), TextSplitter.of(text).size());
     };
   }
 }

@@ -38,7 +38,7 @@ public record Reading(
     OPENING,
     /** The same, and that message is being loaded. */
     LOADING,
-    /** What is on the screen counts as read, unless there are unread messages above it. */
+    /** What is on the screen counts as read. Only the end of a room also reads what is above. */
     READING,
     /** The reader has marked messages as unread, so the screen doesn't count. */
     HELD

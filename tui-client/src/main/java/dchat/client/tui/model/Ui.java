@@ -1,7 +1,8 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -9,11 +10,9 @@ import java.util.Optional;
  *
  * @param touched when a key was last pressed, or the client started
  * @param quitAsked when the reader last tried to leave
- * @param rang the times of the latest notifications, by what they are limited for
  * @param awaited the request that may still move the keyboard, because no key was pressed since
- * @param isOwner whether the reader owns the chat
  * @param search the results from which the reader last opened a message
- * @param firstRoom where the wheel has scrolled the list of conversations to, until the next key
+ * @param rooms the rows of the list of conversations when the mouse was last used there
  */
 public record Ui(
     Size size,
@@ -21,12 +20,12 @@ public record Ui(
     Settings settings,
     Instant touched,
     Instant quitAsked,
-    Map<String, Instant> rang,
+    Alerts alerts,
     Optional<String> awaited,
-    boolean isOwner,
+    Role role,
     Gaze gaze,
     Optional<Mode.Choosing> search,
-    Optional<Integer> firstRoom) {
+    List<ConversationId> rooms) {
   /** The size of the screen in cells; at least 1 each. */
   public record Size(int columns, int rows) {
     public Size {
@@ -38,6 +37,9 @@ public record Ui(
   /** Which sidebars to show if there is room. */
   public record Sidebars(boolean rooms, boolean people) {}
 
+  /** Whether the reader owns the chat, and whether the last request for that has failed. */
+  public record Role(boolean isOwner, boolean hasFailed) {}
+
   static Ui of(int columns, int rows, Settings settings, Instant now) {
     return new Ui(
         new Size(columns, rows),
@@ -45,72 +47,67 @@ public record Ui(
         settings,
         now,
         Instant.EPOCH,
-        Map.of(),
+        Alerts.NONE,
         Optional.empty(),
-        false,
+        new Role(false, false),
         Gaze.AWAY,
         Optional.empty(),
-        Optional.empty());
+        List.of());
   }
 
   public Ui size(int columns, int rows) {
     Size next = new Size(columns, rows);
     return new Ui(
-        next, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, gaze, search,
-        firstRoom);
+        next, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, search, rooms);
   }
 
   public Ui sidebars(Sidebars next) {
     return new Ui(
-        size, next, settings, touched, quitAsked, rang, awaited, isOwner, gaze, search, firstRoom);
+        size, next, settings, touched, quitAsked, alerts, awaited, role, gaze, search, rooms);
   }
 
   public Ui quitAsked(Instant asked) {
     return new Ui(
-        size, sidebars, settings, touched, asked, rang, awaited, isOwner, gaze, search, firstRoom);
+        size, sidebars, settings, touched, asked, alerts, awaited, role, gaze, search, rooms);
   }
 
-  public Ui rang(Map<String, Instant> at) {
+  public Ui alerts(Alerts next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, at, awaited, isOwner, gaze, search,
-        firstRoom);
+        size, sidebars, settings, touched, quitAsked, next, awaited, role, gaze, search, rooms);
   }
 
   public Ui touched(Instant at) {
     return new Ui(
-        size, sidebars, settings, at, quitAsked, rang, awaited, isOwner, gaze, search, firstRoom);
+        size, sidebars, settings, at, quitAsked, alerts, awaited, role, gaze, search, rooms);
   }
 
   public Ui settings(Settings next) {
     return new Ui(
-        size, sidebars, next, touched, quitAsked, rang, awaited, isOwner, gaze, search, firstRoom);
+        size, sidebars, next, touched, quitAsked, alerts, awaited, role, gaze, search, rooms);
   }
 
-  public Ui owner(boolean is) {
+  public Ui role(Role next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, rang, awaited, is, gaze, search, firstRoom);
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, next, gaze, search, rooms);
   }
 
   public Ui awaited(Optional<String> request) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, rang, request, isOwner, gaze, search,
-        firstRoom);
+        size, sidebars, settings, touched, quitAsked, alerts, request, role, gaze, search, rooms);
   }
 
   public Ui gaze(Gaze next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, next, search,
-        firstRoom);
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, next, search, rooms);
   }
 
   public Ui search(Optional<Mode.Choosing> next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, gaze, next,
-        firstRoom);
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, next, rooms);
   }
 
-  public Ui firstRoom(Optional<Integer> next) {
+  public Ui rooms(List<ConversationId> next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, gaze, search, next);
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, search, next);
   }
 }

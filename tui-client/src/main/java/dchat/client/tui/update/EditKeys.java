@@ -56,6 +56,7 @@ public final class EditKeys {
           switch (key.text()) {
             case "b" -> editor.wordLeft();
             case "f" -> editor.wordRight();
+            case "d" -> editor.cutNextWord();
             default -> editor;
           };
       default -> editor;

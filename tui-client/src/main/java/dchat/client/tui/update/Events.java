@@ -107,7 +107,7 @@ final class Events {
             model,
             Badges.onEvent(model, after, event),
             event,
-            m -> Seen.includes(timeline, Seen.drawn(m), event))
+            m -> Seen.isOnScreen(timeline, m, event))
         .then(m -> wrote ? OwnRooms.joinIfVisiting(m, conversation) : Step.of(m))
         .then(m -> RoomLookup.check(m, reappeared(model, event)))
         .then(m -> Posting.onEvent(m, event))
@@ -131,6 +131,7 @@ final class Events {
           event.type() == ChatEvent.Type.CHAT
               && !model.reader().is(event.user())
               && pane.place().shows(event)
+              && !(Seen.isActive(model) && model.isVisible(pane.place()))
               && event.index() > Seen.upTo(Seen.drawn(model), pane.place());
       marked = missed ? marked.change(pane.place(), there -> there.missed(event.index())) : marked;
     }

@@ -8,6 +8,7 @@ import dchat.client.tui.input.Slash;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Completion;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Lines;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -25,13 +26,6 @@ import java.util.function.Supplier;
 
 /** Handles key presses in each mode. */
 public final class Keys {
-
-  /**
-   * The maximum number of pasted lines without a question, because a larger paste may be a mistake.
-   */
-  private static final int LARGE_PASTE_LINES = 10;
-
-  private static final int LARGE_PASTE_CHARS = 4_000;
 
   /** How many rows one step of the mouse wheel scrolls. */
   static final int WHEEL_ROWS = 3;
@@ -65,11 +59,7 @@ public final class Keys {
         key.name() == Key.Name.PAGE_DOWN && before.pane().mode() instanceof Mode.Typing
             ? scrolling.covered(before)
             : 0;
-    Model model =
-        Moves.touched(
-            key.pointer().isPresent()
-                ? before
-                : before.ui(before.ui().firstRoom(Optional.empty())));
+    Model model = Moves.touched(before);
     if (covered > 0) {
       return Step.of(scrolling.scroll(model, covered - scrolling.page(model)));
     }
@@ -152,22 +142,23 @@ public final class Keys {
           // Pages close, so that the text isn't lost.
           default -> Prompts.back(before);
         };
-    boolean large =
-        stripped.lines().count() > LARGE_PASTE_LINES || stripped.length() > LARGE_PASTE_CHARS;
     Mode mode = model.pane().mode();
     if (mode instanceof Mode.Naming || mode instanceof Mode.NewRoom) {
       return Step.of(edit(model, model.pane().editor().insert(Sanitizer.line(stripped))));
     }
-    if (large && mode instanceof Mode.Typing && model.pane().about().isEmpty()) {
-      boolean asFile = TextSplitter.isTooLong(text) && model.identity() instanceof Identity.Member;
+    if (TextSplitter.isTooLong(text)
+        && mode instanceof Mode.Typing
+        && model.pane().about().isEmpty()) {
+      boolean asFile = model.identity() instanceof Identity.Member;
       return Step.of(
           Prompts.ask(model, asFile ? new Question.AsFile(text) : new Question.Paste(text)));
     }
-    Editor longer = model.pane().editor().paste(mode instanceof Mode.Typing ? text : stripped);
+    Model pasted = Prompts.insert(model, mode instanceof Mode.Typing ? text : stripped);
+    boolean isCommand = model.pane().draft().isEmpty() && Slash.command(text).isPresent();
     return Step.of(
-        longer == model.pane().editor()
-            ? model.error("the pasted text is too long")
-            : edit(model, longer));
+        isCommand
+            ? pasted.hint("Enter runs this as a command; to post it, press Home and type /")
+            : pasted);
   }
 
   private Step typing(Model model, Key key) {
@@ -228,7 +219,7 @@ public final class Keys {
           pane.editor().isEmpty() ? Leaving.leaveUnlessPending(model) : Step.of(edited(model, key));
       case "g" -> Lists.switcher(model, "");
       case "k" -> pane.editor().isEmpty() ? Lists.switcher(model, "") : Step.of(edited(model, key));
-      case "r" -> Step.of(Prompts.startRecalling(model));
+      case "r" -> Step.of(pane.edited().isPresent() ? model : Prompts.startRecalling(model));
       case "o" -> MessageLinks.openLast(model, picker);
       case "t" -> ThreadPanes.toggle(model, picker);
       case "x" -> Step.of(picker.open(Prompts.withoutAbout(model)));
@@ -259,7 +250,7 @@ public final class Keys {
       case "a" -> ReadCommands.next(model, picker);
       case "s" -> Step.of(ThreadPanes.toggleAlso(model));
       case "/" -> Lists.search(model, "");
-      case "u" -> Step.of(ReadCommands.more(model));
+      case "u" -> Step.of(ReadCommands.firstNew(model, picker));
       case "+", "=" -> Step.of(RoomListKeys.askForRoom(model));
       case "-" -> RoomCommands.askToDelete(model, model.chat().current().key());
       case "1", "2", "3", "4", "5", "6", "7", "8", "9" -> {
@@ -274,11 +265,15 @@ public final class Keys {
   private Step enter(Model model) {
     Editor input = model.pane().editor().withoutFinalBreaks();
     String text = input.withEmoji();
+    Optional<Line> edited = model.pane().edited();
+    if (text.isBlank() && edited.isPresent()) {
+      return Step.of(picker.delete(Prompts.withoutAbout(model), edited.get()));
+    }
     if (text.isBlank()) {
       return Step.of(toNow(edit(model, model.pane().editor().cleared())));
     }
     Optional<Mode.About> about = model.pane().about();
-    boolean edits = about.filter(message -> message.act() == Mode.Act.EDIT).isPresent();
+    boolean edits = edited.isPresent();
     Optional<String> command = edits ? Optional.empty() : Slash.command(text);
     if (command.isPresent()) {
       return command(model, command.get());
@@ -351,8 +346,8 @@ public final class Keys {
 
   private static Model history(Model model, Optional<History> next) {
     Pane pane = model.pane();
-    return next.map(
-            h -> model.pane(pane.editor(Editor.of(h.shown()).withCutOf(pane.editor())).history(h)))
+    return next.filter(any -> pane.edited().isEmpty())
+        .map(h -> model.pane(pane.editor(Editor.of(h.shown()).withCutOf(pane.editor())).history(h)))
         .orElse(model);
   }
 

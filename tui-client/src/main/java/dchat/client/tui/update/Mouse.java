@@ -21,7 +21,7 @@ record Mouse(Scrolling scrolling, Picker picker) {
     if (isOverRooms(model, at)) {
       return Step.of(
           RoomsPane.at(model, at.row())
-              .map(id -> Rooms.enter(Prompts.back(model), id))
+              .map(id -> Rooms.enter(Prompts.back(RoomsPane.pinned(model)), id))
               .orElse(model));
     }
     return placeAt(model, at).equals(model.chat().place())

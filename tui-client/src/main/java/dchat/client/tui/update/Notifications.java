@@ -9,6 +9,7 @@ import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.QuietHours;
 import dchat.client.text.Formats;
 import dchat.client.text.TypedTime;
+import dchat.client.tui.model.Alerts;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
@@ -17,11 +18,13 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.view.Timeline;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,10 +47,45 @@ final class Notifications {
   private Notifications() {}
 
   /** Rings for an event if it should. It has been applied to {@code model} already. */
-  static Step onEvent(Model before, Model model, ChatEvent event, Predicate<Model> isSeen) {
-    if (!isWanted(before, event) || !isNews(before, event) || isSeen.test(model)) {
+  static Step onEvent(Model before, Model model, ChatEvent event, Predicate<Model> isOnScreen) {
+    if (!isWanted(before, event) || !isNews(before, event)) {
       return Step.of(model);
     }
+    if (!isOnScreen.test(model)) {
+      return announce(model, event);
+    }
+    List<Alerts.Delayed> delayed = new ArrayList<>(model.ui().alerts().delayed());
+    delayed.add(new Alerts.Delayed(event, model.now().plus(Seen.GRACE)));
+    boolean isSeen = event.index() <= Seen.drawn(model).ui().gaze().index();
+    return Step.of(isSeen ? model : delaying(model, delayed));
+  }
+
+  /** Cancels the delayed notifications of the messages that the user sees. */
+  static Model cancelSeen(Model model, Timeline timeline) {
+    List<Alerts.Delayed> rest = new ArrayList<>(model.ui().alerts().delayed());
+    return rest.removeIf(one -> Seen.includes(timeline, model, one.event()))
+        ? delaying(model, rest)
+        : model;
+  }
+
+  /** Sends the delayed notifications that are due. */
+  static Step onTick(Model model) {
+    List<Alerts.Delayed> all = model.ui().alerts().delayed();
+    List<Alerts.Delayed> due =
+        all.stream().takeWhile(one -> !one.due().isAfter(model.now())).toList();
+    Step step =
+        Step.of(due.isEmpty() ? model : delaying(model, all.subList(due.size(), all.size())));
+    for (Alerts.Delayed one : due) {
+      step = isNews(model, one.event()) ? step.then(m -> announce(m, one.event())) : step;
+    }
+    return step;
+  }
+
+  private static Model delaying(Model model, List<Alerts.Delayed> delayed) {
+    return model.ui(model.ui().alerts(new Alerts(model.ui().alerts().rang(), delayed)));
+  }
+
+  private static Step announce(Model model, ChatEvent event) {
     return model.ui().settings().ringing() == Settings.Ringing.NONE
         ? offer(model)
         : ring(model, event);
@@ -132,7 +170,7 @@ final class Notifications {
   /** Limits the bell to one a second, and notifications to one for each sender and conversation. */
   private static Step ring(Model model, ChatEvent event) {
     String source = event.conversation().key() + "/" + event.user();
-    Map<String, Instant> rang = new HashMap<>(model.ui().rang());
+    Map<String, Instant> rang = new HashMap<>(model.ui().alerts().rang());
     rang.values().removeIf(at -> !at.plus(BETWEEN_RINGS).isAfter(model.now()));
     if (rang.putIfAbsent(source, model.now()) != null) {
       return Step.of(model);
@@ -140,7 +178,7 @@ final class Notifications {
     Cmd notification = notification(model, "", event);
     boolean rings = rang.putIfAbsent("bell", model.now()) == null;
     return new Step(
-        model.ui(model.ui().rang(Map.copyOf(rang))),
+        model.ui(model.ui().alerts(new Alerts(rang, model.ui().alerts().delayed()))),
         rings ? List.of(new Cmd.Bell(), notification) : List.of(notification));
   }
 

@@ -283,7 +283,7 @@ final class Picker {
     return line.kind() == Line.Kind.CHAT && model.me().filter(line.user()::equals).isPresent();
   }
 
-  private Model delete(Model model, Line line) {
+  Model delete(Model model, Line line) {
     Model typing = Prompts.back(model);
     if (!(model.identity() instanceof Identity.Member)) {
       return typing.error("sign in to delete messages: /login");

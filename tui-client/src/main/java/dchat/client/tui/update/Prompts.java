@@ -117,7 +117,10 @@ final class Prompts {
       case YES -> isLeaving(key) ? Step.of(refused(typing, question)) : agreed(typing, question);
       case NO -> isLeaving(key) ? Step.of(refused(typing, question)) : declined(typing, question);
       case NEITHER ->
-          Step.of(refused(Keys.edit(typing, typing.pane().editor().paste(typed)), question));
+          Step.of(
+              question instanceof Question.Paste || question instanceof Question.AsFile
+                  ? insert(refused(typing, question), typed)
+                  : refused(insert(typing, typed), question));
     };
   }
 
@@ -133,7 +136,7 @@ final class Prompts {
       case Question.Open(List<String> targets, int at) ->
           MessageLinks.follow(model, targets.get(at), picker);
       case Question.Copy(var line, var comment) -> Forwarding.copy(model, line, comment);
-      case Question.Paste(String text) -> insert(model, text);
+      case Question.Paste(String text) -> sendInParts(model, text);
       case Question.AsFile(String text) -> sendAsFile(model, text);
       case Question.SendUnencrypted(Cmd command, String node) ->
           Step.of(
@@ -164,8 +167,9 @@ final class Prompts {
       case Question.Copy c -> model.note("not forwarded");
       case Question.Open o -> model;
       case Question.TakeBack t -> model;
-      case Question.Paste p -> model;
-      case Question.AsFile a -> model;
+      case Question.Paste(String text) -> insert(model, text);
+      case Question.AsFile(String text) ->
+          model.pane().editor().text().equals(text) ? model : insert(model, text);
     };
   }
 
@@ -181,28 +185,27 @@ final class Prompts {
     return name.isEmpty() ? Step.of(closed) : rooms.create(closed, name);
   }
 
-  /** Sends a typed or a pasted text. A typed one leaves the input, where the Up key finds it. */
+  /** Sends a typed or a pasted text. The Up key brings it back, if it fits into the input. */
   private Step sendAsFile(Model typing, String text) {
     Editor typed = typing.pane().editor();
-    Model cleared =
-        typed.text().equals(text)
-            ? typing.pane(typing.pane().history(remembering(typing, typed)).editor(typed.cleared()))
-            : typing;
-    return Attachments.sendAsFile(cleared, newId.get(), text);
+    Editor rest = typed.text().equals(text) ? typed.cleared() : typed;
+    Editor sent = rest == typed ? Editor.EMPTY.paste(text) : typed;
+    Pane pane = typing.pane().history(remembering(typing, sent)).editor(rest);
+    return Attachments.sendAsFile(typing.pane(pane), newId.get(), text);
   }
 
-  /**
-   * Text that fits into one message goes into the input. Longer text is sent at once, in several
-   * messages.
-   */
-  private Step insert(Model typing, String text) {
-    if (text.length() <= TextSplitter.LONGEST_MESSAGE) {
-      return Step.of(Keys.edit(typing, typing.pane().editor().paste(text)));
-    }
+  static Model insert(Model model, String text) {
+    Editor longer = model.pane().editor().paste(text);
+    return longer == model.pane().editor()
+        ? model.error("the pasted text is too long")
+        : Keys.edit(model, longer);
+  }
+
+  private Step sendInParts(Model typing, String text) {
     ConversationId conversation = typing.chat().current();
     Optional<String> obstacle = DirectMessages.obstacle(typing, conversation);
     if (obstacle.isPresent()) {
-      return Step.of(Keys.edit(typing, typing.pane().editor().paste(text)).error(obstacle.get()));
+      return Step.of(insert(typing, text).error(obstacle.get()));
     }
     Step step = Step.of(typing);
     for (String portion : TextSplitter.of(text)) {

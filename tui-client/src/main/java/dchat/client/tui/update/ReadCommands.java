@@ -60,6 +60,14 @@ final class ReadCommands {
         : model.note("there are no unread messages here");
   }
 
+  /** Also finds new messages that became read because the user was at the end of the room. */
+  static Model firstNew(Model model, Picker picker) {
+    PlaceState here = model.chat().shown();
+    return here.reading().hasNews() || here.newSince().isEmpty()
+        ? more(model)
+        : picker.highlight(model, here.newSince().getAsLong());
+  }
+
   /** {@code /unread}. */
   static String list(Model model) {
     String all = model.listing().summary();

@@ -148,6 +148,20 @@ final class ReadingPosition {
         .marks(marked.marks().hurried());
   }
 
+  /** Puts "new" above the messages that arrived just after the user's last key. */
+  static Model markMissed(Model model) {
+    Model marked = model;
+    for (Pane pane : Seen.isActive(model) ? List.<Pane>of() : model.chat().panes().all()) {
+      PlaceState state = model.chat().in(pane.place());
+      if (state.unread() > 0
+          && state.newSince().orElse(0) <= state.reading().seen()
+          && state.firstUnread(model.reader()).orElse(Line.LOCAL) > model.ui().gaze().index()) {
+        marked = marked.inPaneOf(pane.place(), ReadingPosition::withRule);
+      }
+    }
+    return marked;
+  }
+
   /** Puts "new" above the first unread message. */
   private static Model withRule(Model model) {
     PlaceState room = model.chat().shown();
@@ -172,15 +186,21 @@ final class ReadingPosition {
     }
     List<Line> shown = Seen.messages(timeline, model, model.chat().place());
     Step step = readMentions(model, shown, upTo);
+    boolean skips =
+        !shown.isEmpty() && room.hasUnreadBefore(shown.getFirst().index(), model.reader());
+    boolean maySkip =
+        !model.chat().current().isDirect()
+            && model.pane().anchor().isEmpty()
+            && room.loaded().live();
     // Another device may have joined a visited room, and then it has uncounted messages.
     if (shown.isEmpty()
         || isClosedRoom(model)
-        || room.hasUnreadBefore(shown.getFirst().index(), model.reader())
+        || skips && !maySkip
         || !model.chat().place().isThread() && model.chat().currentRoom().isVisited()) {
       return step;
     }
     long end = Math.min(shown.getLast().index(), limit(model, shown.getFirst().index()));
-    boolean waited = model.pane().anchor().isPresent() || room.unread() > 1;
+    boolean waited = skips || model.pane().anchor().isPresent() || room.unread() > 1;
     Model read = step.model().changeShown(r -> r.seen(end, model.reader()));
     // Only the older replies can show that a mention in the conversation isn't one of them.
     if (room.root().isPresent()
@@ -190,9 +210,10 @@ final class ReadingPosition {
     return new Step(waited ? read.marks(read.marks().hurried()) : read, step.commands());
   }
 
-  /** Gives up the unread messages of the pane, up to the first mention. */
+  /** Gives up the unread messages of a room or its thread, up to the first mention. */
   static Model skip(Model model) {
     if (model.chat().shown().unread() == 0
+        || model.chat().current().isDirect()
         || isClosedRoom(model)
         || !isCounted(model, model.chat().place())) {
       return model;

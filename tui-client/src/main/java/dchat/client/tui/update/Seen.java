@@ -17,7 +17,14 @@ final class Seen {
   /** A window keeps the focus when the user walks away, and a page may load long after a key. */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+  /** How long the next key may take to show that the user saw a message arrive. */
+  static final Duration GRACE = Duration.ofSeconds(3);
+
   private Seen() {}
+
+  static boolean isActive(Model model) {
+    return model.ui().gaze().at().plus(GRACE).isAfter(model.now());
+  }
 
   /** Returns the state after the next frame. */
   static Model drawn(Model model) {
@@ -30,12 +37,17 @@ final class Seen {
 
   /** Returns the last log index that the user can have seen in a place, or {@link Line#LOCAL}. */
   static long upTo(Model model, Place place) {
-    Gaze gaze = model.ui().gaze();
-    boolean isPresent = gaze.at().plus(TIMEOUT).isAfter(model.now());
+
     // A page can be ahead of the stream, but its messages aren't counted yet.
-    return isPresent && model.isVisible(place) && View.showsPanes(model)
-        ? Math.min(model.chat().lastIndex(), gaze.index())
+    return isPresent(model, place)
+        ? Math.min(model.chat().lastIndex(), model.ui().gaze().index())
         : Line.LOCAL;
+  }
+
+  private static boolean isPresent(Model model, Place place) {
+    return model.ui().gaze().at().plus(TIMEOUT).isAfter(model.now())
+        && model.isVisible(place)
+        && View.showsPanes(model);
   }
 
   /** Returns the messages of a place that are on the screen and count as seen, oldest first. */
@@ -46,12 +58,17 @@ final class Seen {
         .toList();
   }
 
-  /** Returns whether the user sees the message or the edit that has just been applied. */
+  /** Returns whether the user sees a message or an edit. */
   static boolean includes(Timeline timeline, Model model, ChatEvent event) {
+    return event.index() <= model.ui().gaze().index() && isOnScreen(timeline, model, event);
+  }
+
+  /** Returns whether a message is on the screen of a user who may still be there. */
+  static boolean isOnScreen(Timeline timeline, Model model, ChatEvent event) {
     return model.visible().stream()
         .map(Pane::place)
-        .filter(place -> event.index() <= upTo(model, place))
-        .flatMap(place -> messages(timeline, model, place).stream())
+        .filter(place -> isPresent(model, place))
+        .flatMap(place -> Viewport.of(timeline, model.focus(place)).shown().stream())
         .anyMatch(line -> line.id().equals(event.id()));
   }
 }

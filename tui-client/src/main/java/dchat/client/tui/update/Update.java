@@ -1,6 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.cluster.Survey;
@@ -30,7 +31,9 @@ import dchat.client.tui.model.RoomChanges;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Typing;
+import dchat.client.tui.model.Ui;
 import dchat.client.tui.outbox.Outbox;
+import dchat.client.tui.view.RoomsPane;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.View;
 import java.net.URI;
@@ -93,7 +96,7 @@ public final class Update {
   public Step apply(Model model, Msg msg) {
     boolean isKey = msg instanceof Msg.Pressed || msg instanceof Msg.Pasted;
     Step step =
-        (isKey ? position.attend(model, model.ui().gaze().hasFocus()) : Step.of(model))
+        (isKey ? attend(model, model.ui().gaze().hasFocus()) : Step.of(model))
             .then(m -> react(m, msg))
             .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
             .then(m -> Step.of(Audiences.askWhenDue(m)))
@@ -101,6 +104,7 @@ public final class Update {
             .then(after -> position.update(model, after))
             .then(Marks::update)
             .then(Badges::update)
+            .then(after -> Step.of(RoomsPane.follow(model, after, msg)))
             .then(after -> Typing.report(model, after))
             .then(after -> Preferences.keepList(model, after));
     for (Pane pane : step.model().chat().panes().all()) {
@@ -113,15 +117,21 @@ public final class Update {
         : step.then(m -> QuoteLookup.update(m, timeline));
   }
 
+  private Step attend(Model model, boolean hasFocus) {
+    return position
+        .attend(model, hasFocus)
+        .then(m -> Step.of(Notifications.cancelSeen(m, timeline)));
+  }
+
   private Step react(Model model, Msg msg) {
     return switch (msg) {
       case Msg.Pressed(Key key) -> keys.press(model, key);
       case Msg.Pasted(String text) -> keys.paste(model, text);
       case Msg.Focused(boolean here, boolean isReliable) ->
-          here ? position.attend(model, isReliable) : Step.of(model.ui(model.ui().gaze(Gaze.AWAY)));
+          here ? attend(model, isReliable) : Step.of(model.ui(model.ui().gaze(Gaze.AWAY)));
       case Msg.Drawn() -> Step.of(Seen.drawn(model));
       case Msg.Resized(int columns, int rows) -> Step.of(scrolling.resize(model, columns, rows));
-      case Msg.Tick(Instant now) -> onTick(model, now);
+      case Msg.Tick(Instant now) -> onTick(Notifications.cancelSeen(model, timeline), now);
       case Msg.Streamed(StreamEvent event) -> onStream(model, event);
       case Msg.ServedBy(String chat) -> onServed(model, chat);
       case Msg.Answered answered -> Outgoing.onAnswer(model, answered);
@@ -170,13 +180,14 @@ public final class Update {
       later =
           later.warning("no leader for 3 s; your messages wait here and are sent automatically");
     }
-    Step step = Outgoing.pump(later);
+    Step step = Outgoing.pump(ReadingPosition.markMissed(later)).then(Notifications::onTick);
     if (isDue(model, now, SessionEnd.BAN_PAUSE)
         && model.identity().locked().equals(Optional.of(Identity.Why.GUEST_BANNED))) {
       step = step.then(m -> Step.of(m, new Cmd.Reconnect(Optional.empty())));
     }
     if (model.link().isConnected() && isDue(model, now, RETRY)) {
       step = step.then(RoomLookup::retry).then(People::retry);
+      step = model.ui().role().hasFailed() ? step.then(Update::readRole) : step;
       step = isDue(model, now, LIST_RETRY) ? step.then(Lists::retry) : step;
     }
     Optional<Cmd> poll = later.link().duePoll(now, later.pane().mode() instanceof Mode.ClusterView);
@@ -259,21 +270,21 @@ public final class Update {
 
   /** Owners see more in the status line. */
   private static Step readRole(Model model) {
+    Model asking = model.ui(model.ui().role(new Ui.Role(model.ui().role().isOwner(), false)));
     return model.identity() instanceof Identity.Member
         ? Step.of(
-            model,
+            asking,
             Cmd.Query.of(
                 model,
                 AccountCalls.me(),
-                (m, me) ->
-                    Step.of(
-                        m.ui(
-                            m.ui()
-                                .owner(
-                                    me.answer()
-                                        .filter(account -> "owner".equals(account.role()))
-                                        .isPresent())))))
-        : Step.of(model);
+                (m, me) -> onRole(m, me.map(account -> "owner".equals(account.role())))))
+        : Step.of(asking);
+  }
+
+  private static Step onRole(Model model, Outcome<Boolean> owns) {
+    boolean hasFailed = owns instanceof Outcome.Failed && !(owns instanceof Outcome.Rejected);
+    boolean isOwner = owns.answer().orElse(hasFailed && model.ui().role().isOwner());
+    return Step.of(model.ui(model.ui().role(new Ui.Role(isOwner, hasFailed))));
   }
 
   private static Step onHeartbeat(Model model, StreamEvent.Heartbeat beat) {

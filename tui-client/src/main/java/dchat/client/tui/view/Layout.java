@@ -6,9 +6,9 @@ import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Ui;
 
 /**
- * The positions on a screen of a given size. Three panes from 100 columns on, two from 70 on, below
- * that only the timeline. A screen under 40 by 8 is too small. A thread takes the place of the
- * people, and on narrow screens that of everything.
+ * The positions on a screen of a given size. Three panes if the timeline keeps 72 columns, two from
+ * 70 on, below that only the timeline. A screen under 40 by 8 is too small. A thread takes the
+ * place of the people, and on narrow screens that of everything.
  *
  * @param roomsWidth width of the rooms pane; 0 if hidden
  * @param peopleWidth width of the people pane; 0 if hidden
@@ -30,7 +30,6 @@ public record Layout(
   private static final int LEAST_COLUMNS = 40;
   private static final int LEAST_ROWS = 8;
   private static final int COLUMNS_FOR_ROOMS = 70;
-  private static final int COLUMNS_FOR_PEOPLE = 100;
   private static final int COLUMNS_FOR_ROOMS_AND_THREAD = 130;
   private static final int ROOMS_WIDTH = 18;
   private static final int MOST_ROOMS_WIDTH = 32;
@@ -62,11 +61,12 @@ public record Layout(
                 && ui.sidebars().rooms()
             ? roomsWidth(model, columns)
             : 0;
+    boolean fitsPeople = columns - rooms - PEOPLE_WIDTH >= Timeline.COLUMNS_FOR_FULL_NAMES;
     return new Layout(
         columns,
         ui.size().rows(),
         rooms,
-        !hasThread && columns >= COLUMNS_FOR_PEOPLE && ui.sidebars().people() ? PEOPLE_WIDTH : 0,
+        !hasThread && fitsPeople && ui.sidebars().people() ? PEOPLE_WIDTH : 0,
         inputRows,
         model.isSplit() ? (columns - rooms) / 2 : inThread ? columns : 0,
         inThread);

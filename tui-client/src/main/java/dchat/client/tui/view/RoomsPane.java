@@ -1,10 +1,12 @@
 package dchat.client.tui.view;
 
 import dchat.client.api.ConversationId;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Listing;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Msg;
 import dchat.client.tui.text.Canvas;
 import dchat.client.tui.text.Tone;
 import java.util.Comparator;
@@ -12,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Draws the list of conversations. If it is too long, those that need the reader stay in sight. */
@@ -75,8 +78,30 @@ public final class RoomsPane {
   /** Scrolls the list, if it doesn't fit. */
   public static Model scrolled(Model model, int rows) {
     List<ConversationId> all = model.listing().ids();
-    int first = Math.max(0, all.indexOf(shown(model, all).getFirst()) + rows);
-    return model.ui(model.ui().firstRoom(Optional.of(first)));
+    List<ConversationId> shown = shown(model, all);
+    int first = Math.clamp(all.indexOf(shown.getFirst()) + rows, 0, all.size() - shown.size());
+    return model.ui(model.ui().rooms(all.subList(first, first + shown.size())));
+  }
+
+  /** Keeps the present rows, so that none moves away under the pointer. */
+  public static Model pinned(Model model) {
+    return model.ui(model.ui().rooms(shown(model, model.listing().ids())));
+  }
+
+  /** Releases the kept rows after a key or a move, if they hide the open room or a badge. */
+  public static Model follow(Model before, Model after, Msg msg) {
+    List<ConversationId> kept = after.ui().rooms();
+    boolean mayMove =
+        msg instanceof Msg.Pressed(Key key)
+            ? key.pointer().isEmpty()
+            : !marked(before).equals(marked(after));
+    Predicate<ConversationId> isNeeded =
+        id -> id.equals(marked(after)) || after.listing().badge(id) > 0;
+    return !mayMove
+            || kept.isEmpty()
+            || after.chat().ids().stream().filter(isNeeded).allMatch(kept::contains)
+        ? after
+        : after.ui(after.ui().rooms(List.of()));
   }
 
   private static ConversationId marked(Model model) {
@@ -87,18 +112,10 @@ public final class RoomsPane {
 
   private static List<ConversationId> shown(Model model, List<ConversationId> all) {
     Listing listing = model.listing();
-    boolean browsing = model.pane().mode() instanceof Mode.Browsing;
     int space =
         Layout.of(model).height()
             - (int) all.stream().map(id -> section(listing, id)).distinct().count();
-    if (all.size() <= space) {
-      return all;
-    }
-    if (space > 1 && model.ui().firstRoom().isPresent()) {
-      int end = Math.min(all.size(), model.ui().firstRoom().get() + space - 1);
-      return all.subList(end - (space - 1), end);
-    }
-    return mostNeeded(listing, all, marked(model), browsing, space - 1);
+    return all.size() <= space ? all : mostNeeded(model, all, space - 1);
   }
 
   private static String section(Listing listing, ConversationId id) {
@@ -106,20 +123,19 @@ public final class RoomsPane {
   }
 
   /**
-   * Chooses the marked conversation, those with a badge, starred ones, unread ones, and then the
-   * nearest. While the reader goes through the list, neighbours come right after the badges.
+   * Chooses the kept rows, the marked conversation, those with a badge, starred ones, unread ones,
+   * and then the nearest. While the reader goes through the list, neighbours come right after the
+   * badges.
    */
-  private static List<ConversationId> mostNeeded(
-      Listing listing,
-      List<ConversationId> all,
-      ConversationId marked,
-      boolean browsing,
-      int space) {
-    int at = all.indexOf(marked);
+  private static List<ConversationId> mostNeeded(Model model, List<ConversationId> all, int space) {
+    Listing listing = model.listing();
+    boolean browsing = model.pane().mode() instanceof Mode.Browsing;
+    int at = all.indexOf(marked(model));
     return IntStream.range(0, all.size())
         .boxed()
         .sorted(
-            Comparator.comparing((Integer i) -> i != at)
+            Comparator.comparing((Integer i) -> !model.ui().rooms().contains(all.get(i)))
+                .thenComparing(i -> i != at)
                 .thenComparing(i -> listing.badge(all.get(i)) == 0)
                 .thenComparing(i -> browsing || !listing.isStarred(all.get(i)))
                 .thenComparing(i -> browsing || !listing.isUnread(all.get(i)))

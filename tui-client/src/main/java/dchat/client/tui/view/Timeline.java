@@ -35,7 +35,7 @@ public final class Timeline {
   /** The column for full names, and the width of a pane from which on it is worth its space. */
   private static final int FULL_NAME_WIDTH = 17;
 
-  private static final int COLUMNS_FOR_FULL_NAMES = 72;
+  static final int COLUMNS_FOR_FULL_NAMES = 72;
 
   /** A name that leaves fewer columns in its row stands above its text. */
   private static final int LEAST_TEXT = 12;
@@ -145,7 +145,7 @@ public final class Timeline {
             line,
             width,
             indent(model),
-            model.pane().chosen().equals(OptionalLong.of(line.index())),
+            model.pane().marks(line),
             model.pane().unfolded().contains(line.index()),
             model.reader(),
             model.chat().displayNames());
@@ -160,7 +160,7 @@ public final class Timeline {
         DisplayNames names = model.chat().displayNames();
         String user = gone ? line.user() : line.author(names);
         String name = own ? "you" : line.author(names);
-        boolean picked = model.pane().chosen().equals(OptionalLong.of(line.index()));
+        boolean picked = model.pane().marks(line);
         Tone nick =
             picked ? Tone.SELECTED : gone ? Tone.QUIET : own ? Tone.OWN : Tone.of(line.user());
         boolean mention = model.reader().isCalledBy(line);

@@ -180,8 +180,12 @@ public final class View {
       return;
     }
     int column = layout.timelineEnd() + 1;
-    canvas.put(layout.top(), column, "ACTIVE", Tone.HEADING);
     List<Presence.Active> active = model.chat().active(model.now());
+    canvas.put(
+        layout.top(),
+        column,
+        active.size() < layout.height() ? "ACTIVE" : "ACTIVE all: /who",
+        Tone.HEADING);
     for (int i = 0; i < active.size() && i < layout.height() - 1; i++) {
       Presence.Active person = active.get(i);
       boolean own = model.me().filter(person.user()::equals).isPresent();

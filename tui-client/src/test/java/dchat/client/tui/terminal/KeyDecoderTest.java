@@ -14,7 +14,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class KeyDecoderTest {
-  private final KeyDecoder decoder = new KeyDecoder(() -> Instant.EPOCH);
+  private Instant now = Instant.EPOCH;
+  private final KeyDecoder decoder = new KeyDecoder(() -> now);
 
   private List<Msg> feed(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -173,5 +174,19 @@ class KeyDecoderTest {
   void a_double_click_opens_one_room_and_releases_the_mouse() {
     assertThat(feed("\u001b[<0;5;2M\u001b[<0;5;2m".repeat(2))).hasSize(1);
     assertThat(decoder.wantsMouse()).isTrue();
+  }
+
+  @Test
+  void a_key_ends_an_unfinished_paste_but_a_stalled_connection_does_not() {
+    feed("\u001b[200~one");
+    now = now.plusSeconds(9);
+    assertThat(feed(" two")).isEmpty();
+    now = now.plusSeconds(9);
+    assertThat(feed("\u0003")).containsExactly(new Msg.Pasted("one two"), key(Key.control('c')));
+  }
+
+  @Test
+  void shift_enter_of_xterm_starts_a_new_line() {
+    assertThat(feed("\u001b[27;2;13~")).isEqualTo(feed("\n"));
   }
 }

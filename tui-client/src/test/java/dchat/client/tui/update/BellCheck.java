@@ -15,9 +15,11 @@ import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Settings;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,9 @@ final class BellCheck {
   /** The requests for messages whose reminders are due. */
   private final Set<Request<?>> reminders = Collections.newSetFromMap(new IdentityHashMap<>());
 
+  /** The messages that arrived on the screen after the last key, and when they have to notify. */
+  private final Map<ChatEvent, Instant> delayed = new LinkedHashMap<>();
+
   BellCheck(Simulation simulation) {
     this.simulation = simulation;
   }
@@ -51,6 +56,20 @@ final class BellCheck {
       case Msg.Recalled restart -> {
         rang = Instant.EPOCH;
         notified.clear();
+        delayed.clear();
+      }
+      case Msg.Pressed key -> forgetSeen(before);
+      case Msg.Pasted text -> forgetSeen(before);
+      case Msg.Focused focus -> forgetSeen(before);
+      case Msg.Tick(Instant now) -> {
+        forgetSeen(before);
+        List<ChatEvent> due =
+            delayed.keySet().stream().filter(one -> !delayed.get(one).isAfter(now)).toList();
+        due.forEach(delayed::remove);
+        expect(
+            before.now(now),
+            due.stream().filter(one -> !isSilenced(before.now(now), one)).toList());
+        simulation.count(Situation.BELL_AFTER_LAST_KEY, rings);
       }
       case Msg.Streamed(StreamEvent.Live live) -> backlogEnd = OptionalLong.empty();
       case Msg.Streamed(StreamEvent.Heartbeat beat) ->
@@ -80,30 +99,53 @@ final class BellCheck {
       }
       case Msg.Streamed(StreamEvent.Happened(ChatEvent event)) -> {
         boolean notifies = concernsReader(before, event) && !isSilenced(before, event);
-        assertThat(rings)
-            .as("6: the bell for %s %d", event.type(), event.index())
-            .isEqualTo(notifies && !before.now().isBefore(rang.plusSeconds(1)));
-        rang = rings ? before.now() : rang;
-        if (notifies) {
-          notified.put(source(event), before.now());
+        if (notifies && isOnScreen(c.model, event)) {
+          notifies = false;
+          if (!simulation.count(
+              Situation.SILENT_ON_SCREEN, event.index() <= simulation.witnessed())) {
+            delayed.put(event, before.now().plusSeconds(3));
+          }
         }
+        expect(before, notifies ? List.of(event) : List.of());
         boolean isOpen = before.isVisible(Place.of(event));
-        simulation.count(Situation.NOTIFIED_WITHOUT_BELL, notifies && !rings);
+
         simulation.count(
             Situation.BELL_WHILE_COVERED, rings && isOpen && Simulation.isCovered(before));
-        simulation.count(
-            Situation.BELL_AFTER_LAST_KEY,
-            rings
-                && isOpen
-                && simulation.isLookingAt(before)
-                && event.index() > simulation.witnessed());
-        assertThat(c.requested(Cmd.Notify.class))
-            .hasSize(notifies ? 1 : 0)
-            .allMatch(note -> note.toString().contains(event.text().split(" ")[0]));
+
         simulation.count(isEdit(event) ? Situation.BELL_FOR_EDIT : Situation.BELL, rings);
       }
       default -> {}
     }
+  }
+
+  private void forgetSeen(Model model) {
+    simulation.count(
+        Situation.SILENT_AFTER_NEXT_KEY,
+        delayed
+            .keySet()
+            .removeIf(one -> one.index() <= simulation.witnessed() && isOnScreen(model, one)));
+  }
+
+  /** Checks that exactly these events notify, within the rate limits. */
+  private void expect(Model model, List<ChatEvent> events) {
+    List<String> words = new ArrayList<>();
+    for (ChatEvent event : events) {
+      if (model.ui().settings().ringing() != Settings.Ringing.NONE
+          && !model
+              .now()
+              .isBefore(notified.getOrDefault(source(event), Instant.EPOCH).plusSeconds(1))) {
+        notified.put(source(event), model.now());
+        words.add(event.text().split(" ")[0]);
+      }
+    }
+    boolean rings = simulation.c.commands.contains(new Cmd.Bell());
+    assertThat(rings)
+        .as("6: the bell for %s", words)
+        .isEqualTo(!words.isEmpty() && !model.now().isBefore(rang.plusSeconds(1)));
+    rang = rings ? model.now() : rang;
+    simulation.count(Situation.NOTIFIED_WITHOUT_BELL, !words.isEmpty() && !rings);
+    assertThat(simulation.c.requested(Cmd.Notify.class))
+        .zipSatisfy(words, (note, word) -> assertThat(note.toString()).contains(word));
   }
 
   private static List<Object> source(ChatEvent event) {
@@ -168,13 +210,10 @@ final class BellCheck {
                 && !quiet.allow(
                     event.conversation(), model.chat().permanentId(event.conversation()));
     return isRead
-        || model.ui().settings().ringing() == Settings.Ringing.NONE
-        || model.now().isBefore(notified.getOrDefault(source(event), Instant.EPOCH).plusSeconds(1))
         || simulation.count(Situation.SILENT_WHEN_OLD, isOld)
         || simulation.count(Situation.SILENT_BY_LEVEL, level(model, event) == Level.NOTHING)
         || simulation.count(Situation.SILENT_BY_PAUSE, isPaused(model))
-        || simulation.count(Situation.SILENT_BY_QUIET_HOURS, isQuiet)
-        || simulation.count(Situation.SILENT_ON_SCREEN, isOnScreen(simulation.c.model, event));
+        || simulation.count(Situation.SILENT_BY_QUIET_HOURS, isQuiet);
   }
 
   private static boolean isPaused(Model model) {
@@ -183,7 +222,6 @@ final class BellCheck {
 
   private boolean isOnScreen(Model model, ChatEvent event) {
     return simulation.isLookingAt(model)
-        && event.index() <= simulation.witnessed()
         && model.visible().stream()
             .flatMap(pane -> simulation.reading.shown(model, pane.place()).stream())
             .anyMatch(line -> line.id().equals(event.id()));

@@ -235,11 +235,10 @@ class InputTest {
   }
 
   @Test
-  void a_large_paste_needs_confirmation_and_is_one_message() {
-    c.send(new Msg.Pasted("line\n".repeat(500)));
-    assertThat(c.screen()).contains("insert 500 pasted lines as one message? y/n");
-    c.enter("n");
-    assertThat(c.model.pane().editor().isEmpty()).isTrue();
+  void a_paste_that_fits_into_a_message_goes_into_the_input() {
+    c.send(new Msg.Pasted("line\n".repeat(500))).type("why?");
+    assertThat(c.model.pane().editor().text()).isEqualTo("line\n".repeat(500) + "why?");
+    c.press(Key.control('c'));
     c.send(new Msg.Pasted("a\nb\n"));
     assertThat(c.model.pane().editor().text()).isEqualTo("a\nb\n");
     assertThat(c.sent()).isEmpty();

@@ -18,16 +18,18 @@ class MouseTest {
             .connect("a b c d e f h i j k l".split(" "))
             .sentDirect("bob", "hi")
             .type("draft");
-    for (String label : List.of("#b", "@bob", "#l")) {
+    for (String label : List.of("#b", "@bob", "#d")) {
       int row =
           (int)
               c.screen().lines().takeWhile(text -> !text.matches(" \\d+ " + label + ".*")).count();
       assertThat(c.press(Key.mouse(Key.Name.CLICK, 5, row)).model.chat().current().label())
           .isEqualTo(label);
+      assertThat(c.screen().lines().toList().get(row)).matches(">\\d+ " + label + ".*");
     }
     assertThat(c.drafts()).isEqualTo(Map.of("general", "draft"));
-    assertThat(c.screen()).doesNotContain("#d");
-    assertThat(c.press(Key.mouse(Key.Name.WHEEL_UP, 5, 3)).screen()).contains("#d");
+    assertThat(c.type("x").screen()).contains("@bob").doesNotContain("#h");
+    assertThat(c.press(Key.mouse(Key.Name.WHEEL_DOWN, 5, 3)).screen()).contains("#h");
+    assertThat(c.press(Key.alt("1")).screen()).contains(">1 #general");
     assertThat(c.enter("- still typing").sent()).hasSize(1);
   }
 

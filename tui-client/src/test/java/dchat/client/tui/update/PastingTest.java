@@ -3,7 +3,6 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.tui.input.Key;
-import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.view.Timeline;
 import java.util.ArrayList;
@@ -49,11 +48,7 @@ class PastingTest {
                 .mapToObj(PARTS::get)
                 .collect(Collectors.joining()));
       }
-      for (String paste : pastes) {
-        if (c.send(new Msg.Pasted(paste)).model.pane().mode() instanceof Mode.Confirming) {
-          c.enter("y");
-        }
-      }
+      pastes.forEach(paste -> c.send(new Msg.Pasted(paste)));
       detour(c, random.nextInt(6));
       assertThat(queued(c.press(Key.Name.ENTER)))
           .as("round %d", round)
@@ -86,7 +81,8 @@ class PastingTest {
   @Test
   void a_mistyped_command_is_not_posted() {
     for (String slip :
-        List.of("/dmm bob psst", "/dm@bob psst", "/dm\u00a0bob psst", "/DM bob psst")) {
+        List.of(
+            "/dmm bob psst", "/dm@bob psst", "/dm,bob psst", "/dm\u00a0bob psst", "/DM bob psst")) {
       assertThat(TestClient.live(80, 24).enter(slip).sent()).as(slip).isEmpty();
     }
   }
@@ -102,5 +98,21 @@ class PastingTest {
           .map(one -> Timeline.text(one.command()))
           .containsExactly("/api is https://api.test", "/api is https://api.test");
     }
+  }
+
+  @Test
+  void an_oversized_paste_stays_in_the_input_unless_it_is_sent() {
+    String text = "x".repeat(5_000);
+    for (String answer : List.of("", " why?")) {
+      TestClient c = TestClient.live(80, 24).send(new Msg.Pasted(text)).enter(answer);
+      assertThat(c.model.pane().editor().text()).isEqualTo(text + answer);
+    }
+  }
+
+  @Test
+  void a_pasted_command_gets_a_hint() {
+    TestClient c = TestClient.live(80, 24).send(new Msg.Pasted("/status returns 503"));
+    assertThat(c.screen()).contains("as a command");
+    assertThat(queued(c.press(Key.Name.HOME).enter("/"))).isEqualTo("/status returns 503");
   }
 }

@@ -7,6 +7,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.Session;
+import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.DisplayName;
 import dchat.client.api.accounts.ProfileCalls.Status;
@@ -17,6 +18,7 @@ import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,5 +147,20 @@ class PeopleTest {
   void it_works_again_when_somebody_of_that_name_writes() {
     openUnknown();
     assertThat(c.sentDirect("omar", "here I am").enter("welcome").sent()).hasSize(1);
+  }
+
+  @Test
+  void a_failed_request_for_the_role_is_repeated_once() {
+    TestClient client = TestClient.live(80, 24).signedIn(new Session("ann", "token")).connect();
+    var role = new Request.Api<>(AccountCalls.me());
+    client.answer(role, new Outcome.Unavailable<>("no leader")).commands.clear();
+    client.pass(Duration.ofSeconds(3)).pass(Duration.ofSeconds(3));
+    assertThat(client.requests()).containsOnlyOnce(role);
+  }
+
+  @Test
+  void long_room_names_hide_the_people_before_they_narrow_the_messages() {
+    assertThat(TestClient.live(120, 24, "a".repeat(30)).screen()).doesNotContain("ACTIVE");
+    assertThat(TestClient.live(121, 24, "a".repeat(30)).screen()).contains("ACTIVE");
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuietHoursTest {
   private static final int SATURDAY = 5 * 24 * 60;
 
-  private final Account ann = new Account(100, 24, "ops", "alerts");
+  private final Account ann = new Account(83, 24, "ops", "alerts");
   private final TestClient c = ann.c;
 
   private static ObjectNode fridayNight() {

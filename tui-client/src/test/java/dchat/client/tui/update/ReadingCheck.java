@@ -35,7 +35,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Checks that a message becomes read if it was on the screen, and only then. */
+/**
+ * Checks both directions: mentions and direct messages are read only on the screen, and nothing
+ * stays unread that the user has seen, or has skipped by reaching the end of a room.
+ */
 final class ReadingCheck {
   private final Simulation simulation;
   private final TestClient c;
@@ -70,7 +73,21 @@ final class ReadingCheck {
   void look(Model model) {
     if (simulation.isLookingAt(model)) {
       screens.add(new Screen(model, simulation.witnessed()));
+      for (Pane pane : model.visible()) {
+        if (isAtEndOfRoom(model, pane)) {
+          skipped.merge(
+              key(pane.place(), model.chat().currentRoom().permanentId()),
+              Math.min(simulation.witnessed(), model.chat().lastIndex()),
+              Math::max);
+        }
+      }
     }
+  }
+
+  private static boolean isAtEndOfRoom(Model model, Pane pane) {
+    return !pane.conversation().isDirect()
+        && pane.anchor().isEmpty()
+        && model.chat().in(pane.place()).loaded().live();
   }
 
   void checkStep(Model before, Msg msg) {
@@ -81,7 +98,7 @@ final class ReadingCheck {
                 || key.name() == Key.Name.ENTER
                     && before.pane().editor().text().startsWith("w")
                     && before.pane().anchor().isEmpty());
-    if (skips) {
+    if (skips && !before.chat().current().isDirect()) {
       note(skipped, before.chat());
     }
     if (msg instanceof Msg.Streamed(StreamEvent.Happened(ChatEvent event))
@@ -245,6 +262,11 @@ final class ReadingCheck {
    * leader has as unread. A conversation has the mentions of replies that were also sent to it.
    */
   boolean waitsForMention(Place place) {
+    long first = c.model.chat().in(place).firstUnread(c.model.reader()).orElse(0);
+    return mentions(place).anyMatch(one -> one.index() < first);
+  }
+
+  private Stream<Mention> mentions(Place place) {
     PlaceState state = c.model.chat().in(place);
     Unread counts = simulation.counts();
     Stream<Mention> inRoom =
@@ -258,8 +280,7 @@ final class ReadingCheck {
         counts.threads().stream()
             .filter(thread -> place.equals(Place.of(thread.conversation(), thread.id())))
             .flatMap(thread -> thread.unread().allMentions());
-    long first = state.firstUnread(c.model.reader()).orElse(0);
-    return Stream.concat(inRoom, inThread).anyMatch(one -> one.index() < first);
+    return Stream.concat(inRoom, inThread);
   }
 
   private static boolean isReply(PlaceState thread, long index) {
@@ -292,6 +313,14 @@ final class ReadingCheck {
                   news.isMention()
                       && news.since() <= simulation.witnessed()
                       && shown.contains(news.index()));
+      if (isAtEndOfRoom(c.model, pane) && !shown.isEmpty()) {
+        long mention =
+            mentions(pane.place()).mapToLong(Mention::index).min().orElse(Long.MAX_VALUE);
+        simulation.count(Situation.READ_AT_END, true);
+        assertThat(state.reading().unread().messages())
+            .as("3: at the end of a room, everything before the first unseen mention is read")
+            .noneMatch(index -> index < mention && index <= shown.getLast());
+      }
       if (state.unread() > 0
           && !waitsForMention(pane.place())
           && state.loaded().covers(state.reading().seen() + 1)) {

@@ -107,19 +107,18 @@ class ReadingTest {
   }
 
   @Test
-  void sending_a_message_leaves_the_unseen_ones_unread() {
+  void sending_a_message_goes_to_the_end_and_reads_the_room() {
     awayAfterLine(0, 120);
     ann.connect().enter("/room ops");
-    long seen = ann.marker(OPS);
     ann.enter("I am back");
-    assertThat(c.screen()).contains("I am back", "unread above");
-    assertThat(ann.marker(OPS)).isEqualTo(seen);
+    assertThat(c.screen()).contains("I am back").doesNotContain("unread above");
+    assertThat(ann.marker(OPS)).isEqualTo(121);
   }
 
   @Test
-  void a_jump_from_activity_reads_that_item_and_leaves_the_marker() {
+  void a_jump_from_activity_reads_that_item_and_stops_at_an_earlier_mention() {
     awayAfterLine(5, 200);
-    ann.mention("ops", "@ann first");
+    final long first = ann.mention("ops", "@ann first");
     ann.chatter("ops", 100);
     long reply = ann.post("ops", "the answer", Optional.of(Cause.REPLY));
     ann.connect();
@@ -131,7 +130,7 @@ class ReadingTest {
     ann.press(Key.Name.ENTER);
     assertThat(c.screen()).contains("the answer", "unread above");
     assertThat(ann.changes).containsOnly("PUT /v1/activity/" + reply + "/read?threads=false");
-    assertThat(ann.marker(OPS)).isEqualTo(6);
+    assertThat(ann.marker(OPS)).isEqualTo(first - 1);
     assertThat(ann.badge("ops")).isOne();
     assertThat(ann.enter("").press(Key.Name.ESCAPE).enter("/activity unread 1").c.screen())
         .contains("@ann first");
@@ -168,13 +167,13 @@ class ReadingTest {
   }
 
   @Test
-  void messages_that_scrolled_by_while_the_reader_was_away_stay_unread() {
+  void ordinary_messages_that_scrolled_by_are_read_on_return_and_can_still_be_found() {
     ann.chatter("ops", 1).connect().enter("/room ops");
     c.send(new Msg.Focused(false));
     ann.chatter("ops", 61).settle();
     c.send(new Msg.Focused(true)).pass(Duration.ofSeconds(40));
-    assertThat(ann.settle().marker(OPS)).isEqualTo(2);
-    assertThat(c.screen()).contains("unread above");
+    assertThat(ann.settle().marker(OPS)).isEqualTo(64);
+    assertThat(c.screen()).doesNotContain("unread above");
     assertThat(c.press(Key.alt("u")).screen())
         .containsSubsequence("new since", "line 1.", "line 2.");
   }

@@ -120,4 +120,34 @@ class SeenTest {
     assertThat(ann.settle().badge("ops")).isOne();
     assertThat(c.screen()).contains("unread above");
   }
+
+  @Test
+  void answers_neither_ring_nor_get_a_rule_while_the_user_keeps_typing() {
+    openBob();
+    final var rule = c.type("x").model.chat().shown().newSince();
+    for (int i = 0; i < 5; i++) {
+      ann.post("@bob", "answer " + i, Optional.empty());
+      c.pass(Duration.ofSeconds(2)).type("x");
+    }
+    assertThat(ann.settle().bells()).isZero();
+    assertThat(ann.badge("@bob")).isZero();
+    assertThat(c.model.chat().shown().newSince()).isEqualTo(rule);
+  }
+
+  @Test
+  void an_answer_that_another_device_reads_in_time_does_not_ring() {
+    openBob();
+    ann.move(BOB, ann.post("@bob", "hello", Optional.empty()), false);
+    assertThat(ann.settle().bells()).isZero();
+  }
+
+  @Test
+  void a_direct_message_above_the_screen_survives_an_answer_and_the_end_key() {
+    openBob();
+    long warning = ann.post("@bob", "do not deploy", Optional.empty());
+    ann.chatter("@bob", 40).enter("yes").press(Key.Name.END);
+    assertThat(ann.marker(BOB)).isLessThan(warning);
+    assertThat(ann.bells()).isOne();
+    assertThat(ann.enter("/read").badge("@bob")).isZero();
+  }
 }
