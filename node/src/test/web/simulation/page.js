@@ -13,7 +13,6 @@ import { offline } from '../offline/offline.js';
 import { presented } from '../offline/reading.js';
 import { watchAttention, withAttention } from '../page/attention.js';
 import { requests } from '../page/requests.js';
-import { counts } from '../reading/counts.js';
 import { effects } from '../state/effects.js';
 import { chatOf, firstModel } from '../state/model.js';
 import { MAIN, openThread } from '../state/panes.js';
@@ -21,6 +20,7 @@ import { Keeper } from '../storage/keeper.js';
 import { IN_THREAD, viewOf } from '../threads/replies.js';
 import { READER } from './node.js';
 import { URLS } from './network.js';
+import { counts } from '../state/lines.js';
 
 export const ROWS = 6;
 /** How long the person stays after their last input. */

@@ -12,7 +12,7 @@ import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, threadOf, thr
 import { caughtUp } from '../reading/screen.js';
 import { followRenames, sharedId } from '../rooms/renaming.js';
 import { joined } from '../rooms/preferences.js';
-import { findMissing } from '../rooms/archiving.js';
+import { withReaction } from '../state/lines.js';
 import { withOpened } from '../threads/threads.js';
 import { aheadOf } from './outbox.js';
 import { homeOf } from '../accounts/limited.js';
@@ -133,6 +133,12 @@ export function withoutLeft(model, key) {
 export const goneWords = (key, { kind, name } = conversationOf(key)) =>
   kind === 'room' ? `${key} was deleted, or you can’t see it any more.` : `${name} no longer has an account.`;
 
+/** Asks for the rooms that seem to be gone now. @param {Model} model @param {Model['chats']} known */
+export const findMissing = (model, known = {}) =>
+  Object.values(model.chats)
+    .filter(({ kind, key, gone }) => kind === 'room' && gone && !known[key])
+    .map(({ key }) => ({ do: 'find-room', chat: key }));
+
 /** Gives each text a conversation to stand in. @param {Model} model @returns {Model} */
 export function placed(model) {
   if (!model.started) return model;
@@ -161,13 +167,6 @@ export const changed = (line, changes = []) =>
     if (kind === 'delete') return { ...next, text: '', deleted: true, reactions: undefined };
     return withReaction(next, emoji, user, kind === 'react');
   }, line);
-
-/** @param {Line} line @param {string} emoji @param {string} user @param {boolean} added @returns {Line} */
-export function withReaction(line, emoji, user, added) {
-  const { [emoji]: names = [], ...others } = line.reactions ?? {};
-  const next = [...names.filter((name) => name !== user), ...(added ? [user] : [])];
-  return { ...line, reactions: next.length ? { ...line.reactions, [emoji]: next } : others };
-}
 
 /** Drops sent lines from before the stream's position: everybody sees them, or an earlier visit had sent them already. @param {Model} model @returns {Model} */
 export const withoutPassed = (model) =>

@@ -11,11 +11,12 @@ import { OutgoingLines } from '../composer/outgoing.js';
 import { Component, h } from '../preact.js';
 import { changed, changesIn } from '../composer/writing.js';
 import { dayOf, dayWords } from './text.js';
-import { counts, covers } from '../reading/counts.js';
+import { covers } from '../reading/counts.js';
 import { UnreadBar } from '../reading/unread-bar.js';
 import { focusInput, offerFocus, usesKeyboard } from '../page/focus.js';
 import { shortcutOf } from '../page/input.js';
 import { summaryOf } from '../threads/threads.js';
+import { counts } from '../state/lines.js';
 
 const NEAR = 800;
 /** So much of what was read stays visible above the first unread message. */

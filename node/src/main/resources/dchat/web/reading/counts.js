@@ -10,12 +10,11 @@
  * @import { Command, Result } from '../state/update.js'
  */
 
-import { mentions } from '../messages/text.js';
 import { notification } from '../notifications/levels.js';
 import { presentKey } from '../rooms/renaming.js';
 import { directKey, roomKey } from '../state/conversation.js';
 import { eventsAfter } from '../state/journal.js';
-import { asLine, chatIn, isArrival, isInRoom, isRevision } from '../state/lines.js';
+import { asLine, chatIn, counts, isArrival, isInRoom, isRevision, reaches } from '../state/lines.js';
 import { chatOf, isFollowed, isOther, isWatching, newChat, reloaded, withChat, withoutLines } from '../state/model.js';
 import { isOpen, withPane, withThread } from '../state/panes.js';
 import { withThreadCounts } from '../threads/threads.js';
@@ -26,17 +25,6 @@ export const RECOUNT = { do: 'unread', own: true };
 
 /** Whether no message between an index and the first loaded one is missing. @param {Chat} chat @param {number} index */
 export const covers = (chat, index) => !chat.older || (chat.lines[0]?.index ?? Infinity) <= index + 1;
-
-/** Whether a message can be unread. @param {Model} model @param {Line} line */
-export const counts = (model, line) => line.user !== model.me?.name && !line.deleted && !line.imported;
-
-/** Whether a message is meant for the reader. Nodes decide that only for accounts. @param {Model} model @param {Line} line */
-export const reaches = (model, line) =>
-  counts(model, line) &&
-  Boolean(
-    (line.cause && line.cause !== 'thread') ||
-    (!model.personal && line.room && model.me && mentions(line.text, model.me.name)),
-  );
 
 /** Builds the sets from the loaded messages. @param {Model} model @param {Chat} chat @param {number} marker */
 export function countedHere(model, chat, marker) {

@@ -10,8 +10,9 @@
 
 import { chatOf, isLooking, withChat } from '../state/model.js';
 import { isOpen, withPane } from '../state/panes.js';
-import { counts, covers, reaches, readUpTo, withMarkerBack } from './counts.js';
+import { covers, readUpTo, withMarkerBack } from './counts.js';
 import { isOriginal, unreadAfter, unreadSets } from './unread.js';
+import { counts, reaches } from '../state/lines.js';
 
 /** The position of a pane or thread that opens at an unread message. @param {number} index */
 export const readingFrom = (index) => ({ start: { index }, atEnd: false, jump: null, screen: null, held: false });

@@ -5,7 +5,7 @@
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Model } from '../state/model.js'
- * @import { Command, Result } from '../state/update.js'
+ * @import { Result } from '../state/update.js'
  */
 
 import { api } from '../api/calls.js';
@@ -29,12 +29,6 @@ export function withArchived(model, key, archived) {
   }
   return { ...model, chats: Object.fromEntries(Object.entries(model.chats).filter(([other]) => other !== key)) };
 }
-
-/** Asks for the rooms that seem to be gone now. @param {Model} model @param {Model['chats']} known @returns {Command[]} */
-export const findMissing = (model, known = {}) =>
-  Object.values(model.chats)
-    .filter(({ kind, key, gone }) => kind === 'room' && gone && !known[key])
-    .map(({ key }) => ({ do: 'find-room', chat: key }));
 
 /** A node knows a room that isn't listed, perhaps by another name. @param {Model} model @param {Key} asked @param {any} room @returns {Result} */
 export function roomFound(model, asked, room) {

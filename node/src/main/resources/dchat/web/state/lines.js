@@ -1,13 +1,13 @@
 // @ts-check
 /**
- * What events change in loaded messages. Each change may be applied more than once. Pure.
+ * Whom a message concerns, and what events change in it. Each change may be applied more than once. Pure.
  *
  * @import { StreamEvent } from '../api/stream.js'
  * @import { Key } from './conversation.js'
  * @import { Line, Model } from './model.js'
  */
 
-import { withReaction } from '../composer/writing.js';
+import { mentions } from '../messages/text.js';
 import { presentKey } from '../rooms/renaming.js';
 import { conversationOf, keyIn } from './conversation.js';
 import { eventsAfter } from './journal.js';
@@ -22,6 +22,17 @@ export const chatIn = (model, event) => presentKey(model, keyIn(event, model.me?
 /** @param {Line} line */
 export const isInRoom = (line) => !line.thread || line.alsoInRoom;
 
+/** Whether a message can be unread. @param {Model} model @param {Line} line */
+export const counts = (model, line) => line.user !== model.me?.name && !line.deleted && !line.imported;
+
+/** Whether a message is meant for the reader. Nodes decide that only for accounts. @param {Model} model @param {Line} line */
+export const reaches = (model, line) =>
+  counts(model, line) &&
+  Boolean(
+    (line.cause && line.cause !== 'thread') ||
+    (!model.personal && line.room && model.me && mentions(line.text, model.me.name)),
+  );
+
 /** Gives a direct message the fields of those in rooms. @param {any} message @returns {Line} */
 export const asLine = (message) => (message.from ? { ...message, user: message.from, member: true } : message);
 
@@ -30,6 +41,13 @@ export const isArrival = ({ type }) => type === 'chat' || type === 'dm';
 
 /** @param {StreamEvent} event */
 export const isRevision = ({ type }) => /^(message|dm)_(edit|delete)$/.test(type);
+
+/** @param {Line} line @param {string} emoji @param {string} user @param {boolean} added @returns {Line} */
+export function withReaction(line, emoji, user, added) {
+  const { [emoji]: names = [], ...others } = line.reactions ?? {};
+  const next = [...names.filter((name) => name !== user), ...(added ? [user] : [])];
+  return { ...line, reactions: next.length ? { ...line.reactions, [emoji]: next } : others };
+}
 
 /** Returns a message after an event of its conversation. @param {Line} line @param {StreamEvent} event @returns {Line} */
 export function changedBy(line, event) {

@@ -3,13 +3,13 @@
 
 import { onEvent, withoutKnown } from './events.js';
 import { eventsAfter } from './journal.js';
-import { isInRoom, replayed } from './lines.js';
+import { counts, isInRoom, replayed } from './lines.js';
 import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from './model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
 import { conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
 import { MAIN, isOpen, openThread, turned, withPane } from './panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
-import { RECOUNT, counts, withCounts } from '../reading/counts.js';
+import { RECOUNT, withCounts } from '../reading/counts.js';
 import { READING, withNewLine, withStart } from '../reading/screen.js';
 import { PREFERENCES, withLocalSaved, withoutLocal } from '../rooms/preferences.js';
 import { roomFound, roomMissing } from '../rooms/archiving.js';

@@ -8,11 +8,11 @@
  * @import { Result } from '../state/update.js'
  */
 
-import { counts, covers } from '../reading/counts.js';
+import { covers } from '../reading/counts.js';
 import { READING, hasSkipped, readingFrom, scrolledTo, shownItems } from '../reading/screen.js';
 import { unreadSets } from '../reading/unread.js';
 import { withoutKnown } from '../state/events.js';
-import { isInRoom, replayed } from '../state/lines.js';
+import { counts, isInRoom, replayed } from '../state/lines.js';
 import { NOTHING_UNREAD, chatOf, isLooking, reloaded, withPage } from '../state/model.js';
 import { MAIN, draftKey, newPane, openThread, threadPane, withPane, withThread } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf, withKnown, withSummary, withoutRead } from './threads.js';

@@ -26,10 +26,10 @@
  */
 
 import { notification } from '../notifications/levels.js';
-import { counts, reaches } from '../reading/counts.js';
 import { MAX_UNREAD, setsIn, unreadAfter } from '../reading/unread.js';
 import { MOST_LINES, chatOf } from '../state/model.js';
 import { linesIn, newThread, openThread, withPane, withThread } from '../state/panes.js';
+import { counts, reaches } from '../state/lines.js';
 
 /** Nodes list at most so many unread threads. */
 const MAX_LISTED = 100;
