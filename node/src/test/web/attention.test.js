@@ -76,13 +76,20 @@ test('only what was on the screen is read', () => {
   assert.deepEqual([scrolled.chats['#ops'].unread, calls(scrolled), more.length], [0, 0, 1]);
 });
 
-test('what a key or the scrollbar skips stays unread', () => {
-  const [model, commands] = update(arrivedAt(backFromLeave(), 99, 112)[0], shown(150, 161));
+test('what a key or the scrollbar skips stays unread until the end is reached', () => {
+  const [model, commands] = update(arrivedAt(backFromLeave(), 99, 112)[0], shown(150, 160));
   assert.deepEqual([model.chats['#ops'].marker, calls(model), commands], [112, 1, []]);
 });
 
+test('reaching the end reads a room up to its first unseen mention, and the rest once that is read', () => {
+  const [model] = arrivedAt(backFromLeave(), 150, 161);
+  assert.deepEqual([model.chats['#ops'].marker, calls(model)], [129, 1]);
+  const read = after(model, { type: 'unread', ...counts({ ...AWAY, mentions: 0, mentionItems: [] }) });
+  assert.equal(arrivedAt(read, 150, 161)[0].chats['#ops'].unread, 0);
+});
+
 test('writing at the end, or Esc, reads the room up to its first unseen mention', () => {
-  const atEnd = (model) => after(model, { type: 'latest' }, shown(150, 161, { moved: true, atEnd: true }));
+  const atEnd = (model) => after(model, { type: 'latest' });
   const markers = (model, message) => update(model, message)[1].flatMap((command) => command.index ?? []);
   const calm = after(atEnd(backFromLeave()), { type: 'unread', ...counts({ ...AWAY, mentions: 0, mentionItems: [] }) });
   const writing = sent('hi', { chat: '#ops', who: 'ann' });
@@ -132,7 +139,9 @@ test('a jump reads the mention that it shows, and leaves the messages above unre
   assert.deepEqual(commands, [{ do: 'read-items', chat: '#ops', messages: [130] }]);
   assert.ok(hasSkipped(model, model.chats['#ops'], model.pane));
   assert.deepEqual(update(model, shown(126, 136))[1], []);
-  assert.deepEqual(arrivedAt(after(model, { type: 'latest' }), 150, 161)[1], []);
+  assert.deepEqual(arrivedAt(after(model, { type: 'latest' }), 150, 161)[1], [
+    { do: 'mark-read', chat: '#ops', index: 129 },
+  ]);
 });
 
 test('opening a public room reads the item about being added to it, once', () => {
@@ -148,11 +157,12 @@ test('opening a public room reads the item about being added to it, once', () =>
   }
 });
 
-test('a flood of messages is not read before it was shown', () => {
+test('a flood of messages is read at its end, and keeps the line above it', () => {
   const [watching] = receive(signedIn({}), ['chat', line(1001)]);
   const flood = Array.from({ length: 50 }, (_, at) => ['chat', line(1002 + at)]);
   const [model] = receive(after(watching, shown(1001, 1001)), ...flood);
-  assert.equal(arrivedAt(model, 1040, 1051)[0].chats['#general'].unread, 50);
+  const { unread, newAfter } = arrivedAt(model, 1040, 1051)[0].chats['#general'];
+  assert.deepEqual([model.chats['#general'].unread, unread, newAfter], [50, 0, 1001]);
 });
 
 test('counts that lack the latest marker or the latest message are brought up to date', () => {

@@ -4,13 +4,13 @@ import { indicators } from './notifications/indicators.js';
 import { notifier } from './notifications/notify.js';
 import { isAttended, watchAttention, withAttention } from './page/attention.js';
 import { PeoplePanel } from './page/panels.js';
-import { MEMBER, after, line, opened, receive, shown, wordsIn } from './sample.js';
+import { MEMBER, after, line, opened, receive, sent, shown, wordsIn } from './sample.js';
 import { isLooking } from './state/model.js';
 
 const settle = () => new Promise(setImmediate);
 
 /** Returns a page that has just loaded and has the focus. */
-function loaded(t) {
+function loaded(t, { isPhone = false, type = 'navigate' } = {}) {
   const listeners = [];
   const page = { now: 0, model: opened({ me: MEMBER }), toWorker: [], timers: [] };
   const addEventListener = (type, listener) => listeners.push({ type, listener });
@@ -19,6 +19,7 @@ function loaded(t) {
   const globals = {
     addEventListener,
     Notification,
+    matchMedia: () => ({ matches: isPhone }),
     window: { Notification },
     document: { hasFocus: () => true, querySelector() {} },
     navigator: { serviceWorker: { addEventListener, ready, getRegistration: () => ready } },
@@ -27,9 +28,13 @@ function loaded(t) {
     Object.defineProperty(globalThis, name, { value, configurable: true });
   t.mock.method(Date, 'now', () => page.now);
   t.mock.method(globalThis, 'setTimeout', (action) => page.timers.push(action));
+  t.mock.method(performance, 'getEntriesByType', () => [{ type }]);
   page.current = () => page.model;
   page.fire = (type, event) => listeners.filter((one) => one.type === type).forEach((one) => one.listener(event));
-  page.runTimers = () => Promise.all(page.timers.splice(0).map((action) => action()));
+  page.runTimers = () => {
+    page.now += 400;
+    return Promise.all(page.timers.splice(0).map((action) => action()));
+  };
   page.isLookingAfter = (seconds, step = 1) => {
     for (let left = seconds; left > 0; left -= step) {
       page.now += step * 1000;
@@ -57,6 +62,41 @@ test('even a short sleep requires new input', (t) => {
   assert.equal(page.isLookingAfter(5), true);
 });
 
+test('scrolling a window without the focus counts for a few seconds', (t) => {
+  const page = loaded(t);
+  document.hasFocus = () => false;
+  page.fire('wheel');
+  assert.deepEqual([page.isLookingAfter(2), page.isLookingAfter(1)], [true, false]);
+  page.fire('wheel');
+  page.fire('blur');
+  assert.equal(page.isLookingAfter(0), false);
+});
+
+for (const type of ['navigate', 'reload'])
+  test(`opening the app on a phone counts after a moment, but a reload does not: ${type}`, async (t) => {
+    const page = loaded(t, { isPhone: true, type });
+    await page.runTimers();
+    assert.equal(page.isLookingAfter(1), type === 'navigate');
+    page.now += 600_000;
+    page.fire('visibilitychange');
+    assert.equal(page.isLookingAfter(0), false);
+    await page.runTimers();
+    assert.equal(page.isLookingAfter(0), true);
+  });
+
+for (const returns of [true, false])
+  test(`a message on the screen notifies only if it stays unseen: the reader ${returns ? 'returns' : 'is away'}`, async (t) => {
+    const page = loaded(t);
+    const [model, [news]] = receive(page.model, ['chat', line(3, { cause: 'mention' })]);
+    page.model = after(model, shown(1, 3));
+    notifier(page.current, () => {})(news);
+    await page.runTimers();
+    assert.deepEqual(page.toWorker, []);
+    if (returns) page.fire('keydown');
+    while (page.timers.length) await page.runTimers();
+    assert.equal(page.toWorker.length, returns ? 0 : 1);
+  });
+
 test('a tapped notification is input, but not for the conversation that it leaves', (t) => {
   const page = loaded(t);
   notifier(page.current, (chat, { index }) => {
@@ -83,7 +123,7 @@ test('a reader is notified of everything but the messages on the screen', async 
     const [model, commands] = receive(page.model, ['chat', { ...message, text: '@ann', cause: 'mention' }]);
     page.model = after(model, shown(1, 4));
     notify(commands.find((command) => command.do === 'notify'));
-    await page.runTimers();
+    while (page.timers.length) await page.runTimers();
   }
   assert.deepEqual(
     page.toWorker.map(({ news }) => news.index),
@@ -111,6 +151,21 @@ test('idle people are listed apart, unless the node is too old to name them', ()
 
 const direct = (type, index, more) => [type, { index, from: 'bob', to: 'ann', ...more }];
 const UNREAD = [3, 4].map((index) => direct('dm', index, { id: `m${index}`, text: 'secret' }));
+
+test('a direct message above the screen outlasts an answer and Esc, even if its edge is visible', () => {
+  const [model] = receive(opened({ me: MEMBER, current: '@bob' }), ...UNREAD);
+  for (const report of [shown(4, 4), shown(3, 4, { clipped: true })]) {
+    const answered = after(model, report, sent('yes', { chat: '@bob', who: 'ann' }), { type: 'catch-up' });
+    assert.equal(answered.chats['@bob'].unread, 2);
+    assert.equal(after(answered, shown(3, 4)).chats['@bob'].unread, 0);
+  }
+});
+
+test('paging in either direction reads a message that the edge of the screen divides', () => {
+  const [model] = receive(opened({ me: MEMBER, current: '@bob' }), ...UNREAD);
+  const pages = [shown(3, 3), shown(4, 4, { clipped: true })];
+  for (const reports of [pages, [...pages].reverse()]) assert.equal(after(model, ...reports).chats['@bob'].unread, 0);
+});
 
 test('a notification follows the edits and the deletion of its message while others are unread', async (t) => {
   const page = loaded(t);

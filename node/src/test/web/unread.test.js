@@ -63,7 +63,7 @@ test('a message that arrives before the reader is neither read nor bold until it
   const [model, commands] = receive(started({ marker: 7 }), ['chat', line(10)], ['chat', line(11)]);
   assert.deepEqual([commands, isBold(model, general(model))], [[], false]);
   const [tall, markers] = update(model, shown(11, 11, { moved: true }));
-  assert.deepEqual([markers, isBold(tall, general(tall)), general(tall).newAfter], [[], true, 9]);
+  assert.deepEqual([markers.length, isBold(tall, general(tall)), general(tall).newAfter], [1, false, 9]);
 });
 
 test('a mention from an edit outlasts a marker, and is read when it is shown', () => {
@@ -141,7 +141,7 @@ test('a post joins its room even if the stream has left that room before it is s
 test('an older node is asked again when a message arrives that its number was ahead of', () => {
   const model = after(started({ marker: 7 }), counts({ marker: 9, unread: 1 }, { cursor: 10 }), shown(2, 7));
   assert.equal(asks(receive(model, ['chat', line(10)])), true);
-  const [later] = receive(model, ['chat', line(10)], ['chat', line(11)]);
+  const [later] = receive(model, ['chat', line(10)], ['chat', line(11)], ['chat', line(12)]);
   assert.deepEqual(update(later, shown(11, 11, { moved: true }))[1], [], 'no marker passes it meanwhile');
 });
 

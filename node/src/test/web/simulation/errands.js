@@ -7,8 +7,8 @@ import { READER, breaksThrough, keyOf } from './node.js';
 import { pathOf } from './others.js';
 import { cover } from './reader.js';
 
-/** @param {{page: object, network: object, referee: object, dice: object, calmDown: () => Promise<void>, idle: Function}} world */
-export async function runErrand({ page, network, referee, dice, calmDown, idle }) {
+/** @param {{page: object, network: object, referee: object, dice: object, calmDown: () => Promise<void>, idle: Function, step: Function}} world */
+export async function runErrand({ page, network, referee, dice, calmDown, idle, step }) {
   const node = network.leader;
   const joined = node.readable().filter((one) => one.joined && page.model.chats[keyOf(one)]);
   const here = joined.find((one) => keyOf(one) === page.model.pane.chat);
@@ -158,6 +158,26 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle }
     assert.ok(isClosed(), 'wrong notification: open although read');
   }
 
+  /** A mention arrives on the screen of a window without the focus, and the reader turns to it two seconds later. */
+  async function glance() {
+    if (!here || page.model.pane.held) return;
+    await perform({ type: 'latest' });
+    page.setFocus(false);
+    page.notifications.length = 0;
+    const index = post(here, { text: '@ann' });
+    network.replicate(Infinity);
+    await step(() => network.push(Infinity));
+    for (let round = 0; round < 4; round++) await step(() => network.pass(500));
+    const isShown = page.views()[0].screen.lines?.at(-1)?.index === index;
+    if (!referee.count('seen in time', isShown)) return calmDown();
+    if (referee.count('scrolled without focus', dice.chance(0.5))) page.turnWheel();
+    else page.comeBack();
+    await step(() => network.pass(500));
+    await calmDown();
+    assert.deepEqual(page.notifications, [], 'wrong notification: for a message that was seen');
+    assert.ok(!here.items.some((item) => item.index === index && !item.read), 'not read: after a glance');
+  }
+
   if (!page.isVisible) {
     page.comeBack();
     await calmDown();
@@ -174,5 +194,6 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle }
     [2, scrollBack],
     [0.7, flood],
     [1.5, stayAway],
+    [1.5, glance],
   ])();
 }

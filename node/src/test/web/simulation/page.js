@@ -25,6 +25,7 @@ import { counts } from '../state/lines.js';
 export const ROWS = 6;
 /** How long the person stays after their last input. */
 const ATTENTION = 120_000;
+const GLANCE = 3000;
 const ME = { name: READER, token: 'token' };
 
 /** What outlasts a page: localStorage, and an IndexedDB that drops the writes that a closing page begins. */
@@ -55,13 +56,15 @@ export class Page {
   hasFocus = true;
   /** When the person leaves. Nobody is there when a page loads. */
   leavesAt = 0;
+  /** Until when the person looks at a window that they have scrolled without giving it the focus. */
+  glancesUntil = 0;
   isCovered = false;
   /** The texts of the notifications that the browser was asked to show. */
   notifications = [];
 
-  /** @param {{profile: Profile, current: string, origin: string, onShown: Function, trace: Function, upload: Function}} setting */
-  constructor({ profile, current, origin, onShown, trace, upload }) {
-    Object.assign(this, { profile, onShown, trace });
+  /** @param {{profile: Profile, current: string, origin: string, onShown: Function, onEnd: Function, trace: Function, upload: Function}} setting */
+  constructor({ profile, current, origin, onShown, onEnd, trace, upload }) {
+    Object.assign(this, { profile, onShown, onEnd, trace });
     this.install();
     this.model = firstModel({ now: Date.now(), me: ME, current, panel: null, cluster: 'c1', demo: null });
     const nodes = new Nodes(origin, URLS);
@@ -100,6 +103,7 @@ export class Page {
       Notification,
       location: { origin: URLS[0] },
       navigator: {},
+      matchMedia: () => ({ matches: false }),
       document: { hasFocus: () => this.hasFocus, getElementById: () => null, addEventListener() {} },
       addEventListener: (type, listener) => this.listeners.push({ type, listener }),
       BroadcastChannel: class {},
@@ -130,7 +134,7 @@ export class Page {
 
   /** Whether the person sees the messages, regardless of what the client believes. */
   get isVisible() {
-    return this.hasFocus && !this.isCovered && Date.now() < this.leavesAt;
+    return (this.hasFocus || Date.now() < this.glancesUntil) && !this.isCovered && Date.now() < this.leavesAt;
   }
 
   fire(type, event) {
@@ -143,7 +147,14 @@ export class Page {
     this.fire('keydown');
   }
 
+  turnWheel() {
+    this.leavesAt = Date.now() + ATTENTION;
+    this.glancesUntil = Date.now() + GLANCE;
+    this.fire('wheel');
+  }
+
   setFocus(hasFocus) {
+    if (!hasFocus) this.glancesUntil = 0;
     this.hasFocus = hasFocus;
     this.fire(hasFocus ? 'focus' : 'blur');
   }
@@ -233,15 +244,24 @@ export class Page {
     this.fill(view);
   }
 
-  show({ chat, screen, tell }, wanted, more) {
+  show({ chat, pane, screen, tell }, wanted, more) {
     const row = Math.max(0, Math.min(wanted, chat.lines.length - ROWS));
+    const formerTop = screen.top;
+    const below = chat.lines.find(({ index }) => index > screen.lines?.at(-1)?.index);
     screen.lines = chat.lines.slice(row, row + ROWS);
     screen.top = screen.lines[0]?.index ?? 0;
-    if (this.isVisible) this.noteShown({ chat, screen });
+    // At the end, the rows rarely fit exactly.
+    screen.clipped = row > 0 && wanted >= chat.lines.length - ROWS && screen.top % 2 === 1;
+    // Paging shows a row on the edge in two parts.
+    const edge =
+      screen.lines[0] === below ? below : chat.lines[row + ROWS]?.index === formerTop && chat.lines[row + ROWS];
+    if (this.isVisible && !more.moved && edge) this.onShown(edge);
+    if (this.isVisible) this.noteShown({ chat, pane, screen });
     const shown = { from: screen.top, to: screen.lines.at(-1)?.index ?? 0 };
     tell({
       type: 'scrolled',
       shown,
+      clipped: screen.clipped,
       copied: chat.copied,
       ...(chat.live && { atEnd: row + ROWS >= chat.lines.length }),
       ...more,
@@ -249,9 +269,12 @@ export class Page {
   }
 
   /** A stored text may have been edited since, so only the current messages below the offline copy count as shown. */
-  noteShown({ chat, screen }) {
+  noteShown({ chat, pane, screen }) {
     const current = chatOf(this.model, chat.key).lines;
-    screen.lines?.filter((line) => !chat.copied || current.includes(line)).forEach(this.onShown);
+    legible(screen)
+      .filter((line) => !chat.copied || current.includes(line))
+      .forEach(this.onShown);
+    if (showsEnd({ chat, screen })) this.onEnd(chat.lines.at(-1), pane.id !== MAIN);
   }
 
   fill(view) {
@@ -262,6 +285,12 @@ export class Page {
     else if (topRow(view) < 2 && chat.older) tell({ type: 'more' });
   }
 }
+
+/** Returns the messages whose words are on a screen. */
+export const legible = ({ lines = [], clipped }) => lines.slice(clipped ? 1 : 0);
+
+export const showsEnd = ({ chat, screen }) =>
+  chat.live && chat.lines.length > 0 && screen.lines?.at(-1)?.index === chat.lines.at(-1).index;
 
 const topRow = ({ chat, screen }) => chat.lines.filter(({ index }) => index < screen.top).length;
 

@@ -20,7 +20,11 @@ export const cover = (page, dice) => page.cover(dice.pick(COVERS));
 
 /** Does one random thing on a page, and tells the referee what that permits. */
 export function act(page, dice, referee) {
-  if (!page.isVisible) return dice.chance(0.3) && page.comeBack();
+  if (!page.hasFocus && !page.isCovered && dice.chance(0.2)) {
+    page.turnWheel();
+    return page.scroll(dice.pick(page.views()), dice.pick([-2, 4]));
+  }
+  if (!page.isVisible || !page.hasFocus) return dice.chance(0.3) && page.comeBack();
   page.pressKey();
   const { model } = page;
   const view = dice.pick(page.views());

@@ -10,6 +10,7 @@ import { checkEvents } from './arrivals.js';
 import { Deliveries, effectOf } from './deliveries.js';
 import { MAX_UNREAD, READER, keyOf } from './node.js';
 import { contentOf } from './writer.js';
+import { legible, showsEnd } from './page.js';
 
 /** The stream has no edits of unjoined rooms, so a page polls each minute. The simulated clock jumps by up to 5 s. */
 const QUOTE_POLL = 65_000;
@@ -24,7 +25,7 @@ export class Referee {
   opened = new Set();
   /** Up to which index the reader has marked each conversation as read. */
   dismissedTo = new Map();
-  /** The same where the reader has skipped messages on purpose, but no mentions. */
+  /** The same where the reader has skipped messages on purpose, but no mentions or direct messages. */
   skippedTo = new Map();
   /** Whether the reader is marking everything as read. */
   readsAll = false;
@@ -82,7 +83,14 @@ export class Referee {
       else this.words.set(word, undefined);
   }
 
-  skipped = (chat, cursor) => this.dismissed(chat, cursor, this.skippedTo);
+  skipped = (chat, cursor) => chat.kind === 'room' && this.dismissed(chat, cursor, this.skippedTo);
+
+  /** Reaching the end of a room, or of one of its threads, reads the ordinary messages above. */
+  sawEnd({ index }, isThread) {
+    const { where, root } = this.node.messageAt(index);
+    const place = isThread ? root : where;
+    if (place && !where.direct) this.skippedTo.set(place, Math.max(index, this.skippedTo.get(place) ?? 0));
+  }
 
   dismissed(chat, cursor, limits = this.dismissedTo) {
     const shown = this.node.conversations.find(({ id }) => id === chat.conversationId);
@@ -115,7 +123,7 @@ export class Referee {
           assert.ok(wasShown || index <= this.dismissedTo.get(message.where), `read unseen: mention ${index}`),
         );
       }
-      const skipped = replies.filter(({ index, root }) => index <= root.marker);
+      const skipped = replies.filter(({ index, root }) => index <= root.marker && !(index <= this.skippedTo.get(root)));
       const read = news.filter(({ index, where }) => index <= where.marker && !(index <= this.skippedTo.get(where)));
       this.count('mention read', passed.length);
       this.count('message read', read.length);
@@ -151,7 +159,9 @@ export class Referee {
     // A marker must not pass an unseen mention, unless it is from an edit. Older nodes don't say whether it is.
     const positionOf = (item) => (this.node.listsIndexes ? item : item.message).index;
     for (const { chat, pane, screen } of page.isVisible ? page.views() : []) {
-      for (const { index } of chat.gone || pane.held ? [] : (screen.lines ?? [])) {
+      if (chat.gone || pane.held) continue;
+      if (chat.kind === 'room' && showsEnd({ chat, screen })) this.checkEnd(chat, pane);
+      for (const { index } of legible(screen)) {
         const message = this.node.messageAt(index);
         const { where, root } = message;
         const mentions = where.items.filter((item) => !item.read && item.message);
@@ -182,6 +192,17 @@ export class Referee {
         assert.equal(quoted, text, `stale message: link to ${index}`);
       this.count('forwarded message', text);
     }
+  }
+
+  /** At the end, only a mention holds the marker back. In a thread, any reply that isn't loaded might be one. */
+  checkEnd({ lines, older }, pane) {
+    const { where, root } = this.node.messageAt(lines.at(-1).index);
+    const isMain = pane.id === MAIN;
+    if (isMain ? !where.joined : !root || older) return;
+    const [first] = isMain ? this.node.news(where) : this.node.unreadIn(root);
+    const blocks = ({ read, message }) => message?.index <= first.index && (isMain ? !read : message.root === root);
+    assert.ok(!first || where.items.some(blocks), `not read: message ${first?.index} above the end`);
+    this.count('end reached');
   }
 
   /** Notes a failure and goes on, so that one bug doesn't hide another. */

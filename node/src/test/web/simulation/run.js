@@ -25,7 +25,8 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   silent by pause, silent by quiet hours, post with replyTo, post with files, post with alsoInRoom, edit, delete, react,
   unreact, forwarded message, repeated request, rejection, retry, drop, rewrite, draft reloaded, outbox reloaded,
   opened at unread, thread opened at unread, link followed, marked unread, older page, flood,
-  arrival while idle, arrival while covered, limited, sleep, upload passed`.split(/,\s+/);
+  arrival while idle, arrival while covered, limited, sleep, upload passed, end reached, scrolled without focus,
+  seen in time`.split(/,\s+/);
 const reached = {};
 
 /** Returns the violated invariants. */
@@ -40,6 +41,7 @@ async function simulate(seed, trace) {
   referee.isVisible = () => page.isVisible;
 
   const onShown = (line) => referee.saw(line);
+  const onEnd = (line, isThread) => referee.sawEnd(line, isThread);
 
   function onUpdate(message, commands, before, after) {
     trace(message, commands);
@@ -56,7 +58,7 @@ async function simulate(seed, trace) {
 
   function load(profile, current) {
     network.forgetPage();
-    page = new Page({ profile, current, origin: dice.pick(URLS), onShown, trace: onUpdate, upload });
+    page = new Page({ profile, current, origin: dice.pick(URLS), onShown, onEnd, trace: onUpdate, upload });
     if (dice.chance(0.7)) page.pressKey();
   }
 
@@ -173,7 +175,7 @@ async function simulate(seed, trace) {
     await retryThread();
     compare();
     if (referee.problems.length || dice.chance(0.5)) continue;
-    await runErrand({ page, network, referee, dice, calmDown, idle });
+    await runErrand({ page, network, referee, dice, calmDown, idle, step });
     compare();
   }
   return referee.problems;

@@ -15,6 +15,10 @@ export function visibleIn(list, rows) {
   return [firstOf(rows, (box) => box.bottom > top), firstOf(rows, isBelow)];
 }
 
+/** Whether a row's words begin above the screen. @param {HTMLElement} list @param {HTMLElement} [row] */
+export const isClipped = (list, row) =>
+  (row?.querySelector('.what')?.getBoundingClientRect().top ?? Infinity) < list.getBoundingClientRect().top - 4;
+
 /**
  * Chooses a preferred row if one is visible, and otherwise the first one whose beginning is.
  *

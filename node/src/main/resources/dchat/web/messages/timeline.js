@@ -2,7 +2,7 @@
 /** The lines of a conversation. It holds a part of it and reads more where the reader scrolls. */
 
 import { deedsFor, isMouse } from './deeds.js';
-import { anchorIn, keepAnchor, visibleIn } from './anchor.js';
+import { anchorIn, isClipped, keepAnchor, visibleIn } from './anchor.js';
 import { drawLine, inputsOf } from './row.js';
 import { linkedBy } from './quotes.js';
 import { limitTabStops } from './tab-stops.js';
@@ -147,7 +147,7 @@ export class Timeline extends Component {
     const target = this.jumped !== pane.jump && pane.jump && this.row(pane.jump.id);
     if (target) {
       this.jumped = pane.jump;
-      target.scrollIntoView({ block: 'center' });
+      target.scrollIntoView({ block: target.offsetHeight > this.list.clientHeight ? 'start' : 'center' });
       this.chosen = false;
       if (!pane.jump.quiet) offerFocus(target);
     } else if (this.isWaiting()) {
@@ -215,7 +215,7 @@ export class Timeline extends Component {
     this.anchor = anchorIn(this.list, rows, [pane.thread?.id, pane.jump?.id], this.anchor);
     this.heights = `${this.list.scrollHeight} ${this.list.clientHeight}`;
     const shown = { from: chat.lines[first]?.index ?? chat.lines.at(-1)?.index ?? 0, to: chat.lines[next - 1]?.index ?? 0 };
-    actions.dispatch({ type: 'scrolled', shown, copied: chat.copied, ...(chat.live && { atEnd: this.below() < 30 }), ...more });
+    actions.dispatch({ type: 'scrolled', shown, clipped: isClipped(this.list, rows[first]), copied: chat.copied, ...(chat.live && { atEnd: this.below() < 30 }), ...more });
     // The rows just above come last. They are included so that they don't grow while they scroll into view.
     const indexes = chat.lines.slice(Math.max(0, first - 5), next + 1).reverse().flatMap((line) => linkedBy(line, this.props.model));
     if (indexes.length && !document.hidden) actions.dispatch({ type: 'links-shown', indexes });

@@ -14,6 +14,9 @@ import { isOpen, openThread } from '../state/panes.js';
 /** After a laptop has slept, many messages arrive at once. */
 const TOGETHER = 400;
 
+/** How long a message on the screen waits for its reader. */
+const GRACE = 3000;
+
 /**
  * @typedef {{chat: Key, user: string, text: string, id: string, index: number, thread?: string, reminder?: number, revisedAt?: number}} News
  * @typedef {(chat: Key, line: {id: string, index: number, thread?: string}) => void} Open
@@ -27,6 +30,8 @@ const tagOf = ({ chat, thread, reminder }) => (reminder || thread ? `${chat} ${r
 /** Returns a function that notifies of the latest message in a conversation or a thread. @param {() => import('../state/model.js').Model} model @param {Open} open */
 export function notifier(model, open) {
   /** @type {Map<string, News>} */ const latest = new Map();
+  /** The last index for each tag, so that a delayed message doesn't replace a later one. @type {Map<string, number>} */
+  const announced = new Map();
   navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && tapped(data.open, { ...data.line, thread: data.thread }));
   return (/** @type {News} */ news) => {
     if (!mayShow() && !wantsSound()) return;
@@ -43,10 +48,12 @@ export function notifier(model, open) {
   }
 
   /** @param {News} news */
-  async function show(news) {
-    latest.delete(tagOf(news));
+  async function show(news, isDelayed = false, due = Date.now() + GRACE) {
+    if (!isDelayed) latest.delete(tagOf(news));
     const worker = (await navigator.serviceWorker?.getRegistration())?.active;
-    if (isSeen(model(), news)) return;
+    if (isSeen(model(), news) || (isDelayed && Number(announced.get(tagOf(news))) > news.index)) return;
+    if (Date.now() < due && isOnScreen(model(), news)) return void setTimeout(() => show(news, true, due), TOGETHER);
+    announced.set(tagOf(news), news.index);
     playSound(model(), news);
     if (!mayShow()) return;
     const current = { ...news, ...revisionOf(model(), news.chat, news.id) };
@@ -63,6 +70,13 @@ function isSeen(model, news) {
   const pane = thread ? openThread(model) : isOpen(model, chat) ? model.pane : null;
   const isShown = pane?.screen && (!thread || pane.id === thread) && pane.screen.from <= index && index <= pane.screen.to;
   return (isShown && isLooking(model, thread)) || isObsolete(model, { tag: '', chat, thread, line: news });
+}
+
+/** Whether somebody at the page would see a message, at least after the next paint. @type {typeof isSeen} */
+function isOnScreen(model, { chat, index, thread, reminder }) {
+  const pane = thread ? openThread(model) : model.pane;
+  if (reminder || document.hidden || !pane || !isOpen(model, chat) || (thread && pane.id !== thread)) return false;
+  return isLooking({ ...model, visible: true }, thread) && index >= Number(pane.top) && (pane.atEnd || index <= Number(pane.bottom));
 }
 
 /** @param {News} news @param {Open} open */

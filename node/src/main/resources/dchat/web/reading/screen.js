@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Where a conversation opens, and what counts as read: only what was on the screen. Pure.
+ * Where a conversation opens, and what counts as read. Pure.
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Chat, Model } from '../state/model.js'
@@ -9,7 +9,7 @@
  */
 
 import { chatOf, isLooking, withChat } from '../state/model.js';
-import { isOpen, withPane } from '../state/panes.js';
+import { MAIN, isOpen, withPane } from '../state/panes.js';
 import { covers, readUpTo, withMarkerBack } from './counts.js';
 import { isOriginal, unreadAfter, unreadSets } from './unread.js';
 import { counts, reaches } from '../state/lines.js';
@@ -53,6 +53,27 @@ export function hasSkipped(model, chat, { screen }) {
 }
 
 /**
+ * Returns how far the marker may move. It stands for all messages before it, so it never passes a mention or a direct
+ * message that wasn't shown. It passes other messages once the reader has reached the end.
+ *
+ * @param {Model} model @param {Chat} chat @param {Pane} pane
+ */
+export function readableTo(model, chat, pane) {
+  const { from = 0, to = 0 } = pane.screen ?? {};
+  if (!hasSkipped(model, chat, pane)) return to;
+  // Only a room's mentions are known without their messages, and only up to the stream's position.
+  const isListed = model.personal && pane.id === MAIN;
+  if (chat.kind === 'direct' || !reachesEnd(chat, to) || !(isListed || covers(chat, chat.marker))) return 0;
+  const mentions = isListed
+    ? chat.mentionItems.filter((item) => isOriginal(item) || item.isPlaceholder)
+    : chat.lines.filter((line) => line.index > chat.marker && reaches(model, line));
+  return Math.min(to, model.cursor, ...mentions.map(({ index }) => (index < from ? index - 1 : to)));
+}
+
+/** @param {Chat} chat @param {number} index */
+const reachesEnd = (chat, index) => chat.live && index >= (chat.lines.at(-1)?.index ?? 0);
+
+/**
  * Reads the items that a pane shows and no marker has read. Returns the pane's new `noted`, and the request.
  *
  * @param {Model} model @param {Chat} chat @param {Pick<Pane, 'screen' | 'top' | 'bottom' | 'noted'>} pane @returns {[number[], Command] | []}
@@ -60,7 +81,8 @@ export function hasSkipped(model, chat, { screen }) {
 export function shownItems(model, chat, { screen, top = 0, bottom = 0, noted }) {
   if (!model.personal || !chat.mentions || !screen) return [];
   // A message that the reader has scrolled past may have been edited since.
-  const shown = chat.lines.filter((line) => line.index >= top && line.index <= bottom && reaches(model, line));
+  const from = Math.max(top, screen.from);
+  const shown = chat.lines.filter((line) => line.index >= from && line.index <= bottom && reaches(model, line));
   const messages = shown.map(({ index }) => index);
   const items = chat.mentionItems
     .filter(({ index, messageIndex }) => !messageIndex || (index <= model.cursor && messages.includes(messageIndex)))
@@ -81,12 +103,13 @@ export function seen(model) {
   const chat = model.chats[pane.chat];
   if (!isLooking(model) || !chat || !pane.screen || pane.held || pane.start) return [model, []];
   const { key, awaitsPaint } = chat;
-  const { to } = pane.screen;
-  const isAtEnd = chat.live && to >= (chat.lines.at(-1)?.index ?? 0);
+  const to = readableTo(model, chat, pane);
+  const isAtEnd = reachesEnd(chat, pane.screen.to);
+  const skips = hasSkipped(model, chat, pane);
+  if (awaitsPaint && isAtEnd && skips) next = withNewLine(next, key);
   // No event reports that a message has expired.
-  const isExpired = isAtEnd && chat.unreadIndexes[0] <= model.cursor;
-  // A marker stands for all messages before it, so it can't pass one that wasn't shown.
-  const moves = chat.unread > 0 && (to > chat.marker || isExpired) && !chat.added && !hasSkipped(next, chat, pane);
+  const isExpired = isAtEnd && (!skips || (to > 0 && to === pane.screen.to)) && chat.unreadIndexes[0] <= model.cursor;
+  const moves = chat.unread > 0 && (to > chat.marker || isExpired) && !chat.added;
   if (moves && (chat.joined === false || chat.joining)) {
     // Another device may have joined this room, and then a stored marker would pass messages that weren't counted.
     const { marker, unreadIndexes } = readUpTo(chat, isExpired ? model.cursor : Math.min(to, model.cursor));
@@ -96,7 +119,7 @@ export function seen(model) {
     next = withRead(isExpired ? withChat(next, key, unreadAfter(chat, model.cursor)) : next, key, to);
     commands.push({ do: 'mark-read', chat: key, index: to, ...(awaitsPaint && !chat.mentions && { calm: true }) });
   }
-  if (awaitsPaint && isAtEnd) next = withChat(withNewLine(next, key), key, { awaitsPaint: false });
+  if (awaitsPaint && isAtEnd && !skips) next = withChat(withNewLine(next, key), key, { awaitsPaint: false });
   if ((moves || !chat.unread) && to > (next.marks[key] ?? 0)) next = { ...next, marks: { ...next.marks, [key]: to } };
   const [noted, request] = shownItems(next, next.chats[key], pane);
   return request ? [withPane(next, { noted }), [...commands, request]] : [next, commands];
@@ -104,21 +127,23 @@ export function seen(model) {
 
 /**
  * Returns the position after a timeline's report, or null if it is the same. What the reader scrolls past was on the
- * screen, but not what the page or a key such as End has moved over.
+ * screen, but not what the page or a key such as End has moved over. If the first message is `clipped`, its words
+ * begin above the screen, and it counts only if the reader has scrolled across it.
  *
  * @param {Pick<Pane, 'atEnd' | 'screen' | 'start' | 'top' | 'bottom'>} old @param {any} report @param {Chat['lines']} lines
  * @returns {Pick<Pane, 'atEnd' | 'screen' | 'start' | 'top' | 'bottom'> | null}
  */
-export function scrolledTo(old, { atEnd = old.atEnd, shown, moved, started }, lines) {
+export function scrolledTo(old, { atEnd = old.atEnd, shown, clipped, moved, started }, lines) {
   const { from = 0, to = 0 } = old.screen ?? {};
   const isSkipped = (/** @type {{index: number}} */ { index }) =>
-    (index > to && index < shown.from) || (index > shown.to && index < from);
+    (index > to && index < shown.from) || (index > shown.to && index < from && index !== old.top);
   // A flood of messages can push out those between the two positions.
   const isDropped = shown?.from > to && lines[0]?.index > to;
   const before = moved || isDropped || (shown && lines.some(isSkipped)) ? null : old.screen;
   const { from: top, to: bottom } = shown ?? {};
+  const legible = clipped ? { from: top + 1, to: bottom } : (shown ?? null);
   const screen =
-    shown && before ? { from: Math.min(shown.from, before.from), to: Math.max(shown.to, before.to) } : (shown ?? null);
+    shown && before ? { from: Math.min(legible.from, before.from), to: Math.max(bottom, before.to) } : legible;
   const start = started === old.start ? null : old.start;
   const isSame =
     atEnd === old.atEnd && start === old.start && screen?.from === old.screen?.from && screen?.to === old.screen?.to;
@@ -135,12 +160,12 @@ function withAllRead(model, key) {
   return { ...released, marks: { ...released.marks, [key]: model.cursor } };
 }
 
-/** Marks a pane's conversation as read, as far as a marker can go without passing a mention. @param {Model} model @returns {Result} */
+/** Marks the open room as read, as far as a marker can go without passing a mention. @param {Model} model @returns {Result} */
 export function caughtUp(model) {
   const chat = chatOf(model, model.pane.chat);
   const { key } = chat;
   const index = chat.mentions ? Math.min(model.cursor, chat.firstMention - 1) : model.cursor;
-  if (model.fallback) return [model, []];
+  if (model.fallback || chat.kind === 'direct') return [model, []];
   // Until a node has answered, there may be mentions that aren't counted.
   if (!chat.unread || chat.added || model.pane.held || index <= chat.marker) return [model, []];
   const next = chat.mentions ? withRead(model, key, index) : withAllRead(model, key);

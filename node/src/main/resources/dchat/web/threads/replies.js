@@ -9,7 +9,7 @@
  */
 
 import { covers } from '../reading/counts.js';
-import { READING, hasSkipped, readingFrom, scrolledTo, shownItems } from '../reading/screen.js';
+import { READING, readableTo, readingFrom, scrolledTo, shownItems } from '../reading/screen.js';
 import { unreadSets } from '../reading/unread.js';
 import { withoutKnown } from '../state/events.js';
 import { counts, isInRoom, replayed } from '../state/lines.js';
@@ -105,17 +105,17 @@ const HANDLERS = {
 
   reload: (model, thread) => [model, [{ do: 'replies', latest: Boolean(thread.root) }]],
 
-  /** As in a conversation, only what was on the screen is read, and a marker can't pass what wasn't. */
+  /** Replies are read by the same rule as a conversation's messages. */
   scrolled(before, old, report) {
     const position = scrolledTo(old, { ...report, moved: report.moved || !isLooking(before, old.id) }, old.lines);
     const model = position ? withThread(before, position) : before;
     const thread = { ...old, ...position };
     const { chat, pane } = viewOf(model, thread);
     if (!thread.root || !thread.screen || thread.held || thread.start || !isLooking(model, thread.id)) return model;
-    const { root, screen } = thread;
+    const to = readableTo(model, chat, pane);
     // The reader's own replies need no marker.
-    const moves = screen.to > thread.marker && !hasSkipped(model, chat, pane) && (chat.unread || hasNew(model, root));
-    const [next, commands] = moves ? withRead(model, thread, screen.to) : [model, []];
+    const moves = to > thread.marker && (chat.unread || hasNew(model, thread.root));
+    const [next, commands] = moves ? withRead(model, thread, to) : [model, []];
     // A mention in the root counts for the conversation, which the thread may cover.
     const mentionItems = [
       ...chatOf(next, chat.key).mentionItems.filter((item) => item.messageIndex ?? item.isPlaceholder),

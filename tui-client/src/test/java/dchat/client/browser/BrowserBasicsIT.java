@@ -82,7 +82,7 @@ class BrowserBasicsIT {
   }
 
   @Test
-  void somebody_who_was_away_finds_a_mention_and_reads_only_what_is_on_the_screen() {
+  void somebody_who_was_away_finds_a_mention_and_reads_the_room_by_reaching_its_end() {
     Page maya = demo.member("maya");
     Page omar = demo.member("omar");
     say(omar, "/create backlog");
@@ -108,7 +108,6 @@ class BrowserBasicsIT {
         .isGreaterThanOrEqualTo(topOf(maya.locator(".lines")) + (int) height);
     maya.locator(".latest").click();
     assertThat(maya.locator("[data-id=b150]")).isInViewport();
-    DemoInBrowser.press(maya, "Mark as read");
     assertThat(entry).hasClass("current");
     assertThat(maya.locator(".hints button")).hasCount(0);
     assertThat(maya.locator(".lines")).hasJSProperty("clientHeight", height);
@@ -168,8 +167,8 @@ class BrowserBasicsIT {
     post(nils, "essays", "q", 1, i -> Map.of("text", "See above", "replyTo", "e3"));
     lena.locator(".latest").click();
     assertThat(lena.locator("[data-id=q1]")).isInViewport();
-    say(lena, "Thanks");
     assertThat(lena).hasTitle("#essays – DChat");
+    say(lena, "Thanks");
     // Otherwise the marker races with the new page, which may open at an earlier message.
     eventually(TIMEOUT, () -> assertThat(storedUnread(lena, "essays")).isEqualTo(0));
     DemoInBrowser.type(lena, "typed just before a reload");
