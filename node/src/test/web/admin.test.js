@@ -10,7 +10,7 @@ import { api } from './api/calls.js';
 import { localOutcome } from './api/client.js';
 import { requests } from './page/requests.js';
 import { hashOf, routeOf } from './page/route.js';
-import { MEMBER, after, opened, wordsIn } from './sample.js';
+import { MEMBER, after, opened, withLoader, wordsIn } from './sample.js';
 import { isLooking } from './state/model.js';
 
 const example = (name) => JSON.parse(readFileSync(`${process.env.EXAMPLES}/answers/${name}.json`, 'utf8'));
@@ -94,7 +94,7 @@ test('a change keeps its idempotency key only while its outcome is unknown', asy
 test('what was read stays while no node answers, but not after a refusal', async () => {
   let model = opened({ me: MEMBER });
   const read = async (status, data) => {
-    const world = { nodes: { ask: async () => ({ status, data }) }, model: () => model };
+    const world = withLoader({ nodes: { ask: async () => ({ status, data }) }, model: () => model });
     await requests({ ...world, dispatch: (message) => (model = after(model, message)) }).read(adminApi.reports());
     return model.data[adminApi.reports().path];
   };

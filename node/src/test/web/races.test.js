@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Nodes } from './api/nodes.js';
 import { scrolledTo } from './reading/screen.js';
-import { MEMBER, after, line, opened, receive, snapshot } from './sample.js';
+import { MEMBER, after, line, opened, receive, snapshot, withLoader } from './sample.js';
 import { effects } from './state/effects.js';
 import { visitedRooms, withChat } from './state/model.js';
 import { withThread } from './state/panes.js';
@@ -68,7 +68,7 @@ for (const command of [{ do: 'rooms' }, { do: 'find-room', chat: '#ops' }])
     const failures = [{ status: 0 }, { status: 0 }];
     const nodes = { ask: async () => failures.pop() ?? { status: 200, data: { ...room, rooms: [room] } } };
     let model = opened();
-    effects({ nodes, model: () => model, dispatch: (message) => (model = after(model, message)) })(command);
+    effects(withLoader({ nodes, model: () => model, dispatch: (message) => (model = after(model, message)) }))(command);
     for (let round = 0; round < 3; round++) {
       timers.shift()?.();
       await new Promise(setImmediate);

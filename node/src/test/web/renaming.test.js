@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { Outbox } from './composer/outbox.js';
 import { draftOf } from './composer/writing.js';
 import { readingEffects } from './reading/reading-effects.js';
-import { MEMBER, after, line, opened, receive, sent, snapshot, texts, typed } from './sample.js';
+import { MEMBER, after, line, opened, receive, sent, snapshot, texts, typed, withLoader } from './sample.js';
 import { update } from './state/update.js';
 
 const open = (chat) => ({ type: 'open', chat });
@@ -107,7 +107,7 @@ test('the answer to a setting reaches its room after another room has taken the 
   let [model] = receive(saving, renamed('ops', 'sre'), ['room_add', { id: 'c9', room: 'ops', conversationId: 9 }]);
   const nodes = { ask: async () => ({ status: 200, data: { index: 10 } }) };
   const dispatch = (message) => (model = after(model, message));
-  readingEffects({ nodes, model: () => model, dispatch }, () => 0).prefer(command);
+  readingEffects(withLoader({ nodes, model: () => model, dispatch }), () => 0).prefer(command);
   await new Promise(setImmediate);
   assert.equal(model.chats['#sre'].saving, 0);
 });

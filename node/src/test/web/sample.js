@@ -2,6 +2,7 @@
 
 import { firstModel } from './state/model.js';
 import { update } from './state/update.js';
+import { loader } from './state/loader.js';
 
 export const AT = '2026-11-20T12:00:00.000Z';
 export const GUEST = { name: 'ann' };
@@ -23,6 +24,8 @@ export const opened = (more = {}, ...events) => receive(firstModel({ ...kept, ..
 
 /** Returns the model after some messages. */
 export const after = (model, ...messages) => messages.reduce((next, message) => update(next, message)[0], model);
+
+export const withLoader = (world) => ({ ...world, load: loader(world) });
 
 /** The timeline's report that it shows these messages. */
 export const shown = (from, to, more = {}) => ({ type: 'scrolled', shown: { from, to }, ...more });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { adminApi } from './api/admin-calls.js';
 import { requests } from './page/requests.js';
-import { MEMBER, after, line, opened } from './sample.js';
+import { MEMBER, after, line, opened, withLoader } from './sample.js';
 
 globalThis.addEventListener = () => {};
 globalThis.navigator ??= {};
@@ -38,7 +38,7 @@ async function answeredAfter(request, ...messages) {
       asked();
       return { status: 200, data: SECRETS };
     };
-    request({ nodes: { ask }, model: () => model, dispatch });
+    request(withLoader({ nodes: { ask }, model: () => model, dispatch }));
   });
   await new Promise(setImmediate);
   return JSON.stringify(model);

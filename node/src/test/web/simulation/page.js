@@ -21,6 +21,7 @@ import { IN_THREAD, viewOf } from '../threads/replies.js';
 import { READER } from './node.js';
 import { URLS } from './network.js';
 import { counts } from '../state/lines.js';
+import { withLoader } from '../sample.js';
 
 export const ROWS = 6;
 /** How long the person stays after their last input. */
@@ -68,7 +69,12 @@ export class Page {
     this.install();
     this.model = firstModel({ now: Date.now(), me: ME, current, panel: null, cluster: 'c1', demo: null });
     const nodes = new Nodes(origin, URLS);
-    const world = { nodes, model: () => this.model, dispatch: this.dispatch, restart: () => this.connection.restart() };
+    const world = withLoader({
+      nodes,
+      model: () => this.model,
+      dispatch: this.dispatch,
+      restart: () => this.connection.restart(),
+    });
     this.markers = new Markers(nodes);
     this.keeper = new Keeper(world, profile);
     this.copy = offline(world, profile);

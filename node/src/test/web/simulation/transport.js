@@ -4,7 +4,7 @@ import { Connection } from '../api/connection.js';
 import { Nodes } from '../api/nodes.js';
 import { Reach } from '../api/reach.js';
 import { Outbox } from '../composer/outbox.js';
-import { MEMBER, kept, sent, typed } from '../sample.js';
+import { MEMBER, kept, sent, typed, withLoader } from '../sample.js';
 import { effects } from '../state/effects.js';
 import { firstModel, whoOf } from '../state/model.js';
 import { update } from '../state/update.js';
@@ -29,7 +29,7 @@ export async function openPage(seed, { origin = NODES[0], spread = 0, age = 40_0
     Object.defineProperty(globalThis, name, { value, configurable: true });
   let model = firstModel({ ...kept, now: net.now, me: MEMBER });
   const nodes = new Nodes(origin, []);
-  const world = { nodes, model: () => model, dispatch };
+  const world = withLoader({ nodes, model: () => model, dispatch });
   const run = effects({ ...world, outbox: new Outbox(nodes, world.model, dispatch), reach: new Reach(world) });
   const connection = new Connection(world, () => {});
   const written = [];

@@ -45,6 +45,7 @@ import { closeNotifications } from './notifications/shown.js';
 import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
 import { isLimited } from './accounts/limited.js';
+import { loader } from './state/loader.js';
 /** @import { Key } from './state/conversation.js' */
 
 // This restores the address from before the visit to the provider, so it comes first.
@@ -79,6 +80,7 @@ const world = {
   nodes,
   model: current,
   dispatch,
+  load: loader({ nodes, model: current }),
   restart: () => connection.restart(),
   outbox: new Outbox(nodes, current, dispatch, { upload, forget }, navigator.locks),
   markers: new Markers(nodes),
@@ -89,7 +91,7 @@ const copy = offline(world, { read, put });
 // No event tells that a direct conversation has another id, but the counts do.
 world.markers.onChanged = () => run({ do: 'unread', own: true });
 const watcher = new Watcher(world);
-const { ask, read: load, change, submit } = requests(world);
+const { ask, read: load, refresh, change, submit } = requests(world);
 const push = pushes(world);
 const indicate = indicators(current);
 const accountCalls = () => [...(model.me?.token ? [api.me(), api.saved()] : []), api.policy()];
@@ -106,7 +108,7 @@ const connection = new Connection(world, (complete) => {
   setTimeout(async () => {
     if (isStale(api.people())) run({ do: 'people' });
     // One after the other, because each parallel request would need a TLS handshake.
-    for (const call of accountCalls().filter(isStale)) await load(call);
+    for (const call of accountCalls().filter(isStale)) await refresh(call);
   }, me?.token && me === model.me && !model.started ? 1000 : turn);
 });
 
@@ -270,7 +272,7 @@ function dispatch(message, handlers) {
     indicate();
     connection.widen();
     if (before.pane.chat !== model.pane.chat) world.markers.send();
-    if (model.preferencesAt > before.preferencesAt) load(api.saved());
+    if (model.preferencesAt > before.preferencesAt) refresh(api.saved());
     if (isTimeToOffer(before, model)) model = { ...model, offersNotifications: true };
     // On a slow device, the next key comes before the next frame, and it already belongs to the new dialog or conversation.
     if (takesKeysElsewhere(before, model)) queueMicrotask(paint);
@@ -441,7 +443,7 @@ keeper.follow(model, model);
 people();
 // Another tab may follow the chat for this one.
 run({ do: 'people' });
-if (me?.token) accountCalls().forEach(load);
+if (me?.token) accountCalls().forEach((call) => refresh(call));
 // It reads the history's state, which painting may replace.
 new Reloader(world);
 paint();

@@ -112,7 +112,7 @@ export const PERSON_DIALOG = {
     const verb = capitalized(restriction.kind);
     const submit = async () => {
       await actions.restrict(restriction);
-      shown(model).forEach(actions.read);
+      shown(model).forEach((call) => actions.read(call));
     };
     return form({ title: `${verb} ${subjectOf(restriction)}?`, done: verb, submit, ...state },
       h('p', null, `${subjectOf(restriction)} will be `, h('b', null, restrictionWords(restriction)), '.'),
@@ -150,7 +150,7 @@ function ForModerators({ actions, model, name, member, state }) {
   const here = chatOf(model, actions.current());
   const restrict = async (/** @type {any} */ given) => {
     await actions.restrict({ name, member, ...given });
-    shown(model).forEach(actions.read);
+    shown(model).forEach((call) => actions.read(call));
   };
   /** @param {Restriction} one */
   const concerns = (one) => (member ? one.account : one.guest)?.toLowerCase() === name.toLowerCase();

@@ -57,7 +57,8 @@ export const copyable = (link) =>
  */
 export class Remote extends Component {
   componentDidMount() {
-    this.props.actions.read(this.props.call);
+    const { actions, call } = this.props;
+    actions.read(call, { retryWhile: () => this.base?.isConnected && this.props.call.path === call.path });
   }
 
   /** @param {Remote['props']} old */

@@ -4,6 +4,7 @@
  *
  * @typedef {object} World
  * @prop {import('../api/nodes.js').Nodes} nodes
+ * @prop {import('../state/loader.js').Load} load
  * @prop {() => import('../state/model.js').Model} model
  * @prop {(message: import('../state/update.js').Message, own?: import('../state/update.js').Handlers) => void} dispatch
  * @import { Call } from '../api/calls.js'
@@ -14,7 +15,7 @@ import { whoOf } from '../state/model.js';
 import { newId } from '../composer/outbox.js';
 
 /** @param {World} world */
-export function requests({ nodes, model, dispatch }) {
+export function requests({ nodes, model, dispatch, load }) {
   const ask = sessionClient({ nodes, model });
   const key = () => newId(Date.now());
   const dialog = (/** @type {object | null} */ change) => dispatch({ type: 'dialog', dialog: change });
@@ -43,24 +44,18 @@ export function requests({ nodes, model, dispatch }) {
     return outcome;
   }
 
-  /** Keeps the outcome in the model, for Remote. @param {Call} call */
-  async function read(call) {
-    const outcome = await ask(call);
-    // While no node answers, a form stays on the screen with what was typed.
-    const known = outcome.passing && model().data[call.path];
-    const found = outcome.ok
-      ? outcome.data
-      : known
-        ? { ...known, outdated: outcome.reason }
-        : { problem: outcome.reason };
-    if (outcome !== OBSOLETE) dispatch({ type: 'set', change: { data: { ...model().data, [call.path]: found } } });
-  }
+  /** Keeps the outcome in `model.data`. @param {Call} call @param {Partial<import('../state/loader.js').Job>} [options] */
+  const read = (call, options) =>
+    load(call.path, { ...options, call, apply: (answer) => dispatch({ type: 'loaded', path: call.path, answer }) });
+
+  /** Reads what the page always needs. After an outage, the new connection asks again. @param {Call} call */
+  const refresh = (call, delay = 0) => read(call, { delay, retryWhile: () => model().link.phase !== 'offline' });
 
   /** Makes a change, and reads again what it outdates. @param {Call} call @param {...Call} stale */
   async function change(call, ...stale) {
     const outcome = await ask(call, { key: key() });
     if (outcome !== OBSOLETE) fail(outcome.reason);
-    if (outcome !== OBSOLETE) stale.forEach(read);
+    if (outcome !== OBSOLETE) stale.forEach((one) => read(one, { written: outcome.data?.index }));
     return outcome;
   }
 
@@ -69,9 +64,9 @@ export function requests({ nodes, model, dispatch }) {
     const kind = model().dialog?.kind;
     const outcome = await attempt(call);
     if (outcome.ok && model().dialog?.kind === kind) dialog(null);
-    stale.forEach(read);
+    stale.forEach((one) => read(one, { written: outcome.data?.index }));
     return outcome;
   }
 
-  return { ask, key, dialog, notify, fail, attempt, read, change, submit, watchReader };
+  return { ask, key, dialog, notify, fail, attempt, read, refresh, change, submit, watchReader };
 }

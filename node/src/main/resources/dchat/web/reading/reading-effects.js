@@ -22,38 +22,24 @@ const TOGETHER = 150;
  * @returns {Record<string, (command: any) => unknown>}
  */
 export function readingEffects(world, spread) {
-  const { model, dispatch, markers } = world;
+  const { model, dispatch, markers, load } = world;
   const { ask, change, key, notify } = requests(world);
 
-  /** @type {ReturnType<typeof setTimeout> | undefined} */ let timer;
-  let due = Infinity;
-  /** The index of the latest change from this page, which the stream may not have reached. */
-  let written = 0;
-  /** Counts that were requested before a change from this page would undo it on the screen. */
-  let changes = 0;
-
-  /** @param {number} delay */
-  function recount(delay, failures = 0) {
-    if (Date.now() + delay >= due) return;
-    clearTimeout(timer);
-    due = Date.now() + delay;
-    timer = setTimeout(async () => {
-      const [after, before] = [Math.max(model().cursor, written), changes];
-      due = Infinity;
-      written = 0;
-      const answer = model().me?.token ? await ask(api.unread(), { after }) : OBSOLETE;
-      if (answer.ok && before === changes)
-        dispatch({ type: 'unread', ...answer.data, pending: markers.after(answer.data.cursor) });
-      else if (answer.passing) recount(longBackoff(failures) + spread(), failures + 1);
-    }, delay);
+  /** @param {number} delay @param {number} [written] */
+  function recount(delay, written) {
+    if (!model().me?.token) return;
+    load('unread', {
+      call: api.unread(),
+      delay,
+      written,
+      retryWhile: () => true,
+      apply: ({ ok, data, isBehind }) =>
+        ok && !isBehind && dispatch({ type: 'unread', ...data, pending: markers.after(data.cursor) }),
+    });
   }
 
-  /** @param {import('../api/client.js').Outcome} outcome */
-  function changed(outcome) {
-    written = Math.max(written, (outcome.ok && outcome.data?.index) || 0);
-    changes++;
-    recount(TOGETHER);
-  }
+  /** Counts from before a change would undo it on the screen. @param {import('../api/client.js').Outcome} outcome */
+  const changed = (outcome) => recount(TOGETHER, (outcome.ok && outcome.data?.index) || 0);
 
   let saving = Promise.resolve();
 

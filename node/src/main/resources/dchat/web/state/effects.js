@@ -18,8 +18,6 @@ import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
-import { longBackoff } from '../api/retry.js';
-import { isLimited } from '../accounts/limited.js';
 /** @import { Key } from './conversation.js' */
 
 /** After some events, the pages of all people read the same, so they spread their requests: milliseconds for each person. */
@@ -37,31 +35,21 @@ const NAMES_PAUSE = 5000;
  *   reach: import('../api/reach.js').Reach,
  *   model: () => import('./model.js').Model,
  *   dispatch: import('../page/requests.js').World['dispatch'],
+ *   load: import('./loader.js').Load,
  *   restart: () => void,
  * }} world
  * @returns {(command: import('./update.js').Command) => void}
  */
-export function effects({ nodes, outbox, markers, reach, model, dispatch, restart }) {
+export function effects({ nodes, outbox, markers, reach, model, dispatch, load, restart }) {
   /** @param {object} change */
   const set = (change) => dispatch({ type: 'set', change });
   const token = () => model().me?.token;
   const get = sessionClient({ nodes, model });
-  const { read: load } = requests({ nodes, model, dispatch });
+  const { refresh } = requests({ nodes, model, dispatch, load });
   const readPage = pageReader({ nodes, model });
 
   const spread = () => Math.random() * Math.min(LONGEST_SPREAD, SPREAD * (model().data[PEOPLE]?.people?.length ?? 0));
-  /** Requests that wait for their turn. @type {Set<string>} */
-  const waiting = new Set();
-  /** @param {string} what @param {() => void} read */
-  function soon(what, read) {
-    if (waiting.has(what)) return;
-    waiting.add(what);
-    setTimeout(() => {
-      waiting.delete(what);
-      read();
-    }, spread());
-  }
-  /** @type {any} */ let readingNames = 0;
+  /** When the latest request for people was or will be sent. */
   let namesAt = 0;
   /** Changes when the reader goes to another part of a conversation, so that late pages of the former one are dropped. @type {Map<Key, symbol | undefined>} */
   const visits = new Map();
@@ -79,8 +67,8 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
 
   /** @type {Record<string, (command: any) => void>} */
   const commands = {
-    ...readingEffects({ nodes, markers, model, dispatch }, spread),
-    ...threadEffects({ nodes, model, dispatch }),
+    ...readingEffects({ nodes, markers, model, dispatch, load }, spread),
+    ...threadEffects({ nodes, model, dispatch, load }),
 
     async open({ chat }) {
       keep('current', { chat: model().pane.chat, who: whoOf(model().me) });
@@ -128,39 +116,29 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     },
 
     /** The stream reports a room's change only once, so a failed request for its settings is repeated. */
-    async 'find-room'({ chat, failures = 0 }) {
-      const answer = await readPage(api.room(conversationOf(chat).name));
-      if (answer) dispatch({ type: 'room-found', asked: chat, room: answer.ok ? answer.data : null, since: answer.since });
-      if (answer?.passing) setTimeout(() => model().chats[chat] && commands['find-room']({ chat, failures: failures + 1 }), longBackoff(failures) + spread());
-    },
-
-    rooms: ({ failures = 0 }) => soon('rooms', async () => {
-      const answer = await readPage(api.rooms(model().personal ? { unread: false } : {}));
-      if (answer?.ok) dispatch({ type: 'rooms', rooms: answer.data.rooms, since: answer.since });
-      if (answer?.passing) setTimeout(() => model().started && commands.rooms({ failures: failures + 1 }), longBackoff(failures));
+    'find-room': ({ chat }) => load(chat, {
+      call: api.room(conversationOf(chat).name),
+      retryWhile: () => model().chats[chat] || isOpen(model(), chat),
+      apply({ ok, status, data, since, passing, isBehind }) {
+        if (ok || !(passing || isBehind || status === 401)) dispatch({ type: 'room-found', asked: chat, room: ok ? data : null, since });
+      },
     }),
 
-    policy: () => soon('policy', () => load(api.policy())),
+    rooms: () => load('rooms', {
+      call: api.rooms(model().personal ? { unread: false } : {}),
+      delay: spread(),
+      retryWhile: () => model().started,
+      apply: ({ ok, data, since, isBehind }) => ok && !isBehind && dispatch({ type: 'rooms', rooms: data.rooms, since }),
+    }),
+
+    policy: () => refresh(api.policy(), spread()),
 
     /** Reads what people are called, and how they look. */
-    people({ failures = 0 }) {
-      const known = model().data[PEOPLE];
-      if (readingNames && known) return;
-      clearTimeout(readingNames);
-      const pause = known ? Math.max(spread(), namesAt + NAMES_PAUSE - Date.now()) : 0;
-      readingNames = setTimeout(async () => {
-        readingNames = 0;
-        const askedAt = (namesAt = Date.now());
-        const { cursor } = model();
-        // An outdated list would hide that somebody external is in a room.
-        const answer = await readPage(api.people());
-        if (!answer || askedAt !== namesAt) return;
-        if ((answer.passing || (answer.applied || cursor) < cursor) && model().link.phase !== 'offline') setTimeout(() => commands.people({ failures: failures + 1 }), longBackoff(failures));
-        const latest = answer.ok ? answer.data : model().data[PEOPLE] && { ...model().data[PEOPLE], outdated: answer.reason };
-        const wasFull = model().data[PEOPLE]?.people && !isLimited(model());
-        if (latest) set({ data: { ...model().data, [PEOPLE]: latest } });
-        if (wasFull && isLimited(model())) set({ notice: 'Your account is now limited to the rooms in your list.' });
-      }, pause);
+    people() {
+      const now = Date.now();
+      if (!model().data[PEOPLE]?.people) namesAt = now;
+      else if (namesAt <= now) namesAt = Math.max(now + spread(), namesAt + NAMES_PAUSE);
+      refresh(api.people(), namesAt - now);
     },
 
     deliver: () => outbox.deliver(),

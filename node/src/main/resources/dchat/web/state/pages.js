@@ -15,12 +15,15 @@ export function pageReader(world) {
   return async (/** @type {import('../api/calls.js').Call} */ call, before = 0) => {
     const { cursor, journal } = world.model();
     // The stream doesn't repeat what a node lacks that is behind. Loaded messages may be ahead of the stream.
-    const recent = await get(call, { after: Math.max(cursor, before - 1), patience: MAX_BEHIND });
+    const after = Math.max(cursor, before - 1);
+    const recent = await get(call, { after, patience: MAX_BEHIND });
     // Without a majority, some messages may be on dead nodes only.
     const answer = recent.passing ? await get(call) : recent;
     // Nodes before 0.5.0 may state an index that is later than their answer.
     const since = Math.max(journal.from, Math.min(cursor, answer.applied || cursor));
-    return answer === OBSOLETE ? null : { ...answer, since };
+    return answer === OBSOLETE
+      ? null
+      : { ...answer, since, isBehind: (answer.applied || after) < after };
   };
 }
 

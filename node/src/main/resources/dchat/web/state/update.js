@@ -16,6 +16,7 @@ import { roomFound, roomMissing } from '../rooms/archiving.js';
 import { QUOTES } from '../messages/quotes.js';
 import { withOpened } from '../threads/threads.js';
 import { homeOf, isLimited } from '../accounts/limited.js';
+import { adminApi } from '../api/admin-calls.js';
 
 /**
  * @typedef {import('./model.js').Model} Model
@@ -172,6 +173,16 @@ const HANDLERS = {
     const listed = rooms.filter((/** @type {any} */ room) => presentKey(model, roomKey(room.name)) === roomKey(room.name) && !isOther(chatOf(model, roomKey(room.name)), room));
     const next = listed.reduce((/** @type {Model} */ rest, /** @type {any} */ room) => withChat(rest, roomKey(room.name), aboutRoom(room)), model);
     return [followRenames(next), Object.keys(next.chats).filter((key) => !model.chats[key]).map((chat) => ({ do: 'find-room', chat }))];
+  },
+
+  /** While no node answers, a form stays on the screen with what was typed. */
+  loaded(model, { path, answer: { ok, data, passing, reason, isOlder } }) {
+    const known = model.data[path];
+    // Health isn't part of the log, and matters most when nodes lag.
+    const keeps = known && !known.problem && (passing || (isOlder && path !== adminApi.health().path));
+    const found = keeps ? { ...known, outdated: reason || 'The node is catching up.' } : ok ? data : { problem: reason };
+    const next = { ...model, data: { ...model.data, [path]: found } };
+    return known?.people && !isLimited(model) && isLimited(next) ? { ...next, notice: 'Your account is now limited to the rooms in your list.' } : next;
   },
 
   /** Unread messages, as a node has counted them. */
