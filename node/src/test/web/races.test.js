@@ -59,6 +59,12 @@ test('messages that a flood has pushed out of memory were not on the screen', ()
   assert.deepEqual(scrolledTo({ screen: { from: 1, to: 6 } }, { shown }, [line(200), line(201)]).screen, shown);
 });
 
+test('a jump to the lower edge of the next unread message does not show its words', () => {
+  const old = { screen: { from: 1, to: 2 }, top: 1, bottom: 1 };
+  const lines = [line(1), line(2), line(3), line(4)];
+  assert.deepEqual(scrolledTo(old, { shown: { from: 3, to: 4 }, clipped: true }, lines).screen, { from: 4, to: 4 });
+});
+
 for (const command of [{ do: 'rooms' }, { do: 'find-room', chat: '#ops' }])
   test(`a room's settings arrive after an outage: ${command.do}`, async (t) => {
     const timers = [];

@@ -64,7 +64,7 @@ test('even a short sleep requires new input', (t) => {
 
 test('scrolling a window without the focus counts for a few seconds', (t) => {
   const page = loaded(t);
-  document.hasFocus = () => false;
+  globalThis.document.hasFocus = () => false;
   page.fire('wheel');
   assert.deepEqual([page.isLookingAfter(2), page.isLookingAfter(1)], [true, false]);
   page.fire('wheel');

@@ -135,8 +135,9 @@ export function seen(model) {
  */
 export function scrolledTo(old, { atEnd = old.atEnd, shown, clipped, moved, started }, lines) {
   const { from = 0, to = 0 } = old.screen ?? {};
+  const last = clipped && shown.from > to ? (old.bottom ?? to) : to;
   const isSkipped = (/** @type {{index: number}} */ { index }) =>
-    (index > to && index < shown.from) || (index > shown.to && index < from && index !== old.top);
+    (index > last && index < shown.from) || (index > shown.to && index < from && index !== old.top);
   // A flood of messages can push out those between the two positions.
   const isDropped = shown?.from > to && lines[0]?.index > to;
   const before = moved || isDropped || (shown && lines.some(isSkipped)) ? null : old.screen;

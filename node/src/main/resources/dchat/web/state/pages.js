@@ -21,9 +21,7 @@ export function pageReader(world) {
     const answer = recent.passing ? await get(call) : recent;
     // Nodes before 0.5.0 may state an index that is later than their answer.
     const since = Math.max(journal.from, Math.min(cursor, answer.applied || cursor));
-    return answer === OBSOLETE
-      ? null
-      : { ...answer, since, isBehind: (answer.applied || after) < after };
+    return answer === OBSOLETE ? null : { ...answer, since, isBehind: (answer.applied || after) < after };
   };
 }
 
