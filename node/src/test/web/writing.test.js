@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { conversations, firstModel } from './state/model.js';
 import { AT, GUEST, MEMBER, after, kept, line, opened, receive, sent, shown, snapshot, typed } from './sample.js';
 import { update } from './state/update.js';
+import { form } from './page/forms.js';
 import { attachedTo, changed, changesIn, draftOf, obstacle } from './composer/writing.js';
 
 const rooms = (model) => conversations(model).rooms.map((chat) => chat.key);
@@ -211,4 +212,19 @@ test('an unsaved edit survives a cancelled upload, a reply and another edit', ()
   const editing = after(uploading(), about('edit', 1), typed('corrected'), cancel, about('reply', 2), about('edit', 2));
   assert.deepEqual([draftOf(editing).text, draftOf(editing).about.line.id], ['corrected', 'm1']);
   assert.equal(draftOf(after(editing, { type: 'about', about: null })).text, 'the log');
+});
+
+test('a refused edit that is back in the input counts as unsaved', () => {
+  const refused = after(member(), edit, sent('$100', { who: 'ann' }), { type: 'delivery', id: 'x1', change: { state: 'rejected' } });
+  assert.equal(draftOf(after(refused, { type: 'rewrite', id: 'x1' }, about('reply', 1))).text, '$100');
+});
+
+test('holding Enter doesn’t confirm the dialog that it opened', (t) => {
+  const [confirm] = form({ done: 'Delete', submit() {} }).props.children.at(-1).props.children;
+  const isIgnored = (key, repeat) => {
+    const preventDefault = t.mock.fn();
+    confirm.props.onKeyDown?.({ key, repeat, preventDefault });
+    return preventDefault.mock.callCount() > 0;
+  };
+  assert.deepEqual([isIgnored('Enter', true), isIgnored('Enter', false), isIgnored('Tab', true)], [true, false, false]);
 });

@@ -228,7 +228,8 @@ export class Composer extends Component {
     const files = actions.attached(chat.key);
     const { about } = draftIn(this.props);
     if (!typed.trim() && !files.length) {
-      if (about?.act !== 'edit') return;
+      // A second Enter can arrive before the page shows that the edit was saved.
+      if (about?.act !== 'edit' || model === this.sentFrom) return;
       // The edit ends whatever the answer is. Otherwise the next message would replace this one.
       this.leave();
       actions.dialog({ kind: 'delete-message', chat: chat.key, line: chat.lines.find(({ id }) => id === about.line.id) ?? about.line });

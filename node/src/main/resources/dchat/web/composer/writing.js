@@ -372,7 +372,7 @@ export const WRITING = {
     const [target, answered] = [find(line.target), find(line.replyTo ?? (present.about?.act === 'reply' ? present.about.line.id : undefined))];
     const about = answered && { act: /** @type {const} */ ('reply'), line: { id: answered.id, user: answered.user, text: answered.text } };
     const draft = target
-      ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text } }, aside: before, files }
+      ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text: target.text } }, aside: before, files }
       : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files, ...(about && { about }) }, files);
     const merged = hasUnsavedEdit(present) ? { ...present, aside: draft.text, files: draft.files } : draft;
     const next = withDraft(withLine(model, id), chat, pane, alsoInRoom ? { ...merged, alsoInRoom } : merged);

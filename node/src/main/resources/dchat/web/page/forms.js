@@ -5,6 +5,9 @@ import { Component, h } from '../preact.js';
 import { saveFile } from '../files/save.js';
 import { copy, submitTo } from './input.js';
 
+/** The Enter that opened a dialog mustn't also confirm it. @param {KeyboardEvent} event */
+const ignoreHeldEnter = (event) => event.repeat && event.key === 'Enter' && event.preventDefault();
+
 /**
  * A form in a dialog.
  *
@@ -17,7 +20,7 @@ export const form = ({ title, submit, done, problem, busy, careful }, ...fields)
     title && h('h2', null, title), fields,
     problem && h('p', { class: 'problem', role: 'alert' }, problem),
     h('p', { class: 'buttons' },
-      h('button', { class: 'main', disabled: busy }, busy ? 'One moment …' : done),
+      h('button', { class: 'main', disabled: busy, onKeyDown: ignoreHeldEnter }, busy ? 'One moment …' : done),
       h('button', { type: 'button', autofocus: careful, onClick: (/** @type {any} */ event) => event.target.closest('dialog').dispatchEvent(new Event('cancel')) }, 'Cancel')));
 
 /**
