@@ -86,7 +86,7 @@ const inviteForm = (props) =>
       'form',
       { class: 'add', onSubmit: submitTo((given) => run((send) => invite(props, send, given))) },
       termFields(),
-      h('button', { class: 'main', 'aria-disabled': busy }, 'Create a link'),
+      h('button', { class: 'main', 'aria-disabled': busy }, 'Create a link for colleagues'),
       opener(props, 'Invite external people …', { kind: 'invite-limited' }),
       problemOf(problem),
     );

@@ -117,6 +117,9 @@ public final class AccountText {
     lines.add(
         "private rooms that you aren't in: "
             + access.hiddenRooms().map(String::valueOf).orElse("unknown; the node is too old"));
+    if (access.privateRooms().isEmpty() && access.hiddenRooms().orElse(0) > 0) {
+      lines.add("The admin token is in no room. To see the names of yours, use dchat login.");
+    }
     return lines;
   }
 

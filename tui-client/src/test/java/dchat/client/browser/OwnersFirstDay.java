@@ -56,7 +56,7 @@ record OwnersFirstDay(DemoInBrowser demo, Page owner) {
   private Page inviteBob() {
     open(owner, "Invite your colleagues");
     owner.getByLabel("Number of people").fill("60");
-    press(owner, "Create a link");
+    press(owner, "Create a link for colleagues");
     assertThat(owner.locator(".secret")).containsText("It works for 60 people");
     picture("2-invitation");
     Page bob = demo.browser.visit(URI.create(secret()));

@@ -16,11 +16,13 @@ final class RoomMembers {
   /** Asks first if the person is external, because they will see the room's history. */
   static Step add(Model model, List<String> names) {
     String room = model.chat().current().name();
+    long id = model.chat().currentRoom().permanentId().orElse(-1);
     // The cached list of people may be missing or outdated.
-    return Actions.send(model, ProfileCalls.people(), (m, all) -> add(m, room, names, all));
+    return Actions.send(model, ProfileCalls.people(), (m, all) -> add(m, room, id, names, all));
   }
 
-  private static Step add(Model model, String room, List<String> names, ProfileCalls.People all) {
+  private static Step add(
+      Model model, String room, long id, List<String> names, ProfileCalls.People all) {
     Optional<String> external =
         all.people().stream()
             .filter(ProfileCalls.Person::limited)
@@ -33,6 +35,14 @@ final class RoomMembers {
       String warning =
           "%s will be able to read #%s, including its earlier messages and files"
               .formatted(model.chat().displayNames().of(name), room);
+      List<String> present =
+          all.people().stream()
+              .filter(person -> person.limited() && person.conversationIds().contains(id))
+              .map(ProfileCalls.Person::name)
+              .toList();
+      if (!present.isEmpty()) {
+        warning += ". External people already there: " + String.join(", ", present);
+      }
       return names.size() == 1
           ? Actions.confirm(model, List.of(warning), adding(room, name))
           : Step.of(
