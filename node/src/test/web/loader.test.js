@@ -82,3 +82,16 @@ test('only a current node can say that a room does not exist', async (t) => {
   await page.answer({ status: 404, applied: 2 });
   assert.equal(page.model.pane.chat, '#general');
 });
+
+test('an error page from a proxy does not replace the list that says who is external', async (t) => {
+  const page = openPage(t);
+  const people = [{ name: 'gus', limited: true }];
+  async function listAfter(answer) {
+    page.refresh(api.people());
+    await page.answer(answer);
+    return page.model.data[api.people().path];
+  }
+  assert.equal(await listAfter({ status: 404 }), undefined, 'the offline copy can still provide one');
+  await listAfter({ status: 200, data: { people } });
+  assert.deepEqual((await listAfter({ status: 404 })).people, people);
+});

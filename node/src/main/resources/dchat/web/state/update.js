@@ -16,6 +16,7 @@ import { roomFound, roomMissing } from '../rooms/archiving.js';
 import { QUOTES } from '../messages/quotes.js';
 import { withOpened } from '../threads/threads.js';
 import { homeOf, isLimited } from '../accounts/limited.js';
+import { PEOPLE } from '../accounts/directory.js';
 import { adminApi } from '../api/admin-calls.js';
 
 /**
@@ -178,8 +179,11 @@ const HANDLERS = {
   /** While no node answers, a form stays on the screen with what was typed. */
   loaded(model, { path, answer: { ok, data, passing, reason, isOlder } }) {
     const known = model.data[path];
+    // Without the list of people, nobody would be marked as external.
+    const lacksPeople = path === PEOPLE && !ok;
+    if (lacksPeople && !known) return model;
     // Health isn't part of the log, and matters most when nodes lag.
-    const keeps = known && !known.problem && (passing || (isOlder && path !== adminApi.health().path));
+    const keeps = known && !known.problem && (passing || lacksPeople || (isOlder && path !== adminApi.health().path));
     const found = keeps ? { ...known, outdated: reason || 'The node is catching up.' } : ok ? data : { problem: reason };
     const next = { ...model, data: { ...model.data, [path]: found } };
     return known?.people && !isLimited(model) && isLimited(next) ? { ...next, notice: 'Your account is now limited to the rooms in your list.' } : next;
