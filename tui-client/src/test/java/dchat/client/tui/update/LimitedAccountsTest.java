@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
+import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.RoomCalls;
@@ -139,6 +140,17 @@ class LimitedAccountsTest {
         .contains(
             new Request.Action<>(RoomCalls.addMember("ops", "gus")),
             new Request.Action<>(RoomCalls.removeMember("ops", "gus")));
+  }
+
+  @Test
+  void the_question_names_the_customers_who_are_in_the_room() {
+    TestClient c = startedWith(OPS).enter("/invite gus");
+    var gus = new ProfileCalls.Person("gus", Optional.empty(), false, true, List.of(8L), List.of());
+    var eva = new ProfileCalls.Person("eva", Optional.empty(), false, true, List.of(7L), List.of());
+    c.reply(
+        c.query(new Request.Action<>(ProfileCalls.people())),
+        new ProfileCalls.People(List.of(gus, eva)));
+    assertThat(c.lastNote()).endsWith("already there: eva");
   }
 
   @Test
