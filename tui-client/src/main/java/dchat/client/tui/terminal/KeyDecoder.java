@@ -24,7 +24,7 @@ final class KeyDecoder {
   private static final int WHEEL_UP = 64;
   private static final int WHEEL_DOWN = 65;
   private static final int DOUBLE_CLICK_MILLIS = 400;
-  private static final int PASTE_TIMEOUT_SECONDS = 2;
+  private static final int CONTROL_C = 3;
 
   /** Shift, alt and control don't change the meaning of mouse events. */
   private static final int MOUSE_MODIFIERS = 4 | 8 | 16;
@@ -36,7 +36,6 @@ final class KeyDecoder {
   private final StringBuilder typed = new StringBuilder();
   private byte[] rest = {};
   private boolean pasting;
-  private Instant pasteDeadline = Instant.MAX;
   private boolean wantsMouse;
   private Key.Pointer pressedAt = new Key.Pointer(0, 0);
   private Instant doubleClickUntil = Instant.MIN;
@@ -48,10 +47,10 @@ final class KeyDecoder {
 
   /** Decodes bytes, together with earlier ones that were incomplete. */
   List<Msg> feed(byte[] bytes, int length) {
-    // A pause alone may be a stalled connection, and the remaining lines would then be posted.
-    boolean isKey = length == 1 && bytes[0] != '\r' && clock.instant().isAfter(pasteDeadline);
-    rest = pasting && isKey && rest.length == 0 ? PASTE_ENDS : rest;
-    pasteDeadline = clock.instant().plusSeconds(PASTE_TIMEOUT_SECONDS);
+    // Only ^C replaces a lost end marker. A timeout would post the rest of a stalled paste.
+    if (pasting && length == 1 && bytes[0] == CONTROL_C) {
+      rest = PASTE_ENDS;
+    }
     byte[] all = new byte[rest.length + length];
     System.arraycopy(rest, 0, all, 0, rest.length);
     System.arraycopy(bytes, 0, all, rest.length, length);

@@ -177,11 +177,12 @@ class KeyDecoderTest {
   }
 
   @Test
-  void a_key_ends_an_unfinished_paste_but_a_stalled_connection_does_not() {
+  void control_c_ends_an_unfinished_paste_but_a_stalled_connection_does_not() {
     feed("\u001b[200~one");
     now = now.plusSeconds(9);
-    assertThat(feed(" two")).isEmpty();
-    now = now.plusSeconds(9);
+    assertThat(feed(" ")).isEmpty();
+    assertThat(feed("two")).isEmpty();
+    assertThat(feed("\u001b")).isEmpty();
     assertThat(feed("\u0003")).containsExactly(new Msg.Pasted("one two"), key(Key.control('c')));
   }
 
