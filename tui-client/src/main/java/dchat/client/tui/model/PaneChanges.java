@@ -75,6 +75,15 @@ public final class PaneChanges {
         .panes(Panes.of(chat.panes().inThread() ? withPrompt(next, thread.mode()) : next));
   }
 
+  /** Removes a line from every input history. */
+  public static Chat forgetting(Chat before, String line) {
+    Chat chat = before.panes(before.panes().each(p -> p.history(p.history().without(line))));
+    for (ConversationId id : chat.ids()) {
+      chat = chat.change(Place.of(id), state -> state.history(state.history().without(line)));
+    }
+    return chat;
+  }
+
   /** An open prompt moves along, because otherwise a password would be typed as a message. */
   private static Pane withPrompt(Pane room, Mode mode) {
     return switch (mode) {

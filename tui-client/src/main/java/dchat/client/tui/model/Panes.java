@@ -47,7 +47,7 @@ public record Panes(Pane room, Optional<Pane> thread, boolean inThread) {
     return each(pane -> pane.place(pane.place().in(rename.apply(pane.conversation()))));
   }
 
-  private Panes each(UnaryOperator<Pane> change) {
+  Panes each(UnaryOperator<Pane> change) {
     return new Panes(change.apply(room), thread.map(change), inThread);
   }
 }

@@ -19,6 +19,7 @@ import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.PaneChanges;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.RoomChanges;
 import dchat.client.tui.model.Step;
@@ -252,7 +253,7 @@ final class SigningIn {
     if (lines.isEmpty()) {
       return model;
     }
-    Model clean = model.pane(model.pane().history(model.pane().history().without(password.text())));
+    Model clean = model.chat(PaneChanges.forgetting(model.chat(), password.text()));
     for (String id : lines) {
       clean = clean.outbox(clean.outbox().without(id));
     }

@@ -221,6 +221,16 @@ class SigningInTest {
   }
 
   @Test
+  void a_password_that_was_typed_in_another_room_leaves_its_history() {
+    c.signedIn(SESSION).connect("qa");
+    superseded();
+    c.press(Key.Name.ESCAPE).enter(PASSWORD).press(Key.control('n'));
+    assertThat(c.model.chat().current()).isNotEqualTo(ConversationId.GENERAL);
+    ended(new Outcome.Done<>(SESSION));
+    assertThat(c.press(Key.control('p')).press(Key.Name.UP).screen()).doesNotContain(PASSWORD);
+  }
+
+  @Test
   void a_password_is_sent_unencrypted_only_after_confirmation() {
     c.enter("/login").enter(PASSWORD);
     Cmd.SignIn held = last(Cmd.SignIn.class);
