@@ -6,7 +6,10 @@ const urls = ['a', 'b', 'c'].map((name) => `https://${name}.test.example`);
 const common = 'https://test.example';
 
 /** Lets a page follow node a for 100 seconds. Returns its standby, and where it has sent requests. */
-async function follow(t, { origin = urls[0], named = false, hidden = false, phone = false, random = 0, ready = true, spread = 0 }) {
+async function follow(
+  t,
+  { origin = urls[0], named = false, hidden = false, phone = false, random = 0, ready = true, spread = 0 },
+) {
   let now = 0;
   t.mock.method(Date, 'now', () => now);
   t.mock.method(Math, 'random', () => random);
