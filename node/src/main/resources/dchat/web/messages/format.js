@@ -40,6 +40,8 @@ const DEEPEST = 5;
  * @prop {string} sign       what makes it a quote or an item
  * @prop {number} depth      of an item, from 0
  * @prop {Piece[]} pieces
+ * @prop {string} [code]     a block's text, without its fences
+ * @prop {string} [language] of a block, in lower case; empty if unknown
  * @prop {boolean} [table]   the block is a Markdown table
  */
 
@@ -58,7 +60,7 @@ export function linesOf(text, known) {
     if (part.kind === 'block') {
       if (line.length) end();
       const pieces = part.inside?.flatMap((inner) => piecesOf(inner, [])) ?? piecesOf(part, []);
-      lines.push({ kind: 'block', sign: '', depth: 0, pieces, table: part.table });
+      lines.push({ kind: 'block', sign: '', depth: 0, pieces, code: part.text, language: part.language ?? '', table: part.table });
     } else if (part.kind === 'text') {
       part.text.split('\n').forEach((next, index) => {
         if (index) end();

@@ -7,7 +7,7 @@ import { pastedIn } from './pasted.js';
 
 /** An address ends at a space, a quotation mark or any punctuation that isn't ASCII, such as “，” or “”. */
 const LINK = /(?:https?:\/\/|(?<![a-z0-9@./-])www\.(?=[a-z0-9-]{1,63}\.[a-z]))(?:[!#-;=?-_a-~]|(?![\p{P}\p{Z}\p{C}])[^\x00-\x7f])+/u.source;
-const CODE = /```(?:[\w+#-]*\n)?(?<block>[\s\S]+?)```\n?|`(?<code>[^`\n]+)`/.source;
+const CODE = /```(?:(?<language>[\w+#-]*)\n)?(?<block>[\s\S]+?)```\n?|`(?<code>[^`\n]+)`/.source;
 const NAMED_LINK = /\[(?=[^[\]\n]{1,200}\]\()(?<label>[^[\]\n]+)\]\((?<url>(?:https?:\/\/|mailto:)(?:[^\s()]|\([^\s()]*\))+)\)/.source;
 /** Only the sign is consumed, because what follows may be no name. */
 const NAME = /(?<sign>(?<![A-Za-z0-9]_{0,3}|@)@|(?<![A-Za-z0-9@#&/])#)(?=(?<name>[\w.-]{1,40}))/.source;
@@ -58,6 +58,7 @@ export const firstLines = (text) =>
  * @prop {string} after
  * @prop {string} [url]       of a link with another text
  * @prop {Part[]} [inside]    of a block that was pasted without backticks: its links and mentions, and the text between them
+ * @prop {string} [language]  of a block
  * @prop {boolean} [table]    the block is a Markdown table
  *
  * @typedef {object} Known    the names that mean something in a message
@@ -96,12 +97,12 @@ export function inlineParts(text, { mentions: names = [], isRoom = () => false }
   if (addressed && isMentioned(addressed)) add('mention', 0, addressed.length);
   const search = new RegExp(pattern);
   for (let match; (match = search.exec(text));) {
-    const { block, code, label, url, link, sign, name } = match.groups ?? {};
+    const { block, language, code, label, url, link, sign, name } = match.groups ?? {};
     const from = match.index;
     const to = search.lastIndex;
     open = openSigns(open, text, Math.max(end, scanned), from);
     scanned = from;
-    if (block) add('block', from, to, from + match[0].trimEnd().length - 3 - block.length, block.replace(/\n$/, ''));
+    if (block) add('block', from, to, from + match[0].trimEnd().length - 3 - block.length, block.replace(/\n$/, ''), { language: language?.toLowerCase() });
     else if (code) add('code', from, to, from + 1, code);
     else if (link) add('link', from, from + withoutPunctuation(link, open));
     else if (label) {

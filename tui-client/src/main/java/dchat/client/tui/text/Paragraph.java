@@ -86,6 +86,20 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
         .toList();
   }
 
+  /** Returns the text of a block or of pasted output, without fences. */
+  public String code() {
+    return pieces.stream()
+        .filter(piece -> piece.kind() != Piece.Kind.SIGN)
+        .map(Piece::text)
+        .collect(Collectors.joining());
+  }
+
+  /** Returns the language of a block or of pasted output in lower case, or an empty string. */
+  public String language() {
+    String fence = kind == Kind.BLOCK ? pieces.getFirst().text() : "";
+    return fence.replace("`", "").strip().toLowerCase(Locale.ROOT);
+  }
+
   /** Returns the pieces of pasted output, line by line. */
   public List<List<Piece>> lines() {
     List<List<Piece>> lines = new ArrayList<>(List.of(new ArrayList<>()));
@@ -103,8 +117,7 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
 
   /** Returns the pieces of a table by row and cell, the heading first. */
   public List<List<List<Piece>>> cells(KnownNames known) {
-    String typed = pieces.stream().map(Piece::text).collect(Collectors.joining());
-    List<String> rows = new ArrayList<>(List.of(typed.split("\n")));
+    List<String> rows = new ArrayList<>(List.of(code().split("\n")));
     // The dashes below the heading.
     rows.remove(1);
     return rows.stream()
