@@ -58,3 +58,11 @@ test('behind a load balancer, the page connects again if its node still has no l
   await nodes.moveToReady(() => true);
   assert.equal(left, 1);
 });
+
+test('a change with a key gets a second attempt, even if the first has used up the time', async () => {
+  async function statusAfter(unanswered, key) {
+    globalThis.fetch = async () => (unanswered-- > 0 ? Promise.reject(new Error('timeout')) : new Response('{}'));
+    return (await new Nodes('https://chat.test.example', []).ask('POST', '/v1/accounts', { key, patience: 0 })).status;
+  }
+  assert.deepEqual([await statusAfter(1, 'k'), await statusAfter(2, 'k'), await statusAfter(1)], [200, 0, 0]);
+});

@@ -296,11 +296,14 @@ export class Nodes {
    */
   async ask(method, path, { patience = 8000, ...options } = {}) {
     const began = Date.now();
-    for (const retry = new Retry(this, this.failures); ;) {
+    const retry = new Retry(this, this.failures);
+    for (let isFirst = true; ; isFirst = false) {
       const answer = await this.attempt(method, path, { ...options, node: retry.node() });
       if (!isPassing(answer)) return answer;
       const wait = retry.failed(answer);
-      if (Date.now() - began + Math.max(wait, retry.blockedFor()) > patience) {
+      // A busy node may need longer than one timeout to hash a password. The next timeout is longer.
+      const isWorthRepeating = options.key && !answer.status && isFirst;
+      if (!isWorthRepeating && Date.now() - began + Math.max(wait, retry.blockedFor()) > patience) {
         this.failures = retry.failures;
         return answer;
       }

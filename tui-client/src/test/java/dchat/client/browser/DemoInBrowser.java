@@ -154,7 +154,11 @@ final class DemoInBrowser implements AutoCloseable {
 
   /** The page says "signed in" before it has the account's rooms, counts and commands. */
   static void awaitSignedIn(Page page) {
-    PlaywrightAssertions.assertThat(page.locator("nav .me")).containsText("signed in");
+    try {
+      PlaywrightAssertions.assertThat(page.locator("nav .me")).containsText("signed in");
+    } catch (AssertionError e) {
+      throw new AssertionError("Not signed in:\n" + page.locator("body").ariaSnapshot(), e);
+    }
     PlaywrightAssertions.assertThat(page.locator("nav .for-activity")).hasCount(1);
   }
 
