@@ -95,3 +95,10 @@ test('an error page from a proxy does not replace the list that says who is exte
   await listAfter({ status: 200, data: { people } });
   assert.deepEqual((await listAfter({ status: 404 })).people, people);
 });
+
+test('a rate limit is not answered with another request at once', async (t) => {
+  const page = openPage(t);
+  page.refresh(SAVED);
+  await page.answer({ status: 429, wait: 5000 });
+  assert.deepEqual([page.pending.length, page.timers.length], [0, 1]);
+});

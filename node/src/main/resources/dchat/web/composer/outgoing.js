@@ -51,7 +51,7 @@ function outgoing(line, model, actions) {
         line.kind === 'edit' && 'Your edit wasn’t saved. ', !mine && `Written as ${line.who}, and not sent. `, line.reason, ' ',
         free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && h('button', { onClick: () => actions.asFile(line) }, 'Send as a file'),
         free && refused && button('rewrite', 'Edit'),
-        free && refused && button('retry', mine ? 'Try again' : `Send as ${me?.name}`),
+        free && refused && !line.tooLong && button('retry', mine ? 'Try again' : `Send as ${me?.name}`),
         uploading ? button('cancel-upload', 'Cancel') : (refused || idle) && button('drop', 'Discard'))));
 }
 

@@ -55,6 +55,9 @@ export function parse(typed, pasted) {
   return name ? { name: name.toLowerCase(), what: what.trim() } : { text: typed };
 }
 
+/** Whether a draft would be posted where it is typed. @param {string} text */
+const isMessage = (text) => !/^\s*\/?$/.test(text) && ('text' in parse(text) || /^\/me\s/i.test(text));
+
 /** A message has at most so many files. */
 export const MOST_FILES = 10;
 
@@ -206,7 +209,7 @@ export const WRITING = {
   draft: (model, { pane, chat, text }) => [
     // Typing cancels a link that is still loading, which would take the rest of the sentence to another conversation.
     withoutLeft(withDraft(text && model.linked ? { ...model, linked: 0 } : model, chat, pane, { ...draftOf(model, chat, pane), text }), chat),
-    text && !obstacle(model, chat, threadOf(pane)) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat, thread: threadOf(pane) }] : [],
+    isMessage(text) && !obstacle(model, chat, threadOf(pane)) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat, thread: threadOf(pane) }] : [],
   ],
 
   /** The reader adds files to the next message, or removes one. */
