@@ -31,7 +31,7 @@
 
     <scala.binary.version>2.13</scala.binary.version>
     <pekko.version>1.7.0</pekko.version>
-    <pekko-http.version>1.3.0</pekko-http.version>
+    <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -127,10 +127,8 @@
       </dependency>
       <dependency>
         <groupId>org.apache.pekko</groupId>
-        <artifactId>pekko-http-bom_${scala.binary.version}</artifactId>
+        <artifactId>pekko-http_${scala.binary.version}</artifactId>
         <version>${pekko-http.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
