@@ -245,7 +245,8 @@ public final class SqliteDatabase implements Database {
 
   UnusedPages unusedPages() {
     try {
-      return new UnusedPages(connect(url("DEFERRED"), new Properties()).connection());
+      return new UnusedPages(
+          connect(url("DEFERRED"), new Properties()).connection(), file.toFile()::length);
     } catch (SQLException e) {
       throw unusable(e);
     }

@@ -2,6 +2,7 @@ package dchat.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FreeSpaceTest {
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1);
@@ -32,7 +34,7 @@ class FreeSpaceTest {
         .isNegative();
 
     Connection database = DriverManager.getConnection("jdbc:sqlite:");
-    try (UnusedPages unused = new UnusedPages(database);
+    try (UnusedPages unused = new UnusedPages(database, () -> 0);
         Statement sql = database.createStatement()) {
       sql.execute("CREATE TABLE file (content BLOB)");
       sql.execute("INSERT INTO file VALUES (zeroblob(1000000))");
@@ -60,5 +62,21 @@ class FreeSpaceTest {
     assertThat(space.left()).isZero();
     assertThat(space.left()).isZero();
     assertThat(questions).hasValue(2);
+  }
+
+  @Test
+  void dropped_tables_count_as_free_before_a_checkpoint_has_shortened_the_file(@TempDir Path folder)
+      throws SQLException {
+    try (DataFolder data = NewData.in(folder);
+        UnusedPages unused = data.chat().unusedPages();
+        Statements sql = Statements.open(data.chat().writer())) {
+      sql.execute("CREATE TABLE former AS SELECT zeroblob(1000000)");
+      assertThat(unused.bytes()).isZero();
+      data.emptyLogs();
+      sql.execute("DROP TABLE former");
+      assertThat(unused.bytes()).isBetween(1_000_000L, 1_100_000L);
+      data.emptyLogs();
+      assertThat(unused.bytes()).isZero();
+    }
   }
 }
