@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Compares versions of DChat with etcd and InspIRCd on this machine.
 
-Needs Linux 5.11, Python 3.11, gcc, wrk, etcd and inspircd. Servers take turns, and the others are
-frozen meanwhile. The exit code is 1 if a request fails or a delivery is missing.
+Needs Linux 5.11, Python 3.11, gcc, wrk, h2load, etcd and inspircd. Servers take turns, and the others
+are frozen meanwhile. The exit code is 1 if a request fails or a delivery is missing.
 
 trials:
   fan     1,000 readers of one room get 50 messages a second; against InspIRCd
@@ -29,7 +29,7 @@ CPU = "CPU µs/message"
 
 
 class Writes:
-    """Runs wrk against the leader."""
+    """Sends each system's ordinary write to its leader."""
 
     reference = Etcd
     share_of_warmup = 0.25
@@ -52,15 +52,13 @@ class Writes:
         server = self._server
         port = server.leader()
         stored, cpu = server.stored(port), server.cpu_seconds()
-        wrk = ["wrk", "-t1", f"-c{clients}", f"-d{seconds}s", "--timeout=30s", "-s", HERE / "writes.lua"]
-        output = subprocess.check_output([*wrk, f"http://{HOST}:{port}", server.protocol], text=True)
+        answered, failed, elapsed = server.write(port, clients, seconds)
         cpu = server.cpu_seconds() - cpu
-        answered, failed, microseconds = map(int, output.splitlines()[-1].split())
-        # wrk takes a redirect for a success.
+        # The load generators take a redirect or a gRPC error for a success.
         stored = server.stored(port) - stored
         if failed or not 0 < answered <= stored:
             raise Failure(f"{server.label}, {clients} clients: {answered} answers, {failed} errors, {stored} stored")
-        return {"messages/s": answered / microseconds * 1e6, CPU: cpu / answered * 1e6}
+        return {"messages/s": answered / elapsed, CPU: cpu / answered * 1e6}
 
 
 class Fan:

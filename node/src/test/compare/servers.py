@@ -1,10 +1,12 @@
 """The servers that are compared. All listen on 127.0.0.1."""
 
 import contextlib
+import functools
 import http.client
 import json
 import os
 import pathlib
+import re
 import secrets
 import signal
 import socket
@@ -26,7 +28,7 @@ def call(port, method, path, body=None, headers=()):
         try:
             connection.request(method, path, body, dict(headers))
             response = connection.getresponse()
-            return json.load(response) if response.status == 200 else {}
+            return json.load(response) if response.status in (200, 201) else {}
         except (OSError, http.client.HTTPException):
             return {}
 
@@ -139,6 +141,22 @@ class DChat(Server):
             return None
         return leader
 
+    @functools.cached_property
+    def _token(self):
+        account = json.dumps({"name": "writer", "password": secrets.token_hex(16)})
+        call(self.leader(), "POST", "/v1/accounts", account)
+        if not (session := call(self.leader(), "POST", "/v1/sessions", account)):
+            raise Failure(f"Can't sign in to {self.label}.")
+        return session["token"]
+
+    def write(self, port, clients, seconds):
+        """Sends an account's PUT with a new id. Returns the answers, errors and seconds."""
+        script = pathlib.Path(__file__).with_name("writes.lua")
+        wrk = ["wrk", "-t1", f"-c{clients}", f"-d{seconds}s", "--timeout=30s", "-s", script, f"http://{HOST}:{port}"]
+        output = subprocess.check_output([*wrk, "--", self._token, secrets.token_hex(4)], text=True)
+        answered, failed, microseconds = map(int, output.splitlines()[-1].split())
+        return answered, failed, microseconds / 1e6
+
     def stored(self, port):
         return self._status(port).get("appliedIndex", 0)
 
@@ -147,7 +165,6 @@ class DChat(Server):
 
 
 class Etcd(Server):
-    protocol = "etcd"
     settles_within = 0.5
 
     def command(self, member):
@@ -169,6 +186,17 @@ class Etcd(Server):
         if all("leader" in status for status in members.values()):
             return next((port for port, it in members.items() if it["leader"] == it["header"]["member_id"]), None)
         return None
+
+    def write(self, port, clients, seconds):
+        """Sends gRPC's Put, always for the same key. Returns the answers, errors and seconds."""
+        put = b"\x0a\x03key" + b"\x12\xc8\x01" + b"x" * 200
+        frame = self.folder / "put"
+        frame.write_bytes(b"\0" + len(put).to_bytes(4, "big") + put)
+        h2load = ["h2load", f"-c{clients}", "-m1", f"-D{seconds}", "-d", frame]
+        h2load += ["-H", "content-type: application/grpc", "-H", "te: trailers"]
+        output = subprocess.check_output([*h2load, f"http://{HOST}:{port}/etcdserverpb.KV/Put"], text=True)
+        answered, failed = map(int, re.search(r"(\d+) succeeded, (\d+) failed", output).groups())
+        return answered, failed, seconds
 
     def stored(self, port):
         return int(self._status(port).get("header", {}).get("revision", 0))

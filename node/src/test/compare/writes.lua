@@ -1,24 +1,16 @@
--- wrk's requests: a message or a value of 200 bytes. The argument is dchat or etcd.
-local headers = { ["Content-Type"] = "application/json" }
-local message, etcd, run
+-- wrk's requests: an account's messages of 200 bytes. The arguments are its token and a prefix for the ids.
+local body = '{"text":"' .. string.rep("x", 200) .. '"}'
+local headers, path
 local count = 0
 
 function init(args)
-  etcd = args[1] == "etcd"
-  run = os.time() % 100000000
-  local body = '{"type":"chat","user":"ann","room":"general","text":"' .. string.rep("x", 200) .. '"}'
-  message = wrk.format("POST", "/chat", headers, body)
+  headers = { ["Content-Type"] = "application/json", Authorization = "Bearer " .. args[1] }
+  path = "/v1/rooms/general/messages/" .. args[2] .. "-"
 end
 
--- In Base64, 200 times x. Sixteen digits are valid Base64, too.
-local value = string.rep("eHh4", 66) .. "eHg="
-
 function request()
-  if not etcd then
-    return message
-  end
   count = count + 1
-  return wrk.format("POST", "/v3/kv/put", headers, string.format('{"key":"%08d%08d","value":"%s"}', run, count, value))
+  return wrk.format("PUT", path .. count, headers, body)
 end
 
 function done(summary)
