@@ -79,6 +79,8 @@ final class Routes {
             .api()
             .everyRequest(
                 concat(
+                    // Pekko tries the routes in order, so the busiest come first.
+                    new ConversationEndpoints(context).routes(),
                     chat.otherMethods(),
                     new EventsEndpoint(context, setup.feed(), clusterEvents).routes(),
                     new RoomEndpoints(context).routes(),
@@ -88,7 +90,6 @@ final class Routes {
                     new FileUsageEndpoint(context).routes(),
                     new PortraitEndpoints(context).routes(),
                     new SearchEndpoints(context).routes(),
-                    new ConversationEndpoints(context).routes(),
                     new SubscriptionEndpoints(context).routes(),
                     new ActivityEndpoints(context).routes(),
                     threads.routes(),

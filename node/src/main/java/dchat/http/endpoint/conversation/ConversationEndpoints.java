@@ -36,6 +36,8 @@ import dchat.service.CommandCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -68,10 +70,7 @@ public final class ConversationEndpoints extends ConversationResource {
       List<String> files,
       Optional<ThreadRef> thread,
       Optional<Long> conversationId) {
-    static NewMessage of(Request request, int maxLength) {
-      JsonFields fields =
-          await(
-              request.fields("text", "replyTo", "files", "thread", "alsoInRoom", "conversationId"));
+    static NewMessage of(JsonFields fields, int maxLength) {
       List<String> files = fields.ids("files", FileCommand.PostFiles.MAX_FILES);
       String text =
           files.isEmpty() ? fields.text("text", maxLength) : fields.optionalText("text", maxLength);
@@ -101,18 +100,22 @@ public final class ConversationEndpoints extends ConversationResource {
   Route routes(Kind kind) {
     return concat(
         api.resource(
+            kind.path + "/messages/{id}",
+            (name, id) ->
+                concat(
+                    put(
+                        () ->
+                            api.member(
+                                (request, member) ->
+                                    send(call(request, member, kind, name, id), kind))),
+                    patch(() -> about(kind, name, id, this::edit)),
+                    delete(() -> about(kind, name, id, this::remove)))),
+        api.resource(
             kind.path + "/messages",
             name ->
                 get(
                     () ->
                         forReaders(kind, (request, reader) -> page(request, reader, kind, name)))),
-        api.resource(
-            kind.path + "/messages/{id}",
-            (name, id) ->
-                concat(
-                    put(() -> about(kind, name, id, this::send)),
-                    patch(() -> about(kind, name, id, this::edit)),
-                    delete(() -> about(kind, name, id, this::remove)))),
         api.resource(
             kind.path + "/read-marker",
             name ->
@@ -143,11 +146,12 @@ public final class ConversationEndpoints extends ConversationResource {
   /** For members. Checks the id and the name in the path before the handler runs. */
   private Route about(
       Kind kind, String name, String id, Function<MessageCall, HttpResponse> handler) {
-    return asMember(
-        (request, member) ->
-            handler.apply(
-                new MessageCall(
-                    request, member, named(kind, name, Optional.of(member)), Valid.id("id", id))));
+    return asMember((request, member) -> handler.apply(call(request, member, kind, name, id)));
+  }
+
+  private MessageCall call(Request request, Caller member, Kind kind, String name, String id) {
+    return new MessageCall(
+        request, member, named(kind, name, Optional.of(member)), Valid.id("id", id));
   }
 
   private HttpResponse page(Request request, Optional<Caller> reader, Kind kind, String name) {
@@ -198,9 +202,13 @@ public final class ConversationEndpoints extends ConversationResource {
 
   /** An id is a log index, so this node may still take the name for an earlier account. */
   private void catchUpWith(Optional<Long> conversationId) {
-    if (conversationId.orElse(0L) > services.chat().get().appliedIndex()) {
+    if (isAhead(conversationId)) {
       await(consensus.awaitLatest());
     }
+  }
+
+  private boolean isAhead(Optional<Long> conversationId) {
+    return conversationId.orElse(0L) > services.chat().get().appliedIndex();
   }
 
   /** Any node accepts a notice that someone is typing. Nothing is stored, and it may get lost. */
@@ -223,10 +231,31 @@ public final class ConversationEndpoints extends ConversationResource {
     return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
   }
 
-  private HttpResponse send(MessageCall call) {
-    NewMessage message = NewMessage.of(call.request(), settings.maxTextLength());
-    catchUpWith(message.conversationId());
-    Conversation where = call.conversation().get();
+  private CompletionStage<HttpResponse> send(MessageCall call, Kind kind) {
+    return call.request()
+        .fields("text", "replyTo", "files", "thread", "alsoInRoom", "conversationId")
+        .thenApply(fields -> NewMessage.of(fields, settings.maxTextLength()))
+        .thenCompose(
+            message ->
+                destination(call, kind, message)
+                    .thenCompose(where -> propose(call, message, where)));
+  }
+
+  /** Changes threads only for a lookup that may block, because posting is the hot path. */
+  private CompletionStage<Conversation> destination(
+      MessageCall call, Kind kind, NewMessage message) {
+    if (kind == Kind.ROOM && !isAhead(message.conversationId())) {
+      return CompletableFuture.completedFuture(call.conversation().get());
+    }
+    return onVirtualThread(
+        () -> {
+          catchUpWith(message.conversationId());
+          return call.conversation().get();
+        });
+  }
+
+  private CompletionStage<HttpResponse> propose(
+      MessageCall call, NewMessage message, Conversation where) {
     LogCommand command;
     if (!message.files().isEmpty()) {
       command =
@@ -246,11 +275,15 @@ public final class ConversationEndpoints extends ConversationResource {
     LogCommand placed =
         CommandCheck.expecting(
             CommandCheck.inThread(command, message.thread()), message.conversationId());
-    return proposals.submit(
-        call.request(),
-        await(expected.checked(placed)),
-        Responses::createdOrReplayed,
-        reason -> refusal(reason, where).response());
+    return expected
+        .checked(placed)
+        .thenCompose(
+            checked ->
+                proposals.submitAsync(
+                    call.request(),
+                    checked,
+                    Responses::createdOrReplayed,
+                    reason -> refusal(reason, where).response()));
   }
 
   private static Problem refusal(Reason reason, Conversation where) {
