@@ -17,9 +17,29 @@ record Wanted(List<Phrase> phrases) {
    *
    * @param words not empty
    * @param isOpen whether the last one may be the beginning of a longer word
-   * @param otherForms whole words that may stand in place of a single word
+   * @param otherForms sequences of as many whole words, which may stand in their place
    */
-  record Phrase(List<String> words, boolean isOpen, List<String> otherForms) {
+  record Phrase(List<String> words, boolean isOpen, List<List<String>> otherForms) {
+
+    /** Returns the phrase for one word, or for several that were typed without a space. */
+    static Phrase unquoted(List<String> words, boolean isOpen) {
+      int last = words.size() - 1;
+      List<List<String>> forms = new ArrayList<>();
+      Plurals.otherForms(words.getLast()).forEach(form -> forms.add(replaced(words, last, form)));
+      String first = words.getFirst();
+      if (last > 0 && first.matches("v?\\d+")) {
+        forms.add(replaced(words, 0, first.startsWith("v") ? first.substring(1) : "v" + first));
+      }
+      // 10.0.4.12 and 10.0.4.120 are different hosts.
+      boolean endsWithNumber = last > 0 && words.getLast().matches("\\d+");
+      return new Phrase(words, isOpen && !endsWithNumber, forms);
+    }
+
+    private static List<String> replaced(List<String> words, int at, String word) {
+      List<String> copy = new ArrayList<>(words);
+      copy.set(at, word);
+      return copy;
+    }
 
     /** Returns the strings of which a normalized text must contain one. */
     private List<String> patterns() {
@@ -29,7 +49,7 @@ record Wanted(List<Phrase> phrases) {
           (Words.isWithoutSpaces(words.getFirst()) ? "" : " ")
               + String.join(" ", words)
               + (partly ? "" : " "));
-      otherForms.forEach(form -> patterns.add(" " + form + " "));
+      otherForms.forEach(form -> patterns.add(" " + String.join(" ", form) + " "));
       return patterns;
     }
 
@@ -78,6 +98,9 @@ record Wanted(List<Phrase> phrases) {
 
   private static final Pattern QUOTE = Pattern.compile("[" + QUOTES + "]");
 
+  /** Includes the punctuation that Chinese and Japanese use without a space. */
+  private static final Pattern SPACE = Pattern.compile("(?U)[\\s、。，；]+");
+
   /** Parses words and phrases in quotes. Nothing else has a special meaning. */
   static Wanted of(String text) {
     List<Phrase> phrases = new ArrayList<>();
@@ -92,14 +115,29 @@ record Wanted(List<Phrase> phrases) {
       if (i % 2 == 1) {
         phrases.add(new Phrase(words, isOpen, List.of()));
       } else {
-        for (int w = 0; w < words.size(); w++) {
-          String word = words.get(w);
-          phrases.add(
-              new Phrase(List.of(word), isOpen && w == words.size() - 1, Plurals.otherForms(word)));
+        List<List<String>> groups = groups(parts[i]);
+        for (int g = 0; g < groups.size(); g++) {
+          phrases.add(Phrase.unquoted(groups.get(g), isOpen && g == groups.size() - 1));
         }
       }
     }
     return new Wanted(List.copyOf(phrases));
+  }
+
+  /** Groups the words that no space separates, except in scripts that don't use spaces. */
+  private static List<List<String>> groups(String text) {
+    List<List<String>> groups = new ArrayList<>();
+    for (String typed : SPACE.split(text)) {
+      boolean continues = false;
+      for (String word : Words.of(Words.normalized(typed))) {
+        if (!continues || Words.isWithoutSpaces(word)) {
+          groups.add(new ArrayList<>());
+        }
+        groups.getLast().add(word);
+        continues = !Words.isWithoutSpaces(word);
+      }
+    }
+    return groups;
   }
 
   /** Returns whether each phrase is in the text or in the name of one of the files. */
@@ -125,7 +163,10 @@ record Wanted(List<Phrase> phrases) {
         Words.addTerms(word, own);
         boolean isBeginning =
             phrase.isOpen() && i == phrase.words().size() - 1 && !Words.isWithoutSpaces(word);
-        own.forEach(term -> terms.add(new Term(term, isBeginning, phrase.otherForms())));
+        int at = i;
+        List<String> forms =
+            phrase.otherForms().stream().map(f -> f.get(at)).filter(f -> !f.equals(word)).toList();
+        own.forEach(term -> terms.add(new Term(term, isBeginning, forms)));
       }
     }
     return terms;

@@ -128,6 +128,20 @@ class SearchIndexTest {
   }
 
   @Test
+  void versions_and_addresses_are_found_behind_many_messages_with_the_same_numbers() {
+    people.join("ann");
+    people.accepted(people.post("ann", "general", "v2.3.1 runs on 10.0.4.12"));
+    for (int i = 0; i < 60; i++) {
+      people.accepted(people.post("ann", "general", "1.2.3: 4 of 10 pods, 0 errors in 12 s"));
+    }
+    try (SearchIndex index = complete()) {
+      for (String words : List.of("2.3.1", "10.0.4.12", "10.0.4")) {
+        assertThat(found(index, words)).containsExactly("v2.3.1 runs on 10.0.4.12");
+      }
+    }
+  }
+
+  @Test
   void every_participant_of_a_group_finds_its_messages_and_nobody_else() {
     List.of("ann", "bob", "carl", "dora").forEach(people::join);
     var others =

@@ -86,6 +86,7 @@ class SearchQueryTest {
           softhyphen full  | soft\u00adhyphen Ｆｕｌｌ      | [soft\u00adhyphen] [Ｆｕｌｌ]
           天気 iphone      | 東京の天気とiPhoneです         | 東京の[天気]と[iPhone]です
           has:file         | file                           | file
+          2.3.1 var/lo     | 1 of 3: v2.3.1 in /var/log     | 1 of 3: [v2.3.1] in /[var/log]
           """)
   void matches_are_positions_in_the_original_text(String search, String text, String marked) {
     assertThat(marked(text, query(search).matchesIn(text))).isEqualTo(marked);

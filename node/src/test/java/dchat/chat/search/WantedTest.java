@@ -43,12 +43,24 @@ class WantedTest {
           soft­hyphen                          | softhyphen
           see PLT-3699 on node.js              | plt 3699 js
           新しいiPhoneを買った                 | iphone
+          # Typed without a space
+          released v2.3.1.                     | 2.3.1
+          released 2.3.1                       | v2.3.1
+          down: 10.0.4.12:9000                 | 10.0.4.12 down
+          at 00:11:22:33:44:55                 | 00:11:22:33:44:55
+          at 2001:7f8:4::b02e:2                | 2001:7f8:4::b02e:2
+          see /var/log/nginx/error.log         | log/ngi
+          two pull requests                    | pull-request two
+          買ったのは新しい白のiPhone           | 新しいiPhone
+          天気は東京で                         | 東京/天気
+          iPad和iPhone                         | iPhone，iPad
           # The last word may be incomplete
           deployment finished                  | finished deplo
           """)
   void a_message_is_found(String text, String question) {
     assertThat(Wanted.of(question).matches(text, List.of())).isTrue();
-    assertThat(Words.terms(text, List.of())).containsAll(wholeTerms(question));
+    assertThat(wholeTerms(question))
+        .allSatisfy(forms -> assertThat(Words.terms(text, List.of())).containsAnyElementsOf(forms));
   }
 
   @ParameterizedTest
@@ -67,6 +79,12 @@ class WantedTest {
           reddish          | "red"
           two invoices     | "invoice"
           it is here       | its here
+          1.2.3            | 2.3.1
+          10.0.4.120       | 10.0.4.12
+          OPS-7 at 12      | OPS-12
+          /log/var         | /var/log
+          新しい1.2.3      | 新しい2.3.1
+          v2.3.1           | "2.3.1"
           """)
   void another_message_is_not_found(String text, String question) {
     assertThat(Wanted.of(question).matches(text, List.of())).isFalse();
@@ -79,10 +97,10 @@ class WantedTest {
     assertThat(Wanted.of(plural).matches(singular, List.of())).isTrue();
   }
 
-  private static List<String> wholeTerms(String question) {
+  private static List<List<String>> wholeTerms(String question) {
     return Wanted.of(question).terms().stream()
         .filter(term -> !term.isBeginning())
-        .map(Wanted.Term::text)
+        .map(term -> term.alternatives().stream().map(Wanted.Term::text).toList())
         .toList();
   }
 
