@@ -166,9 +166,14 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
     return new Editor(clusters, cursor, cut, pasted + text);
   }
 
+  /** Returns this input with another text for {@link #paste()}. */
+  public Editor withCut(String text) {
+    return new Editor(clusters, cursor, text, pasted);
+  }
+
   /** Returns this input with the text that was cut in another one. */
   public Editor withCutOf(Editor other) {
-    return new Editor(clusters, cursor, other.cut, pasted);
+    return withCut(other.cut);
   }
 
   /** Returns an empty input. The cut text can still be pasted. */

@@ -24,6 +24,17 @@ public final class Slash {
     return COMMAND.matcher(text).lookingAt() ? Optional.of(text) : Optional.empty();
   }
 
+  /**
+   * Returns whether a paste only looks like a command: it has several lines. A direct message stays
+   * a command, because it would otherwise become public.
+   */
+  public static boolean needsEscape(String pasted) {
+    return command(pasted)
+        .filter(
+            text -> text.strip().lines().count() > 1 && !text.matches("(?is)/(dm|msg|query)\\b.*"))
+        .isPresent();
+  }
+
   /** Returns whether this is a message, or a command that contains one. */
   static boolean isPosted(String typed) {
     return command(typed).map(text -> POSTING.matcher(text).lookingAt()).orElse(true);

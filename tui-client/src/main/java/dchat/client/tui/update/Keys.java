@@ -154,7 +154,8 @@ public final class Keys {
           Prompts.ask(model, asFile ? new Question.AsFile(text) : new Question.Paste(text)));
     }
     Model pasted = Prompts.insert(model, mode instanceof Mode.Typing ? text : stripped);
-    boolean isCommand = model.pane().draft().isEmpty() && Slash.command(text).isPresent();
+    boolean isCommand =
+        model.pane().draft().isEmpty() && Slash.command(pasted.pane().editor().text()).isPresent();
     return Step.of(
         isCommand
             ? pasted.hint("Enter runs this as a command; to post it, press Home and type /")
@@ -220,6 +221,10 @@ public final class Keys {
       case "g" -> Lists.switcher(model, "");
       case "k" -> pane.editor().isEmpty() ? Lists.switcher(model, "") : Step.of(edited(model, key));
       case "r" -> Step.of(pane.edited().isPresent() ? model : Prompts.startRecalling(model));
+      case "y" ->
+          pane.editor().paste() == pane.editor()
+              ? paste(model, pane.editor().cut())
+              : Step.of(edited(model, key));
       case "o" -> MessageLinks.openLast(model, picker);
       case "t" -> ThreadPanes.toggle(model, picker);
       case "x" -> Step.of(picker.open(Prompts.withoutAbout(model)));

@@ -195,10 +195,15 @@ final class Prompts {
   }
 
   static Model insert(Model model, String text) {
-    Editor longer = model.pane().editor().paste(text);
-    return longer == model.pane().editor()
-        ? model.error("the pasted text is too long")
-        : Keys.edit(model, longer);
+    Editor input = model.pane().editor();
+    Editor longer = input.paste(text);
+    if (longer == input) {
+      return Keys.edit(model, input.withCut(text))
+          .error("the pasted text doesn't fit into the input; ^Y offers it again");
+    }
+    boolean escapes =
+        input.text().isBlank() && model.pane().edited().isEmpty() && Slash.needsEscape(text);
+    return Keys.edit(model, escapes ? Slash.escaped(longer.text()).withCutOf(input) : longer);
   }
 
   private Step sendInParts(Model typing, String text) {

@@ -24,7 +24,7 @@ public final class InputHint {
       return ListPage.keys(list.source(), Layout.of(model).isNarrow());
     }
     if (!(model.pane().mode() instanceof Mode.Typing)) {
-      return "";
+      return model.pane().mode() instanceof Mode.Confirming ? "then Enter" : "";
     }
     if (model.pane().about().filter(about -> about.act() == Mode.Act.REMINDER).isPresent()) {
       return "20m, in 2 hours, 17:00, tomorrow 9:00, fri 14:00, or off";

@@ -115,4 +115,33 @@ class PastingTest {
     assertThat(c.screen()).contains("as a command");
     assertThat(queued(c.press(Key.Name.HOME).enter("/"))).isEqualTo("/status returns 503");
   }
+
+  @Test
+  void a_declined_paste_that_exceeds_the_input_can_be_offered_again() {
+    TestClient c = TestClient.live(80, 24).type("see").send(new Msg.Pasted("x".repeat(21_000)));
+    var question = c.model.pane().mode();
+    assertThat(c.enter("n").screen()).contains("^Y");
+    assertThat(c.model.pane().editor().text()).isEqualTo("see");
+    assertThat(c.press(Key.control('y')).model.pane().mode())
+        .usingRecursiveComparison()
+        .comparingOnlyFields("question")
+        .isEqualTo(question);
+    assertThat(c.screen()).contains("y/n", "then Enter");
+  }
+
+  @Test
+  void several_pasted_lines_are_not_a_command() {
+    String text = "/quit returns 503\n/health is fine";
+    assertThat(queued(TestClient.live(80, 24).send(new Msg.Pasted(text)).press(Key.Name.ENTER)))
+        .isEqualTo(text);
+  }
+
+  @Test
+  void a_pasted_direct_message_or_single_line_stays_a_command() {
+    for (String text : List.of("/dm bob psst\nsecret", "/DM@bob psst\nsecret", "/join ops\n")) {
+      assertThat(TestClient.live(80, 24).send(new Msg.Pasted(text)).press(Key.Name.ENTER).sent())
+          .as(text)
+          .isEmpty();
+    }
+  }
 }

@@ -34,6 +34,7 @@ class TypingTest {
     chat.commands.clear();
     chat.type("/");
     chat.press(Key.Name.BACKSPACE);
+    "/dm bob psst".chars().forEach(letter -> chat.type(Character.toString(letter)));
     assertThat(reports()).isEmpty();
   }
 
