@@ -99,6 +99,17 @@ function keepInView(bar) {
   if (bar && list) bar.style.marginTop = `${Math.max(0, list.getBoundingClientRect().top - bar.getBoundingClientRect().top)}px`;
 }
 
+/** Notes where a bar is on the screen, so that `keep` can put it back after its row has moved. @param {HTMLElement} bar */
+export function holdBar(bar) {
+  const { top } = bar.getBoundingClientRect();
+  const { marginTop } = bar.style;
+  return {
+    bar,
+    keep: () => (bar.style.marginTop = `${parseFloat(bar.style.marginTop) + top - bar.getBoundingClientRect().top}px`),
+    release: () => (bar.style.marginTop = marginTop),
+  };
+}
+
 /** Keeps a menu in its place on the screen while new messages move its row. @param {HTMLElement | null} menu */
 function fixInPlace(menu) {
   if (!menu) return;

@@ -105,7 +105,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       saved && h('small', { class: 'pin', title: 'Only you see that you have saved it' }, ' saved'),
       hinted?.trim() === line.text.trim() && h('p', { class: 'unreached' }, `Only you can see this: ${hint}`),
       linkedMessages(line, model, actions),
-      line.reactions && reactions(line, model, actions),
+      Object.keys(line.reactions ?? {}).length > 0 && reactions(line, model, actions),
     ),
     summaryButton(line, model, actions),
     active && h(DeedBar, { deeds: deedsFor(line, model, actions) }),

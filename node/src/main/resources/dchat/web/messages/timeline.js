@@ -1,7 +1,7 @@
 // @ts-check
 /** The lines of a conversation. It holds a part of it and reads more where the reader scrolls. */
 
-import { deedsFor, isMouse } from './deeds.js';
+import { deedsFor, holdBar, isMouse } from './deeds.js';
 import { anchorIn, isClipped, keepAnchor, visibleIn } from './anchor.js';
 import { drawLine, inputsOf } from './row.js';
 import { linkedBy } from './quotes.js';
@@ -74,6 +74,7 @@ export class Timeline extends Component {
         onScroll: () => this.scrolled(),
         // A finger sends this event, too, just before its tap. The bar would appear under it and take the tap.
         onPointerOver: (event) => this.followsMouse(event) && this.activate(event, false),
+        onPointerMove: (event) => this.followsMouse(event) && this.pointAt(event.target.closest('.deeds')),
         onPointerLeave: (event) => this.followsMouse(event) && !(usesKeyboard() && this.list?.matches(':focus-within')) && this.setState({ active: null }),
         onFocusOut: (event) => usesKeyboard() && event.relatedTarget?.matches('textarea') && this.setState({ active: null }),
         onClickCapture: (event) => this.guard(event),
@@ -109,6 +110,7 @@ export class Timeline extends Component {
 
   componentDidMount() {
     for (const box of [this.list, this.inner]) this.observer.observe(box);
+    this.list.addEventListener('wheel', () => this.pointAt(null), { passive: true });
     document.addEventListener('keydown', this.tabbed, true);
     this.place();
   }
@@ -159,6 +161,7 @@ export class Timeline extends Component {
     }
     const follows = !target && pane.atEnd && !this.left && (!pane.jump || this.jumped === pane.jump);
     if (follows) this.toEnd();
+    this.held?.keep();
     this.report({ moved: Boolean(target || follows || pane.start), started: pane.start });
     // If it was there already, nothing has moved, and no event asks for more.
     if (target || pane.start || (!this.filled && chat.lines.length)) this.fill();
@@ -233,6 +236,13 @@ export class Timeline extends Component {
   /** An open menu stays until the reader closes it. */
   followsMouse(event) {
     return isMouse(event) && !this.list?.querySelector('.deeds .others');
+  }
+
+  /** The toolbar under the mouse stays there. Otherwise a new message would take the click that was meant for its row. */
+  pointAt(bar) {
+    if (bar === this.held?.bar) return;
+    this.held?.release();
+    this.held = bar && holdBar(bar);
   }
 
   /** Only one line at a time shows its actions. */

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
 import dchat.client.fake.WebBrowser;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,6 +101,27 @@ class BrowserEverydayIT {
     screenshot("menu");
     reader.locator("h1").click();
     assertThat(item).hasCount(0);
+  }
+
+  @Test
+  void the_toolbar_stays_under_the_pointer_while_others_post() {
+    reader = demo.member("hana");
+    post(reader, "roll back?");
+    lines(reader).last().hover();
+    Locator button = reader.getByLabel("React with ✅");
+    button.hover();
+    BoundingBox box = button.boundingBox();
+    post(bob, "or drop the table?");
+    assertThat(lines(reader).last()).hasText("or drop the table?");
+    reader.mouse().click(box.x + box.width / 2, box.y + box.height - 3);
+    Locator reacted = reader.locator(".what:has([aria-pressed=true])");
+    assertThat(reacted.textContent()).startsWith("roll back?");
+
+    // The reaction has moved the row again.
+    reader.mouse().click(box.x + box.width / 2, box.y + box.height - 3);
+    assertThat(reacted).hasCount(0);
+    lines(reader).last().hover();
+    assertThat(reader.locator(".line:has(.deeds)")).containsText("or drop the table?");
   }
 
   @Test
