@@ -66,3 +66,10 @@ test('a change with a key gets a second attempt, even if the first has used up t
   }
   assert.deepEqual([await statusAfter(1, 'k'), await statusAfter(2, 'k'), await statusAfter(1)], [200, 0, 0]);
 });
+
+test('a rejection is not final if the answer to its copy was lost, but the next one is', async () => {
+  const { hedge, current } = new Nodes('https://chat.test.example', []);
+  hedge.copy = { id: 'm1', answer: Promise.resolve({ status: 0 }) };
+  const status = async () => (await hedge.send('m1', current, async () => ({ status: 403 }))).status;
+  assert.deepEqual([await status(), await status()], [0, 403]);
+});

@@ -54,6 +54,9 @@ export class Hedge {
     isDone = true;
     // A rejection isn't final while the copy may still be stored.
     const copied = answer.status >= 400 && answer.status < 500 && this.copy?.id === id && (await this.copy.answer);
-    return copied && succeeded(copied) ? copied : answer;
+    if (!copied) return answer;
+    // If the copy's outcome is unknown, the next attempt decides.
+    if (this.copy?.id === id) this.copy = null;
+    return succeeded(copied) || !copied.status || copied.status === 504 ? copied : answer;
   }
 }
