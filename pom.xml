@@ -171,6 +171,11 @@
         <version>10.27.2</version>
       </dependency>
       <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>prismjs</artifactId>
+        <version>1.30.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
         <version>${sqlite-jdbc.version}</version>
@@ -467,6 +472,7 @@
                       <exclude>META-INF/*.SF</exclude>
                       <exclude>META-INF/*.DSA</exclude>
                       <exclude>META-INF/*.RSA</exclude>
+                      <exclude>META-INF/resources/webjars/prismjs/**</exclude>
                       <!-- They would pass for DChat's own. THIRD-PARTY-NOTICES.txt has their texts. -->
                       <exclude>META-INF/NOTICE*</exclude>
                       <exclude>META-INF/LICENSE.*</exclude>

@@ -125,6 +125,10 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>prismjs</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>org.webjars.npm</groupId>
@@ -209,7 +213,7 @@
             <phase>generate-resources</phase>
             <goals>
               <goal>copy</goal>
-              <!-- Sets a property with the path of Preact's jar. -->
+              <!-- Sets properties with the paths of the WebJars. -->
               <goal>properties</goal>
             </goals>
             <configuration>
@@ -274,6 +278,7 @@
                 <argument>src/build/Bundle.java</argument>
                 <argument>src/main/resources/dchat/web</argument>
                 <argument>${org.webjars.npm:preact:jar}</argument>
+                <argument>${org.webjars.npm:prismjs:jar}</argument>
                 <argument>${project.build.outputDirectory}/dchat/web</argument>
                 <argument>src/build</argument>
                 <argument>../pom.xml</argument>

@@ -44,6 +44,8 @@ final class Slim {
               + "|META-INF/(versions|proguard|native-image)/.*"
               // The browser client finds its library's version there, and SQLite's licences stay.
               + "|META-INF/maven/(?!org\\.webjars|.*/LICENSE).*"
+              // The build has copied the grammars that browsers get.
+              + "|META-INF/resources/webjars/prismjs/(?!.*/LICENSE).*"
               + "|META-INF/[^/]+\\.(SF|RSA|DSA)"
               + "|(.*/)?module-info\\.class");
 

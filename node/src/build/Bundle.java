@@ -19,24 +19,48 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Bundles the browser client's modules and Preact with Closure Compiler.
+ * Bundles the browser client's modules and Preact with Closure Compiler, and joins Prism's grammars
+ * with the worker that uses them.
  *
- * <p>{@code java Bundle.java SOURCE_FOLDER PREACT_JAR OUTPUT_FOLDER [OTHER_INPUT...]}
+ * <p>{@code java Bundle.java SOURCE_FOLDER PREACT_JAR PRISM_JAR OUTPUT_FOLDER [OTHER_INPUT...]}
  *
  * <p>Does nothing if the bundle is newer than the sources and the other inputs.
  */
 final class Bundle {
+  /** Each one comes after those that it extends. {@code code/languages.js} has their aliases. */
+  private static final String PRISM_COMPONENTS =
+      "core markup css clike javascript typescript bash c cpp csharp docker go hcl java json"
+          + " kotlin python ruby rust sql toml yaml";
+
   private Bundle() {}
 
   public static void main(String[] args) throws IOException {
     List<Path> inputs = new ArrayList<>(Stream.of(args).map(Path::of).toList());
-    Path output = Files.createDirectories(inputs.remove(2));
+    Path output = Files.createDirectories(inputs.remove(3));
     if (hasChanged(inputs, output.resolve("bundle.js").toFile().lastModified())) {
-      try (FileSystem jar = FileSystems.newFileSystem(inputs.get(1));
-          Stream<Path> versions = Files.list(jar.getPath("META-INF/resources/webjars/preact"))) {
-        bundle(inputs.get(0), versions.findFirst().orElseThrow(), output);
+      try (FileSystem preact = FileSystems.newFileSystem(inputs.get(1));
+          FileSystem prism = FileSystems.newFileSystem(inputs.get(2))) {
+        joinHighlighter(inputs.get(0), packageIn(prism, "prismjs"), output);
+        bundle(inputs.get(0), packageIn(preact, "preact"), output);
       }
     }
+  }
+
+  private static Path packageIn(FileSystem jar, String name) throws IOException {
+    try (Stream<Path> versions = Files.list(jar.getPath("META-INF/resources/webjars", name))) {
+      return versions.findFirst().orElseThrow();
+    }
+  }
+
+  private static void joinHighlighter(Path sources, Path prism, Path output) throws IOException {
+    List<String> parts = new ArrayList<>();
+    parts.add("/*! Prism\n" + Files.readString(prism.resolve("LICENSE")) + "*/");
+    parts.add("self.Prism = { disableWorkerMessageHandler: true };");
+    for (String name : PRISM_COMPONENTS.split(" ")) {
+      parts.add(Files.readString(prism.resolve("components/prism-" + name + ".min.js")));
+    }
+    parts.add(Files.readString(sources.resolve("code/worker.js")));
+    Files.writeString(output.resolve("highlighter.js"), String.join("\n", parts));
   }
 
   private static boolean hasChanged(List<Path> inputs, long since) throws IOException {

@@ -38,6 +38,7 @@ import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
 import { Reloader, formerPosition } from './page/reloader.js';
+import { scriptUrl } from './page/scripts.js';
 import { requests } from './page/requests.js';
 import { following, nextUnread } from './rooms/sections.js';
 import { indicators } from './notifications/indicators.js';
@@ -427,10 +428,7 @@ onKept((key, value) => {
   connection.restart();
 });
 
-if ('serviceWorker' in navigator) {
-  const policy = /** @type {any} */ (window).trustedTypes?.createPolicy('dchat', { createScriptURL: (url) => (url === '/worker.js' ? url : '') });
-  navigator.serviceWorker.register(policy?.createScriptURL('/worker.js') ?? '/worker.js').catch(() => {});
-}
+navigator.serviceWorker?.register(scriptUrl('serviceWorker')).catch(() => {});
 
 followInvitation();
 if (returned) actions.returnFromProvider(returned);

@@ -45,7 +45,8 @@ final class WebFiles {
   private static final List<String> ASSETS =
       List.of("bundle.js", "icon.svg", "icon-unread.svg", "icon.png", "manifest.webmanifest");
 
-  private static final String SOURCE_MAP = "bundle.js.map";
+  /** Browsers load these only when they need them. */
+  private static final List<String> ON_DEMAND = List.of("bundle.js.map", "highlighter.js");
 
   /**
    * The page loads this list when somebody first needs it. Its address has the version after it.
@@ -81,7 +82,7 @@ final class WebFiles {
 
   private WebFiles() {
     MessageDigest all = Sha256.newDigest();
-    Stream.of(ASSETS, STYLES, List.of("index.html", "watchdog.js", "worker.js", EMOJI, SOURCE_MAP))
+    Stream.of(ASSETS, ON_DEMAND, STYLES, List.of("index.html", "watchdog.js", "worker.js", EMOJI))
         .flatMap(List::stream)
         .map(WebFiles::read)
         .forEach(all::update);
@@ -98,7 +99,7 @@ final class WebFiles {
     String paths = ASSETS.stream().map(base::concat).collect(Collectors.joining(" "));
     put("/worker.js", "worker.js", bytes(filled(text("worker.js"), Map.of("files", paths))), false);
     ASSETS.forEach(name -> put(base + name, name, read(name), true));
-    put(base + SOURCE_MAP, SOURCE_MAP, read(SOURCE_MAP), true);
+    ON_DEMAND.forEach(name -> put(base + name, name, read(name), true));
     put("/web/" + EMOJI, EMOJI, read(EMOJI), true);
   }
 

@@ -9,7 +9,7 @@ import { linesOf, piecesOfCell } from './format.js';
 import { FORWARDED, forwardIn, placeInChat } from './links.js';
 import { cellsOf } from './pasted.js';
 import { EVERYBODY } from '../composer/audience.js';
-import { copied } from '../page/input.js';
+import { CodeBlock } from '../code/code-block.js';
 import { presentKey } from '../rooms/renaming.js';
 import { roomKey } from '../state/conversation.js';
 import { Component, h } from '../preact.js';
@@ -62,29 +62,20 @@ function grouped(lines) {
 
 /** @param {Line[]} group @param {Reader} reader */
 function elementOf(group, reader) {
-  const [{ kind, pieces, table }] = group;
+  const [{ kind, pieces, table, code = '', language = '' }] = group;
   /** @param {Line} line */
   const inside = (line) => line.pieces.map((piece) => pieceOf(piece, reader));
   switch (kind) {
     case 'block':
       if (table) return tableOf(codeOf(pieces), reader);
-      if (pieces[0]?.kind !== 'sign') return blockOf(codeOf(pieces), inside(group[0]));
-      return pieces.map(({ kind: part, text }) => (part === 'sign' ? h('div', SIGN, text.trim()) : blockOf(text, text)));
+      if (pieces[0]?.kind !== 'sign') return h(CodeBlock, { code, language }, inside(group[0]));
+      return pieces.map(({ kind: part, text }) => (part === 'sign' ? h('div', SIGN, text.trim()) : h(CodeBlock, { code, language })));
     case 'quote': return h('blockquote', { dir: 'auto' }, group.map((line, index) => [index > 0 && '\n', h('span', SIGN, line.sign), inside(line)]));
     case 'item': return h('ul', { dir: 'auto' }, group.map((line) =>
       h('li', { class: /\d/.test(line.sign) ? 'numbered' : '', style: { '--depth': line.depth } }, markOf(line.sign), inside(line))));
     // A line end before another element would disappear.
     default: return [group.map((line, index) => [index > 0 && '\n', inside(line)]), !group.at(-1)?.pieces.length && '\n'];
   }
-}
-
-/** The button has no text node, which would be copied with a selection. @param {string} code @param {any} shown */
-function blockOf(code, shown) {
-  const onClick = async (/** @type {any} */ { currentTarget }) => {
-    currentTarget.setAttribute('aria-label', (await copied(code)) ? 'Copied' : 'Can’t copy');
-    setTimeout(() => currentTarget.setAttribute('aria-label', 'Copy'), 2000);
-  };
-  return h('div', { class: 'code-block' }, h('pre', { tabIndex: 0 }, shown), h('button', { 'aria-label': 'Copy', onClick }));
 }
 
 /** @param {string} text @param {Reader} reader */

@@ -9,6 +9,7 @@ import { PATHS } from '../page/icons.js';
 import { summaryOf } from '../threads/threads.js';
 import { linkTo } from './links.js';
 import { isSaved } from './saved.js';
+import { clean } from './text.js';
 
 /** The bar offers these until the reader has picked other emoji. */
 const QUICK = ['👍', '👀', '✅'];
@@ -23,6 +24,7 @@ export const ICONS = {
   report: 'M5 17V3.5h9.5l-2 3.5l2 3.5H5',
   pin: 'M7 3h6M8 3v5l-2.500 3h9L12 8V3M10 11v6',
   link: 'M8.500 11.500a3 3 0 0 0 4.300 0l2.700-2.700a3 3 0 0 0-4.300-4.300l-.9.900M11.500 8.500a3 3 0 0 0-4.300 0l-2.700 2.700a3 3 0 0 0 4.300 4.300l.9-.9',
+  copy: 'M7.500 7.500h9v9h-9zM12.500 7.500v-4h-9v9h4',
   save: 'M5.500 3.500h9v13L10 13l-4.500 3.500z',
   remind: 'M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14zM10 6v4l3 2',
   unread: 'M3.500 5.500h13v9h-13zM3.500 6l6.500 5l6.500-5',
@@ -64,6 +66,7 @@ export function deedsFor(line, model, actions) {
     if (await copied(link)) actions.set({ notice: 'Link copied. It works for everyone who can read this conversation.' });
     else actions.dialog({ kind: 'invited', link });
   };
+  const copyText = async () => actions.set({ notice: (await copied(clean(line.text))) ? 'Text copied.' : 'The browser didn’t allow copying.' });
   const save = () => actions.change(api.setSaved(actions.current(), line.id, !saved), api.saved());
   const pin = () => actions.change(api.setPin(actions.current(), line.id, !line.pinned));
   const showReactions = () => actions.dialog({ kind: 'reactions', chat: actions.current(), id: line.id });
@@ -74,6 +77,7 @@ export function deedsFor(line, model, actions) {
     writes && (posts || actions.thread) && { key: 'r', label: 'Reply with a quote', icon: 'reply', behind: !actions.thread, act: () => actions.about('reply', line) },
     !actions.thread && (hasThread || !actions.archived()) && { key: 't', label: hasThread ? 'Open thread' : 'Start a thread', icon: 'thread', act: openThread },
     writes && own && (posts || actions.thread) && { key: 'e', label: 'Edit', icon: 'edit', act: () => actions.about('edit', line) },
+    { key: 'c', label: 'Copy text', icon: 'copy', behind: true, act: copyText },
     { key: 'l', label: 'Copy link', icon: 'link', behind: true, act: copyLink },
     me?.token && { key: 'b', label: saved ? 'Remove from Saved' : 'Save for later', icon: 'save', on: saved, behind: true, act: save },
     Object.keys(line.reactions ?? {}).length > 0 && { key: 'w', label: 'Who reacted', icon: 'react', behind: true, act: showReactions },

@@ -73,6 +73,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
   const looks = Object.entries({ line: true, follows, called, editing, found, pending, root, opened });
   const { text: hinted, hint } = model.hints.get(line.id) ?? {};
   const text = ownText(line, model);
+  const typed = text && h('span', { class: 'typed' }, content({ ...line, text }, model, found, actions));
   const showVersions = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
   return h(
     'article',
@@ -96,7 +97,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       'div',
       { class: 'what', dir: 'auto' },
       quote(line, model, actions),
-      line.deleted ? h('em', null, 'deleted') : text && content({ ...line, text }, model, found, actions),
+      line.deleted ? h('em', null, 'deleted') : typed,
       line.files && !line.deleted && h(Files, { files: line.files, actions }),
       line.editedAt &&
         !line.deleted &&

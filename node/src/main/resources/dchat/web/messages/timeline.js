@@ -5,6 +5,7 @@ import { deedsFor, holdBar, isMouse } from './deeds.js';
 import { anchorIn, isClipped, keepAnchor, visibleIn } from './anchor.js';
 import { drawLine, inputsOf } from './row.js';
 import { linkedBy } from './quotes.js';
+import { copyMessages } from './selection.js';
 import { limitTabStops } from './tab-stops.js';
 import { FirstSteps } from '../page/welcome.js';
 import { OutgoingLines } from '../composer/outgoing.js';
@@ -38,6 +39,7 @@ export class Timeline extends Component {
     this.anchor = null;
     // Pictures, panels and the input change heights without a new painting.
     this.observer = new ResizeObserver(() => this.resized());
+    this.copy = (event) => copyMessages(event, this.list, this.props.chat.lines.map((line) => changed(line, this.changes.get(line.id))), this.props.model);
     this.tabbed = ({ key }) => key === 'Tab' && limitTabStops(this.list.querySelectorAll('[data-id]'), document.activeElement);
   }
 
@@ -111,12 +113,14 @@ export class Timeline extends Component {
   componentDidMount() {
     for (const box of [this.list, this.inner]) this.observer.observe(box);
     this.list.addEventListener('wheel', () => this.pointAt(null), { passive: true });
+    document.addEventListener('copy', this.copy);
     document.addEventListener('keydown', this.tabbed, true);
     this.place();
   }
 
   componentWillUnmount() {
     this.observer.disconnect();
+    document.removeEventListener('copy', this.copy);
     document.removeEventListener('keydown', this.tabbed, true);
   }
 

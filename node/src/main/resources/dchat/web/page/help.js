@@ -17,7 +17,7 @@ const KEYS = [
   ['Alt ↑, Alt ↓', 'the conversation above or below'],
   ['Alt Shift ↑, Alt Shift ↓', 'the next unread conversation, mentions and direct messages first'],
   ['Shift Esc', 'mark everything as read'],
-  ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies with a quote, T opens its thread, E edits, L copies its link, F forwards it, B saves it, M sets a reminder, U marks it unread, P pins, D deletes, W shows who reacted, 1 to 6 and + react'],
+  ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies with a quote, T opens its thread, E edits, C copies its text, L copies its link, F forwards it, B saves it, M sets a reminder, U marks it unread, P pins, D deletes, W shows who reacted, 1 to 6 and + react'],
   ['F6', 'switch between the conversation and the thread beside it'],
   ['Esc', 'stop answering, editing or choosing; close the thread or the side panel'],
 ];

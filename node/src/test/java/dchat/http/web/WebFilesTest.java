@@ -37,6 +37,13 @@ class WebFilesTest {
   }
 
   @Test
+  void prism_has_its_licence_and_is_not_part_of_the_first_load() {
+    assertThat(textOf(base + "highlighter.js"))
+        .contains("Lea Verou", "Permission is hereby granted");
+    assertThat(textOf("/") + textOf("/worker.js")).doesNotContain("highlighter.js");
+  }
+
+  @Test
   void the_service_worker_keeps_what_the_page_refers_to() {
     List<String> paths = ASSETS.stream().map(base::concat).toList();
     assertThat(textOf("/")).contains(paths);

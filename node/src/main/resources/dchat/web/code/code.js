@@ -1,0 +1,60 @@
+// @ts-check
+/**
+ * Shows code as plain text, and adds colours once it is on the screen.
+ *
+ * @typedef {{code: string, language: string, wraps: boolean, label?: string, children?: any}} Props
+ */
+
+import { scriptUrl } from '../page/scripts.js';
+import { Component, h } from '../preact.js';
+import { diffTokens } from './diff.js';
+import { Highlighter } from './highlighter.js';
+
+/** More elements would slow down the page, so the rest stays plain. */
+const MAX_TOKENS = 4000;
+
+const highlighter = new Highlighter(() => new Worker(scriptUrl('highlighter')));
+
+/** Wrapping would scramble columns, and fill the screen with a minified line. @param {string} code */
+export const wrapsWell = (code) => !/^.{1000}|^\w.*\S(?: {3}|\t)|--\+--/m.test(code);
+
+/** Its key must change with its code or language. @extends {Component<Props, {coloured: any}>} */
+export class Code extends Component {
+  componentDidMount() {
+    const { code, language } = this.props;
+    if (!language) return;
+    this.observer = new IntersectionObserver((seen) => {
+      this.cancel?.();
+      if (!seen.at(-1)?.isIntersecting) return;
+      if (language === 'diff') this.show(diffTokens(code));
+      else this.cancel = highlighter.request(language, code, (tokens) => this.show(tokens));
+    });
+    this.observer.observe(/** @type {Element} */ (this.base));
+  }
+
+  componentWillUnmount() {
+    this.observer?.disconnect();
+    this.cancel?.();
+  }
+
+  /** Takes only lengths from the tokens, so a faulty grammar can't change the text. @param {[string, string][]} tokens */
+  show(tokens) {
+    this.observer?.disconnect();
+    let end = 0;
+    const spans = tokens.slice(0, MAX_TOKENS).map(([{ length }, colour]) => {
+      const text = this.props.code.slice(end, (end += length));
+      return colour ? h('span', { 'data-token': colour }, text) : text;
+    });
+    this.setState({ coloured: h('span', null, spans, this.props.code.slice(end)) });
+  }
+
+  /** @param {Props} props */
+  render({ code, wraps, label, children }) {
+    const attributes = {
+      class: wraps ? 'wraps' : '',
+      tabIndex: 0,
+      ...(label && { role: 'group', 'aria-label': label }),
+    };
+    return h('pre', /** @type {{}} */ (attributes), this.state.coloured ?? children ?? code);
+  }
+}

@@ -1,0 +1,34 @@
+// @ts-check
+/** The languages that get colours. `Bundle.java` lists Prism's grammars for them. */
+
+/** Each name, followed by its aliases and file extensions. */
+const LANGUAGES = [
+  'bash sh shell zsh',
+  'c h',
+  'cpp c++ cc cxx hpp',
+  'csharp c# cs',
+  'css',
+  'diff patch',
+  'docker dockerfile containerfile',
+  'go golang',
+  'hcl terraform tf',
+  'java',
+  'javascript js jsx mjs cjs',
+  'json jsonc jsonl',
+  'kotlin kt kts',
+  'python py python3',
+  'ruby rb',
+  'rust rs',
+  'sql psql postgres postgresql mysql sqlite',
+  'toml',
+  'typescript ts tsx',
+  'xml html',
+  'yaml yml',
+].map((names) => names.split(' '));
+
+/** Returns an empty string for an unknown language. @param {string} alias */
+export const languageOf = (alias) => LANGUAGES.find((names) => names.includes(alias.toLowerCase()))?.[0] ?? '';
+
+/** An SQLite file is a database, and a file named "go" is a program. @param {string} name */
+export const languageOfFile = (name) =>
+  languageOf(name.match(/(?<=\.)(?!sqlite)[^.]+$|^(docker|container)file$/i)?.[0] ?? '');
