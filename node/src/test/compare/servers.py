@@ -145,7 +145,7 @@ class DChat(Server):
     def _token(self):
         account = json.dumps({"name": "writer", "password": secrets.token_hex(16)})
         call(self.leader(), "POST", "/v1/accounts", account)
-        if not (session := call(self.leader(), "POST", "/v1/sessions", account)):
+        if not (session := call(self.leader(), "POST", "/v1/session", account)):
             raise Failure(f"Can't sign in to {self.label}.")
         return session["token"]
 
