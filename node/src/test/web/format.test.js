@@ -6,8 +6,8 @@ import { linesOf, pair } from './messages/format.js';
 import { clean } from './messages/text.js';
 
 /** Writes lines as the examples do. */
-function written({ kind, depth, pieces }) {
-  if (kind === 'block') return { block: pieces.map((piece) => (piece.kind === 'sign' ? '' : piece.text)).join('') };
+function written({ kind, depth, pieces, code, language }) {
+  if (kind === 'block') return { block: code, ...(language && { language }) };
   const all = [];
   for (const { kind: what, text, looks, url } of pieces.filter((piece) => piece.kind !== 'sign')) {
     const name = [...(what === 'text' ? [] : [what]), ...looks].join(' ');
@@ -20,11 +20,12 @@ function written({ kind, depth, pieces }) {
 /** What somebody gets who copies the text from the page. */
 const copied = (lines) => lines.map(({ sign, pieces }) => sign + pieces.map(({ text }) => text).join('').replace(/\n$/, '')).join('\n');
 
-for (const { rule, text, lines, mentions, found: names, rooms = [] } of JSON.parse(readFileSync(process.env.EXAMPLES + '/texts.json', 'utf8'))) {
+for (const { rule, text, lines, mentions, found: names, rooms = [], hosts = [] } of JSON.parse(readFileSync(process.env.EXAMPLES + '/texts.json', 'utf8'))) {
   test(rule, () => {
     const found = linesOf(text, { mentions, isRoom: (name) => rooms.includes(name) });
     assert.deepEqual(found.map(written), lines);
     assert.equal(copied(found), clean(text));
+    assert.deepEqual(found.flatMap(({ pieces }) => pieces).flatMap(({ host }) => host || []), hosts);
     const shown = found.flatMap(({ pieces }) => pieces).filter(({ kind }) => kind === 'mention');
     if (names) assert.deepEqual(shown.map((piece) => piece.text.slice(1)), names);
   });

@@ -15,7 +15,8 @@ test('rich text keeps its links', () => {
     ['here or\nhere', `<style>here</style><p>here or</p>${anchor('<b>here</b>')}`, `here or\n[here](${URL})`],
     ['Q&A list', anchor('Q&#x26;A&nbsp;list', `${URL}?a&amp;b=(`), `[Q&A list](${URL}?a&b=%28)`],
     ['a a', `${anchor('a')} ${anchor('a', 'mailto:a@a.test')}`, `[a](${URL}) [a](mailto:a@a.test)`],
-    ['README.md', anchor('README.md'), `README.md (${URL})`],
+    ['README.md', anchor('README.md'), `[README.md](${URL})`],
+    ['a[0]', anchor('a[0]'), `a[0] (${URL})`],
     ['#12', anchor('#12'), `[#12](${URL})`],
   ])
     assert.equal(pasted(input(), text, html), expected);

@@ -13,16 +13,18 @@ import java.util.stream.Stream;
 public final class MentionSyntax {
   /** Code, links and e-mail addresses contain no mentions, so they are skipped as a whole. */
   private static final String SKIPPED =
-      "```.+?```|`[^`\n"
+      "(?<fence>(?<!`)`{4,16}(?=[\\w+#-]*\n)|```).+?\\k<fence>"
+          + "|`[^`\n"
           + "]+`|\\[[^\\[\\]\n"
           + "]{1,200}+\\]\\((?:https?://|mailto:)(?:[^\\s()]++|\\([^\\s()]*+\\))++\\)"
           + "|(?:https?://|(?<![a-z0-9@./-])www\\.(?=[a-z0-9-]{1,63}\\.[a-z]))"
           + "[[\\p{ASCII}&&[^\\s<>\"`]][^\\p{ASCII}\\p{P}\\p{Z}]]+";
 
-  private static final Pattern PARTS = afterMarks("([\\w.-]{1,38})");
+  private static final Pattern PARTS = afterMarks("(?<name>[\\w.-]{1,38})");
 
   /** Display names may have spaces and any letters. */
-  private static final Pattern PHRASES = afterMarks("(?=(\\p{L}[\\p{L}\\p{M}\\p{N} ._'’-]{0,64}))");
+  private static final Pattern PHRASES =
+      afterMarks("(?=(?<name>\\p{L}[\\p{L}\\p{M}\\p{N} ._'’-]{0,64}))");
 
   private static final Pattern NAME = Pattern.compile("[\\w.-]{1,38}");
 
@@ -38,7 +40,7 @@ public final class MentionSyntax {
 
   /** Returns the words after each {@code @}, as they were typed. */
   static Stream<String> phrases(String text) {
-    return PHRASES.matcher(text).results().map(part -> part.group(1)).filter(Objects::nonNull);
+    return PHRASES.matcher(text).results().map(part -> part.group("name")).filter(Objects::nonNull);
   }
 
   /** Returns whether the words after an {@code @} mention somebody. */
@@ -76,8 +78,8 @@ public final class MentionSyntax {
     return PARTS
         .matcher(text)
         .results()
-        .filter(part -> part.group(1) != null)
-        .flatMap(part -> longest(part.group(1).toLowerCase(Locale.ROOT), exists).stream())
+        .filter(part -> part.group("name") != null)
+        .flatMap(part -> longest(part.group("name").toLowerCase(Locale.ROOT), exists).stream())
         .distinct()
         .toList();
   }
@@ -85,7 +87,9 @@ public final class MentionSyntax {
   /** Puts an invisible word joiner after each {@code @} that could mention somebody. */
   public static String withoutMarks(String text) {
     String joined =
-        PARTS.matcher(text).replaceAll(part -> part.group(1) == null ? "$0" : "@\u2060$1");
+        PARTS
+            .matcher(text)
+            .replaceAll(part -> part.group("name") == null ? "$0" : "@\u2060${name}");
     // That may have turned a name into the start of a URL, which changes how the rest is read.
     return marked(joined, name -> true).isEmpty() ? joined : withoutAnyMarks(text);
   }

@@ -5,6 +5,7 @@ import { h, render } from './preact.js';
 import { accounts } from './accounts/accounts.js';
 import { POLICY } from './accounts/directory.js';
 import { Connection } from './api/connection.js';
+import { unfenced } from './composer/markup.js';
 import { effects } from './state/effects.js';
 import { downloadWithRetries } from './files/downloads.js';
 import { enqueue, forget, forgetUnused, prepared, upload } from './files/files.js';
@@ -223,7 +224,7 @@ const shared = {
   },
   /** Sends a refused text as a file. @param {import('./state/model.js').Outgoing} line */
   async asFile(line) {
-    const file = await prepared(new File([line.text], 'text.txt', { type: 'text/plain' }));
+    const file = await prepared(new File([unfenced(line.text)], 'text.txt', { type: 'text/plain' }));
     if (typeof file !== 'string') dispatch({ type: 'as-file', id: line.id, file });
   },
   /** Gives the reader's account a picture. @param {File} file */

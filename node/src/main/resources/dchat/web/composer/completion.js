@@ -11,13 +11,13 @@ import { PEOPLE } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { emojis, namedAtEnd, remember, suggested, withEmoji } from '../emoji/emoji.js';
 import { isEnter, replaceText, shortcutOf } from '../page/input.js';
-import { endsInCode, toggled, withCodeEnded } from './markup.js';
+import { endsInCode, toggled, toggledBlock, withCodeEnded } from './markup.js';
 import { groupsOf } from './names.js';
 import { begunIn, offerFor } from './offers.js';
 import { Suggestions, choiceFor, choiceOf } from './suggestions.js';
 
-/** @type {Record<string, '**' | '_' | undefined>} */
-const SIGNS = { b: '**', i: '_' };
+/** @type {Record<string, '**' | '_' | '```' | undefined>} */
+const SIGNS = { b: '**', i: '_', e: '```' };
 
 /** @param {HTMLTextAreaElement} input */
 const beforeCursor = (input) => input.value.slice(0, input.selectionStart);
@@ -54,7 +54,8 @@ export class Completion {
   view(draft) {
     const { choices, at } = this;
     return [
-      endsInCode(draft) && h('p', { class: 'about', role: 'status' }, 'Enter adds a line of code. ``` ends the block.'),
+      endsInCode(draft.slice(0, this.composer.input?.selectionStart)) &&
+        h('p', { class: 'about', role: 'status' }, 'Enter adds a line of code. Ctrl Enter sends.'),
       choices.length > 0 && h(Suggestions, { choices, at, choose: (value) => this.complete(value) }),
     ];
   }
@@ -138,11 +139,11 @@ export class Completion {
     this.close();
   }
 
-  /** @param {HTMLTextAreaElement} input @param {'**' | '_'} sign */
+  /** @param {HTMLTextAreaElement} input @param {'**' | '_' | '```'} sign */
   format(input, sign) {
-    const { from, to, text, start, end } = toggled(input.value, input.selectionStart, input.selectionEnd, sign);
-    replaceText(input, text, from, to);
-    input.setSelectionRange(start, end);
+    const { value, selectionStart: start, selectionEnd: end } = input;
+    input.focus();
+    this.composer.edit(input, sign === '```' ? toggledBlock(value, start, end) : toggled(value, start, end, sign));
   }
 
   /** Whether Enter adds a line here. @param {HTMLTextAreaElement} input */

@@ -10,7 +10,7 @@ import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Externals, Question, Statuses, askingIn } from './notes.js';
 import { Completion } from './completion.js';
-import { pasted } from './paste.js';
+import { fenceFor, pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
@@ -81,7 +81,7 @@ export class Composer extends Component {
         'aria-autocomplete': 'list',
         'aria-activedescendant': this.completion.active(),
         ref: this.take,
-        onInput: (/** @type {any} */ event) => this.typed(event.currentTarget, this.pasting || /historyUndo|insertFrom(Paste|Drop)/.test(event.inputType)),
+        onInput: (/** @type {any} */ event) => this.editing || this.typed(event.currentTarget, /historyUndo|insertFrom(Paste|Drop)/.test(event.inputType)),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
         onPaste: (/** @type {ClipboardEvent} */ event) => this.paste(event),
         onBlur: () => this.completion.close(),
@@ -91,6 +91,8 @@ export class Composer extends Component {
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M10 16V4M5 9l5-5l5 5' }))),
       h('button', { class: 'smile', title: 'Emoji', 'aria-label': 'Emoji', onClick: () => this.openEmoji() },
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: ICONS.react }))),
+      h('button', { class: 'fence', title: 'Code block (Ctrl E)', 'aria-label': 'Code block', onClick: () => this.input && this.completion.format(this.input, '```') },
+        h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M7 6l-4 4l4 4M13 6l4 4l-4 4' }))),
       model.me.token && h('button', { class: 'attach', title: 'Add files or pictures', 'aria-label': 'Add files or pictures', onClick: () => this.chooser?.click() },
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M14.5 9l-5 5a2.500 2.500 0 0 1-3.500-3.500l6-6a1.700 1.700 0 0 1 2.400 2.400l-5.800 5.800' }))),
       h('input', {
@@ -146,6 +148,8 @@ export class Composer extends Component {
       input.value = text;
       input.setSelectionRange(end, end);
     }
+    // Undo selects the restored text, which the next key would replace.
+    if (text === this.plainPaste) input.selectionStart = input.selectionEnd;
     actions.dispatch({ type: 'draft', chat: chat.key, text });
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.
@@ -266,12 +270,25 @@ export class Composer extends Component {
     const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
     if (text.trim().startsWith('//') && !input.selectionStart) this.pastedWord = text.trim().split(/\s/)[0];
     for (const name of text.split(':')) this.completion.typedNames.delete(name);
-    const formatted = pasted(input, text, html);
-    if (formatted === text) return;
+    const fence = fenceFor(input, text);
+    const formatted = fence ? text : pasted(input, text, html);
+    if (!fence && formatted === text) return;
     event.preventDefault();
-    this.pasting = true;
-    replaceText(input, formatted);
-    this.pasting = false;
+    const from = input.selectionStart;
+    const [to, end] = [from + text.length, from + formatted.length];
+    // The markup is a second edit, so that one undo leaves the plain text.
+    this.edit(input, { from, to: input.selectionEnd, text, start: to, end: to });
+    this.plainPaste = input.value;
+    this.edit(input, fence ?? { from, to, text: formatted, start: end, end });
+  }
+
+  /** Updates the draft once, although Chromium reports each inserted line. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */
+  edit(input, { from, to, text, start, end }) {
+    this.editing = true;
+    replaceText(input, text, from, to);
+    this.editing = false;
+    this.typed(input, true);
+    input.setSelectionRange(start, end);
   }
 }
 

@@ -1,17 +1,61 @@
 // @ts-check
-/** Writes the signs of formats for the sender: Ctrl B, Ctrl I, and the end of a code block. */
+/** Writes the signs of formats for the sender: bold, italic, and the fences of a code block. */
 
-const FENCE = '```';
+import { FENCE } from '../messages/pasted.js';
 
-/** Backticks in the middle of a sentence begin no block. */
-const OPENING = /(?:^|\n)```(?:(?!```)[^])*$|```[\w+#-]*(?:\n(?:(?!```)[^])*)?$/;
+/** Unlike in a message, a block in a draft may lack its end. */
+const BLOCKS = new RegExp(String.raw`${FENCE}(?<head>[\w+#-]*(?:\n|$))?(?<code>[^]*?)(?<tail>\n?\k<fence>|$)`, 'g');
+
+/** Returns the code block around a position, and where its code starts. @param {string} text @param {number} at */
+export function blockAt(text, at) {
+  for (const { 0: whole, index: from, groups = {} } of text.matchAll(BLOCKS)) {
+    const { fence, head = '', code, tail } = groups;
+    const to = from + whole.length;
+    // Backticks in the middle of a sentence begin no block.
+    const isBlock = tail || head || !code || !from || text[from - 1] === '\n';
+    if (isBlock && from < at && (at < to || !tail))
+      return { from, to, fence, code, language: head.trim(), start: from + fence.length + head.length };
+  }
+  return null;
+}
 
 /** Whether a text ends inside a code block. @param {string} text */
-export const endsInCode = (text) => text.split(FENCE).length % 2 === 0 && OPENING.test(text);
+export const endsInCode = (text) => Boolean(blockAt(text, text.length));
 
 /** Ends a code block that has lines but no end. @param {string} text */
-export const withCodeEnded = (text) =>
-  endsInCode(text) && text.includes('\n', text.lastIndexOf(FENCE)) ? `${text}\n${FENCE}` : text;
+export function withCodeEnded(text) {
+  const block = blockAt(text, text.length);
+  return block && text.includes('\n', block.from) ? `${text}\n${block.fence}` : text;
+}
+
+/** Returns only the code if a text is a single block. @param {string} text */
+export function unfenced(text) {
+  const block = blockAt(text, 1);
+  return block?.to === text.length ? block.code : text;
+}
+
+/** Replaces a range with a block on separate lines, and selects its code. @param {string} text @param {{from: number, to: number, code: string, language?: string}} block @returns {Edit} */
+export function fenced(text, { from, to, code, language = '' }) {
+  const fence = '`'.repeat(Math.max(2, ...(code.match(/`{3,}/g) ?? []).map((run) => run.length)) + 1);
+  const head = `${from && text[from - 1] !== '\n' ? '\n' : ''}${fence}${language}\n`;
+  const start = from + head.length;
+  return {
+    from,
+    to,
+    text: `${head}${code}\n${fence}${text[to] === '\n' ? '' : '\n'}`,
+    start,
+    end: start + code.length,
+  };
+}
+
+/** Makes the selection a code block, or removes the fences around it. @param {string} text @param {number} from @param {number} to @returns {Edit} */
+export function toggledBlock(text, from, to) {
+  const block = blockAt(text, Math.min(from + 1, to));
+  if (!block || text.slice(block.to, to).trim()) return fenced(text, { from, to, code: text.slice(from, to) });
+  const end = block.from + block.code.length;
+  const last = text.slice(block.to) === '\n' ? text.length : block.to;
+  return { from: block.from, to: last, text: block.code, start: from === to ? end : block.from, end };
+}
 
 /**
  * Replaces the text between `from` and `to`, and then selects from `start` to `end`.

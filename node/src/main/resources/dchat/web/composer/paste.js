@@ -2,10 +2,16 @@
 /** Adds markup for the links, lists, bold and code on the clipboard. The words always come from its plain text. */
 
 import { firstLines, parts } from '../messages/text.js';
+import { languageOf } from './code-detection.js';
+import { blockAt, fenced } from './markup.js';
 import { formatsIn } from './rich-text.js';
+import { parse } from './writing.js';
 
 /** A longer text is sent as a file anyway. */
 const MAX_LENGTH = 20_000;
+
+/** Chromium lays out the input after each line that a script inserts, which takes seconds for a whole file. */
+const MAX_LINES = 200;
 
 /** Returns the markup, or nothing if it wouldn't be shown as a link. @param {string} label @param {string} url */
 function named(label, url) {
@@ -77,15 +83,47 @@ function withMarkup(text, html) {
   return result.join('');
 }
 
+/** Whether a position is in code, a command or a URL. @param {string} value @param {number} at */
+function isLiteral(value, at) {
+  const before = value.slice(0, at);
+  const ticks = before.slice(before.lastIndexOf('\n') + 1).match(/(?<!`)`(?!`)/g) ?? [];
+  return Boolean(blockAt(value, at)) || ticks.length % 2 === 1 || /^\s*\/[a-z]|(\]\(|:\/\/)[^\s)]*$/.test(before);
+}
+
+/**
+ * Returns the edit that fences pasted code once it has been inserted, or null. A block around it may need longer fences.
+ *
+ * @param {{value: string, selectionStart: number, selectionEnd: number}} input before the paste @param {string} text
+ */
+export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text) {
+  if (text.length > MAX_LENGTH || text.split('\n').length > MAX_LINES || /`{16}/.test(text)) return null;
+  const result = value.slice(0, from) + text + value.slice(to);
+  const block = blockAt(value, from);
+  if (block && text.includes(block.fence) && from >= block.start && to <= block.start + block.code.length) {
+    const upToCursor = value.slice(block.start, from) + text;
+    const code = upToCursor + block.code.slice(to - block.start);
+    const edit = fenced(result, { ...block, to: block.to + result.length - value.length, code });
+    return { ...edit, start: edit.start + upToCursor.length, end: edit.start + upToCursor.length };
+  }
+  // A fence before "/dm" would post a private message in the room.
+  const language = isLiteral(value, from) || 'name' in parse(result) ? null : languageOf(text);
+  if (language === null) return null;
+  const edit = fenced(result, { from, to: from + text.length, code: text, language });
+  return { ...edit, start: from + edit.text.length, end: from + edit.text.length };
+}
+
 /** Returns what to insert. @param {{value: string, selectionStart: number, selectionEnd: number}} input @param {string} text @param {string} html */
 export function pasted({ value, selectionStart, selectionEnd }, text, html) {
-  const before = value.slice(0, selectionStart);
-  const isLiteral = before.split('`').length % 2 === 0 || /^\s*\/[a-z]|(\]\(|:\/\/)[^\s)]*$/.test(before);
   // Word processors put a tab after a list's markers, which would look like columns.
   const listed = /<li\b|mso-list/.test(html)
     ? text.replace(/^(\t*)(?:[•·◦]|(\d+\.))\t/gm, (_, indent, number) => `${indent}${number ?? '-'} `)
     : text;
-  if (isLiteral || text.length > MAX_LENGTH || parts(listed).some(({ kind }) => kind === 'block')) return text;
+  if (
+    isLiteral(value, selectionStart) ||
+    text.length > MAX_LENGTH ||
+    parts(listed).some(({ kind }) => kind === 'block')
+  )
+    return text;
   const selected = value.slice(selectionStart, selectionEnd);
   const link = named(selected.trim(), text.trim());
   return link ? selected.replace(selected.trim(), () => link) : withMarkup(listed, html);

@@ -3,7 +3,7 @@
 
 import { pageVersion } from '../page/version.js';
 import { keep, recall } from '../storage/storage.js';
-import { pastedIn } from '../messages/pasted.js';
+import { FENCE, pastedIn } from '../messages/pasted.js';
 
 /** The same as in the terminal client, with the same keys. */
 export const REACTIONS = ['👍', '❤️', '😂', '🎉', '👀', '✅'];
@@ -15,7 +15,8 @@ const MOST_RECENT = 24;
 const NAMED = /(?<![\w:]):([a-z0-9_+-]+):(?!\w)/g;
 
 /** Nothing in code or in an address is an emoji, even if the code isn't finished. */
-const CODE = /(```[^]*?(?:```|$)|`[^`\n]+(?:`|$)|https?:\/\/\S+)/i;
+const CODE = `${FENCE}[^]*?(?:\\k<fence>|$)|${/`[^`\n]+(?:`|$)|https?:\/\/\S+/.source}`;
+const CODE_OR_NAMED = new RegExp(`${CODE}|${NAMED.source}`, 'gi');
 
 /**
  * @typedef {object} Emoji
@@ -82,8 +83,7 @@ export const suggested = (all, begun) => {
 /** Writes emoji for their names, but not in code. @param {Emoji[]} all @param {string} text */
 export function withEmoji(all, text) {
   if (!text.match(NAMED) || pastedIn(text).some(({ table }) => !table)) return text;
-  return text.split(CODE).map((part, index) =>
-    index % 2 ? part : part.replace(NAMED, (typed, name) => all.find(({ names }) => names.includes(name))?.emoji ?? typed)).join('');
+  return text.replace(CODE_OR_NAMED, (typed, _fence, name) => (name && all.find(({ names }) => names.includes(name))?.emoji) ?? typed);
 }
 
 /** Returns the name with its colons at the end of a text, and its emoji. @param {Emoji[]} all @param {string} text */

@@ -95,14 +95,16 @@ const pieceOf = (piece, reader) =>
   piece.looks.reduce((inner, look) => h(TAGS[look], null, inner), plainly(piece, reader));
 
 /** @param {Piece} piece @param {Reader} reader @returns {any} */
-function plainly({ kind, text, url }, { me, origins, showProfile }) {
+function plainly({ kind, text, url, host }, { me, origins, showProfile }) {
   switch (kind) {
     case 'sign': return h('span', SIGN, text);
     case 'code': return h('code', null, text);
     case 'link': {
       const href = url ?? text.replace(/^(?=www\.)/i, 'https://');
       const place = placeInChat(href, origins);
-      return h('a', place ? { href: place, title: url } : { href, title: url, target: '_blank', rel: 'noreferrer' }, text);
+      const link = h('a', place ? { href: place, title: url } : { href, title: url, target: '_blank', rel: 'noreferrer' }, text);
+      // As a text node, the host would be copied into the link's markup.
+      return host ? [link, h('bdi', { class: 'host', dir: 'ltr', 'data-host': host })] : link;
     }
     case 'room': return h('a', { class: 'room', href: `#/${text.slice(1)}` }, text);
     case 'mention': {

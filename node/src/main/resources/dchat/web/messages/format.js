@@ -32,6 +32,7 @@ const DEEPEST = 5;
  * @prop {string} text
  * @prop {Look[]} looks
  * @prop {string} [url]      of a link with another text
+ * @prop {string} [host]     must be shown beside such a link
  */
 
 /**
@@ -76,8 +77,8 @@ export function linesOf(text, known) {
 export const piecesOfCell = (text, known) => styled(inlineParts(text, known));
 
 /** @param {Part} part @param {Look[]} looks @returns {Piece[]} */
-const piecesOf = ({ kind, text, before, after, url }, looks) =>
-  /** @type {Piece[]} */ ([{ kind: 'sign', text: before, looks }, { kind: kind === 'block' ? 'code' : kind, text, looks, url }, { kind: 'sign', text: after, looks }])
+const piecesOf = ({ kind, text, before, after, url, host }, looks) =>
+  /** @type {Piece[]} */ ([{ kind: 'sign', text: before, looks }, { kind: kind === 'block' ? 'code' : kind, text, looks, url, host }, { kind: 'sign', text: after, looks }])
     .filter((piece) => piece.text);
 
 /** @param {Part[]} line @returns {Line} */
@@ -100,7 +101,10 @@ function withLists(lines) {
     list = [];
     indents = [];
   };
+  // Beside a plus, a dash is a minus, and mustn't become a bullet.
+  const hasPlus = lines.some(({ kind, pieces }) => kind === 'plain' && /^\+[ \t]/.test(pieces[0]?.text ?? ''));
   for (const line of lines) {
+    if (hasPlus && line.sign.startsWith('-')) Object.assign(line, plain(line));
     if (line.kind === 'item') {
       const indent = line.sign.match(/^[ \t]*/)?.[0].replace(/\t/g, '    ').length ?? 0;
       while (indents.length && indent < indents[indents.length - 1]) indents.pop();

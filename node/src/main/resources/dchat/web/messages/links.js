@@ -37,6 +37,15 @@ const withoutScheme = (url) => url.replace(/^(https?:\/\/|mailto:)/i, '');
  *
  * @param {string} text @param {string} url
  */
-export const isDeceptive = (text, url) =>
+const isDeceptive = (text, url) =>
   LIKE_A_URL.test(text.normalize('NFKC').replace(/[\p{M}\p{Cf}]/gu, '')) &&
   !`${withoutScheme(url)}/`.startsWith(`${withoutScheme(text).replace(/\/$/, '')}/`);
+
+/** Returns where a link leads if its text suggests another place, or an empty string. @param {string} text @param {string} url */
+export function hostBeside(text, url) {
+  try {
+    return isDeceptive(text, url) ? new URL(url).host || url : '';
+  } catch {
+    return url;
+  }
+}

@@ -1,5 +1,5 @@
 // @ts-check
-/** Finds pasted output in a message: logs, columns and Markdown tables. Stars and underscores mean nothing in output. */
+/** Finds pasted output in a message: diffs, logs, columns and Markdown tables. Stars and underscores mean nothing in output. */
 
 const TIME = String.raw`\d\d:\d\d:\d\d`;
 const DATE = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]|[A-Z][a-z]{2} [ \d]?\d |[IWEF]\d{4} `;
@@ -31,7 +31,17 @@ const COLUMNS = /\S(?: {3,}|\t)\S|[^\s.!?] {2}\S/;
 const ROW = /^\|.*\|\s*$/;
 const RULER = /^\|(?: *:?-+:? *\|)+\s*$/;
 
-/** @typedef {{from: number, to: number, table: boolean}} Range   the characters of whole lines, without the last line end */
+const DIFF =
+  /^(?:[-+ ]|@@ |\\ No newline|diff -|index \w+\.\.|(?:new|old|deleted) (?:file )?mode \d|similarity index |rename (?:from|to) )/;
+const HUNK = /^@@ -\d[\d,]* \+\d[\d,]* @@/;
+
+/** Pros and cons begin with the same signs as the changed lines of a diff. */
+const CHANGED_CODE = /^[-+](?: {2}|\t| ?[a-z_"][\w."-]*(?:: \S+$|\()|[\w. ]+=|.*[;{}]$)/;
+
+/** Opens a code block. A longer fence may enclose a shorter one; its limit keeps the search for the end linear. */
+export const FENCE = /(?<fence>(?<!`)`{4,16}(?=[\w+#-]*\n)|```)/.source;
+
+/** @typedef {{from: number, to: number, table: boolean, language: string}} Range   the characters of whole lines, without the last line end */
 
 /**
  * Returns the pasted output in a text. Whoever writes three backticks has marked it already.
@@ -44,9 +54,10 @@ export function pastedIn(text) {
   /** @type {Range[]} */ const ranges = [];
   for (let at = 0, from = 0; at < lines.length;) {
     const rows = tableAt(lines, at);
-    const count = rows || logAt(lines, at) || columnsAt(lines, at);
+    const changes = diffAt(lines, at);
+    const count = rows || changes || logAt(lines, at) || columnsAt(lines, at);
     const to = from + lines.slice(at, at + (count || 1)).join('\n').length;
-    if (count) ranges.push({ from, to, table: rows > 0 });
+    if (count) ranges.push({ from, to, table: rows > 0, language: changes ? 'diff' : '' });
     at += count || 1;
     from = to + 1;
   }
@@ -59,6 +70,22 @@ function tableAt(lines, at) {
   let end = at + 2;
   while (ROW.test(lines[end] ?? '')) end++;
   return end - at;
+}
+
+/** The same for a diff: it has a hunk's header, or both removes and adds code. @type {typeof tableAt} */
+export function diffAt(lines, at) {
+  if (!DIFF.test(lines[at]) || continuesDiff(lines, at - 1)) return 0;
+  let end = at;
+  while (continuesDiff(lines, end)) end++;
+  const run = lines.slice(at, end);
+  const signs = new Set(run.filter((line) => CHANGED_CODE.test(line)).map((line) => line[0]));
+  return signs.size === 2 || run.some((line) => HUNK.test(line)) ? run.length : 0;
+}
+
+/** Terminals drop the blank of an empty context line. A list may follow the diff. @param {string[]} lines @param {number} at */
+function continuesDiff(lines, at) {
+  const [before, line, after] = [at - 1, at, at + 1].map((index) => lines[index] ?? '');
+  return line ? DIFF.test(line) : DIFF.test(before) && DIFF.test(after) && !/^- \S/.test(after);
 }
 
 /** The same for a log: two entries, or one with a time and a level. Indented lines continue it. @type {typeof tableAt} */

@@ -2,16 +2,17 @@
 /** The parts of messages: code, links, rooms and mentions. format.js finds the others. Also words for times and days. */
 
 import { linesOf, openSigns } from './format.js';
-import { isDeceptive, withForwardLabel } from './links.js';
-import { pastedIn } from './pasted.js';
+import { hostBeside, withForwardLabel } from './links.js';
+import { FENCE, pastedIn } from './pasted.js';
 
 /** An address ends at a space, a quotation mark or any punctuation that isn't ASCII, such as “，” or “”. */
 const LINK = /(?:https?:\/\/|(?<![a-z0-9@./-])www\.(?=[a-z0-9-]{1,63}\.[a-z]))(?:[!#-;=?-_a-~]|(?![\p{P}\p{Z}\p{C}])[^\x00-\x7f])+/u.source;
-const CODE = /```(?:(?<language>[\w+#-]*)\n)?(?<block>[\s\S]+?)```\n?|`(?<code>[^`\n]+)`/.source;
+const BLOCK = String.raw`${FENCE}(?:(?<language>[\w+#-]*)\n)?(?<block>[\s\S]+?)\k<fence>\n?`;
+const CODE = /`(?<code>[^`\n]+)`/.source;
 const NAMED_LINK = /\[(?=[^[\]\n]{1,200}\]\()(?<label>[^[\]\n]+)\]\((?<url>(?:https?:\/\/|mailto:)(?:[^\s()]|\([^\s()]*\))+)\)/.source;
 /** Only the sign is consumed, because what follows may be no name. */
 const NAME = /(?<sign>(?<![A-Za-z0-9]_{0,3}|@)@|(?<![A-Za-z0-9@#&/])#)(?=(?<name>[\w.-]{1,40}))/.source;
-const PARTS = new RegExp(`${CODE}|${NAMED_LINK}|(?<link>${LINK})|${NAME}`, 'giu');
+const PARTS = new RegExp(`${BLOCK}|${CODE}|${NAMED_LINK}|(?<link>${LINK})|${NAME}`, 'giu');
 const PARTS_OF_OUTPUT = new RegExp(`(?<link>${LINK})|${NAME}`, 'giu');
 
 /** Direction overrides and invisible characters could make a text look like another one. */
@@ -57,6 +58,7 @@ export const firstLines = (text) =>
  * @prop {string} before  what was typed around it
  * @prop {string} after
  * @prop {string} [url]       of a link with another text
+ * @prop {string} [host]      of a link whose text looks like another URL
  * @prop {Part[]} [inside]    of a block that was pasted without backticks: its links and mentions, and the text between them
  * @prop {string} [language]  of a block
  * @prop {boolean} [table]    the block is a Markdown table
@@ -71,10 +73,10 @@ export function parts(raw, known = {}) {
   const text = clean(raw);
   /** @type {Part[]} */ const found = [];
   let end = 0;
-  for (const { from, to, table } of pastedIn(text)) {
+  for (const { from, to, table, language } of pastedIn(text)) {
     const output = text.slice(from, to);
     const inside = inlineParts(output, known, false, PARTS_OF_OUTPUT);
-    found.push(...inlineParts(text.slice(end, from), known, end === 0), { kind: 'block', text: output, before: '', after: text.slice(to, to + 1), inside, table });
+    found.push(...inlineParts(text.slice(end, from), known, end === 0), { kind: 'block', text: output, before: '', after: text.slice(to, to + 1), inside, table, language });
     end = to + 1;
   }
   return [...found, ...inlineParts(text.slice(end), known, end === 0)];
@@ -97,18 +99,19 @@ export function inlineParts(text, { mentions: names = [], isRoom = () => false }
   if (addressed && isMentioned(addressed)) add('mention', 0, addressed.length);
   const search = new RegExp(pattern);
   for (let match; (match = search.exec(text));) {
-    const { block, language, code, label, url, link, sign, name } = match.groups ?? {};
+    const { fence, block, language, code, label, url, link, sign, name } = match.groups ?? {};
     const from = match.index;
     const to = search.lastIndex;
     open = openSigns(open, text, Math.max(end, scanned), from);
     scanned = from;
-    if (block) add('block', from, to, from + match[0].trimEnd().length - 3 - block.length, block.replace(/\n$/, ''), { language: language?.toLowerCase() });
+    if (block === '\n') continue;
+    if (block) add('block', from, to, from + match[0].trimEnd().length - fence.length - block.length, block.replace(/\n$/, ''), { language: language?.toLowerCase() });
     else if (code) add('code', from, to, from + 1, code);
     else if (link) add('link', from, from + withoutPunctuation(link, open));
     else if (label) {
       // Such a link stays as it was typed, so that the reader sees where it leads.
-      if (!label.trim() || isDeceptive(label, url)) search.lastIndex = from + label.length + 2;
-      else add('link', from, to, from + 1, label, { url });
+      if (!label.trim()) search.lastIndex = from + label.length + 2;
+      else add('link', from, to, from + 1, label, { url, host: hostBeside(label, url) });
     } else {
       const length = lengthOfName(name, sign === '@' ? isMentioned : isRoom);
       if (length) add(sign === '@' ? 'mention' : 'room', from, (search.lastIndex = to + length));

@@ -6,7 +6,7 @@ import { commandsFor, usageOf } from '../composer/slash.js';
 
 const KEYS = [
   ['Enter, Shift Enter', 'send; start a new line. On a touch screen and after ```, Enter starts a new line and Ctrl Enter sends'],
-  ['Ctrl B, Ctrl I', 'bold, italic'],
+  ['Ctrl B, Ctrl I, Ctrl E', 'bold, italic, code block'],
   ['@ and a few letters', 'mention a person or a group; @here and @channel reach the room'],
   ['#room, [text](https://…)', 'link to a room or a page'],
   [': and a few letters', 'write an emoji, such as :smile:'],

@@ -14,7 +14,7 @@ const MAX_CHARACTERS = 300;
 const VISIBLE_CHARACTERS = 80;
 const CHARACTERS_BEFORE_MATCH = 30;
 
-const FENCE = /```(?:[\w+#-]*\n)?/g;
+const FENCE = /`{3,}(?:[\w+#-]*\n)?/g;
 
 /** @param {string} text @param {Ranges} ranges @param {number} [from] @param {number} [to] @returns {Part[]} */
 export function parts(text, ranges, from = 0, to = text.length) {

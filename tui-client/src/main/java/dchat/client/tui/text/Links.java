@@ -1,7 +1,6 @@
 package dchat.client.tui.text;
 
 import java.net.URI;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +25,6 @@ public final class Links {
 
   /** Each opening bracket before the one that closes it. */
   private static final String BRACKETS = "()[]{}";
-
-  private static final Pattern LIKE_A_URL =
-      Pattern.compile("://|[\\p{L}\\p{N}][.。]\\p{L}{2}|\\d\\.\\d+\\.\\d+\\.\\d");
 
   /** An address and its position in the text. */
   public record Link(int start, int end, String url) {}
@@ -59,18 +55,6 @@ public final class Links {
   /** Returns the host of a URL, or empty if it has none that is valid. */
   public static Optional<String> host(String address) {
     return url(address).map(URI::create).map(URI::getHost);
-  }
-
-  /** Returns whether the text of a link looks like a URL, but isn't the beginning of its own. */
-  static boolean isDeceptive(String text, String url) {
-    String visible =
-        Normalizer.normalize(text, Normalizer.Form.NFKC).replaceAll("[\\p{M}\\p{Cf}]", "");
-    return LIKE_A_URL.matcher(visible).find()
-        && !(withoutScheme(url) + "/").startsWith(withoutScheme(text).replaceFirst("/$", "") + "/");
-  }
-
-  private static String withoutScheme(String url) {
-    return url.replaceFirst("(?i)^(https?://|mailto:)", "");
   }
 
   /**

@@ -25,7 +25,7 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     ITEM,
     /** Code between lines of backticks. */
     BLOCK,
-    /** A pasted log, or columns. */
+    /** A pasted diff or log, or columns. */
     OUTPUT,
     TABLE
   }
@@ -96,6 +96,9 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
 
   /** Returns the language of a block or of pasted output in lower case, or an empty string. */
   public String language() {
+    if (kind == Kind.OUTPUT && Pasted.diff(code().lines().toList(), 0) > 0) {
+      return "diff";
+    }
     String fence = kind == Kind.BLOCK ? pieces.getFirst().text() : "";
     return fence.replace("`", "").strip().toLowerCase(Locale.ROOT);
   }
@@ -167,6 +170,10 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
 
   /** Finds the depth of all items, and makes plain lines of those that stand alone. */
   private static List<Paragraph> withLists(List<Paragraph> all) {
+    // Beside a plus, a dash is a minus.
+    if (all.stream().anyMatch(Paragraph::beginsWithPlus)) {
+      all.replaceAll(line -> line.sign.startsWith("-") ? line.plain() : line);
+    }
     Deque<Integer> indents = new ArrayDeque<>();
     int items = 0;
     int last = 0;
@@ -201,6 +208,12 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
         || kind == Kind.PLAIN
             && !pieces.isEmpty()
             && !pieces.getFirst().text().matches("(?s)[ \t]{2}.*");
+  }
+
+  private boolean beginsWithPlus() {
+    return kind == Kind.PLAIN
+        && !pieces.isEmpty()
+        && pieces.getFirst().text().matches("\\+[ \t].*");
   }
 
   private int indent() {

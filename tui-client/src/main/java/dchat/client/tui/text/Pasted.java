@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Output that was pasted into a message without backticks: a log, columns or a Markdown table. The
- * browser client's {@code pasted.js} follows the same rules.
+ * Output that was pasted into a message without backticks: a diff, a log, columns or a Markdown
+ * table. The browser client's {@code pasted.js} follows the same rules.
  *
  * @param from the first character of its first line
  * @param to the end of its last line
@@ -42,17 +42,29 @@ record Pasted(int from, int to, boolean isTable) {
   private static final Pattern ROW = Pattern.compile("\\|.*\\|\\s*");
   private static final Pattern RULER = Pattern.compile("\\|(?: *:?-+:? *\\|)++\\s*");
 
+  private static final Pattern DIFF =
+      Pattern.compile(
+          "[-+ ]|@@ |\\\\ No newline|diff -|index \\w+\\.\\.|(?:new|old|deleted) (?:file )?mode \\d"
+              + "|similarity index |rename (?:from|to) ");
+  private static final Pattern HUNK = Pattern.compile("^@@ -\\d[\\d,]* \\+\\d[\\d,]* @@");
+
+  /** Pros and cons begin with the same signs as the changed lines of a diff. */
+  private static final Pattern CHANGED_CODE =
+      Pattern.compile("^[-+](?: {2}|\t| ?[a-z_\"][\\w.\"-]*(?:: \\S+$|\\()|[\\w. ]+=|.*[;{}]$)");
+
   /** Finds the output in a text. Whoever writes three backticks has marked it already. */
   static List<Pasted> in(String text) {
     if (text.contains("```")) {
       return List.of();
     }
-    List<String> lines = List.of(text.split("\n", -1));
+    List<String> all = List.of(text.split("\n", -1));
+    List<String> lines = all;
     List<Pasted> found = new ArrayList<>();
     int from = 0;
     while (!lines.isEmpty()) {
       int rows = table(lines);
-      int entries = rows > 0 ? rows : log(lines);
+      int changes = rows > 0 ? rows : diff(all, all.size() - lines.size());
+      int entries = changes > 0 ? changes : log(lines);
       int count = entries > 0 ? entries : columns(lines);
       int taken = Math.max(1, count);
       int to = from + String.join("\n", lines.subList(0, taken)).length();
@@ -63,6 +75,31 @@ record Pasted(int from, int to, boolean isTable) {
       from = to + 1;
     }
     return found;
+  }
+
+  /** Counts the lines of a diff that begins here. It has a hunk's header, or replaces code. */
+  static int diff(List<String> lines, int at) {
+    if (!fitsDiff(lines, at) || continuesDiff(lines, at - 1)) {
+      return 0;
+    }
+    int end = at;
+    while (continuesDiff(lines, end)) {
+      end++;
+    }
+    List<String> run = lines.subList(at, end);
+    var signs = run.stream().filter(CHANGED_CODE.asPredicate()).map(line -> line.charAt(0));
+    boolean isDiff = signs.distinct().count() == 2 || run.stream().anyMatch(HUNK.asPredicate());
+    return isDiff ? run.size() : 0;
+  }
+
+  /** Terminals drop the blank of an empty context line. A list may follow the diff. */
+  private static boolean continuesDiff(List<String> lines, int at) {
+    boolean isGap = fitsDiff(lines, at - 1) && fitsDiff(lines, at + 1) && lines.get(at).isEmpty();
+    return isGap ? !lines.get(at + 1).matches("- \\S.*") : fitsDiff(lines, at);
+  }
+
+  private static boolean fitsDiff(List<String> lines, int at) {
+    return at >= 0 && at < lines.size() && DIFF.matcher(lines.get(at)).lookingAt();
   }
 
   /** Returns how many of the first lines are a table. */

@@ -23,7 +23,7 @@ record Token(Kind kind, String text, String before, String after) {
     CODE,
     /** Code between lines of backticks. */
     BLOCK,
-    /** A pasted log, or columns as from {@code df -h}. */
+    /** A pasted diff or log, or columns as from {@code df -h}. */
     OUTPUT,
     TABLE,
     LINK,
@@ -33,7 +33,8 @@ record Token(Kind kind, String text, String before, String after) {
 
   private static final Pattern TOKENS =
       Pattern.compile(
-          "```(?:[\\w+#-]*\n)?(?<block>.+?)```\n?"
+          "(?<fence>(?<!`)`{4,16}(?=[\\w+#-]*\n)|```)"
+              + "(?:[\\w+#-]*\n)?(?<block>.+?)\\k<fence>\n?"
               + "|`(?<code>[^`\n]+)`"
               + "|\\[(?<label>[^\\[\\]\n]{1,200}+)\\]"
               + "\\((?<url>(?:https?://|mailto:)(?:[^\\s()]++|\\([^\\s()]*+\\))++)\\)"
@@ -96,6 +97,8 @@ record Token(Kind kind, String text, String before, String after) {
       if (token.isEmpty()) {
         // The text of a refused link must not become a link itself.
         from = found.group("url") == null ? found.start() + 1 : found.start("url");
+        // Nor may the end of an empty block open another one.
+        from = found.group("block") == null ? from : found.end();
         continue;
       }
       if (found.start() > end) {
@@ -123,9 +126,8 @@ record Token(Kind kind, String text, String before, String after) {
     }
     if (found.group("label") != null) {
       String url = found.group("url");
-      // A deceptive link stays as it was typed, so that the reader sees where it leads.
       return Optional.of(found.group("label"))
-          .filter(label -> !label.isBlank() && !Links.isDeceptive(label, url))
+          .filter(label -> !label.isBlank())
           .map(label -> new Token(Kind.LINK, label, "[", "](" + url + ")"));
     }
     return "@".equals(found.group("sign"))

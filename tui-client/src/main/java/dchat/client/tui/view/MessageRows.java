@@ -83,7 +83,8 @@ final class MessageRows {
     String text =
         quote.text().isEmpty()
             ? "(deleted)"
-            : Sanitizer.line(quote.text().replaceAll("```[\\w+#-]*\n?", "")).replaceAll(" +", " ");
+            : Sanitizer.line(quote.text().replaceAll("`{3,}[\\w+#-]*\n?", ""))
+                .replaceAll(" +", " ");
     return "> " + quote.user() + ": " + text;
   }
 

@@ -73,10 +73,8 @@ class ParagraphTest {
   /** Writes a line as the examples do. */
   private static JsonNode written(Paragraph line) {
     if (BLOCKS.contains(line.kind())) {
-      Stream<Piece> shown = line.pieces().stream().filter(p -> p.kind() != Piece.Kind.SIGN);
-      return MAPPER
-          .createObjectNode()
-          .put("block", shown.map(Piece::text).collect(Collectors.joining()));
+      ObjectNode block = MAPPER.createObjectNode().put("block", line.code());
+      return line.language().isEmpty() ? block : block.put("language", line.language());
     }
     ArrayNode pieces = MAPPER.createArrayNode();
     for (Piece piece : line.pieces()) {

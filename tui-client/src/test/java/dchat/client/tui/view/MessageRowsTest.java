@@ -85,11 +85,15 @@ class MessageRowsTest {
   }
 
   @Test
-  void a_deceptive_or_unsafe_link_stays_as_it_was_typed() {
-    for (String text : List.of("[a.test](https://b.test)", "[x](file:///etc/passwd)")) {
-      assertThat(texts(rows(text))).containsExactly("bob " + text);
-      assertThat(rows(text).getFirst().spans().get(1).link()).isEmpty();
-    }
+  void a_label_that_looks_like_another_url_shows_the_real_host() {
+    assertThat(texts(rows("[a.test](https://b.test)"))).containsExactly("bob a.test (b.test)");
+  }
+
+  @Test
+  void an_unsafe_link_stays_as_it_was_typed() {
+    String text = "[x](file:///etc/passwd)";
+    assertThat(texts(rows(text))).containsExactly("bob " + text);
+    assertThat(rows(text).getFirst().spans().get(1).link()).isEmpty();
   }
 
   @Test

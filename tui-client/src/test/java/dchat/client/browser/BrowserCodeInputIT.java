@@ -1,0 +1,105 @@
+package dchat.client.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dchat.client.browser.DemoInBrowser.lines;
+import static dchat.client.browser.DemoInBrowser.press;
+import static dchat.client.browser.DemoInBrowser.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import dchat.client.fake.WebBrowser;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Writing code and named links, with the browser's own clipboard and undo history. */
+@Tag("extended")
+@Tag("browser")
+class BrowserCodeInputIT {
+  private static final String CODE = "if (a) {\n\tb();\n}";
+  private static final List<String> INDENTS = List.of("", "\t", "  ", "\n");
+  private static final List<String> ENDS = List.of("\n", "\r\n", "  \n", "\t\n");
+  private static final List<String> STRINGS =
+      List.of("```", "`", "*a*", " :smile: ", "@ann", "<b>&amp;", "é𝄞", "a\u00a0b", "\\");
+
+  @Test
+  void code_is_pasted_sent_and_copied_unchanged(@TempDir Path data) throws Exception {
+    try (DemoInBrowser demo = DemoInBrowser.start(1, data)) {
+      Page page = demo.member("ann");
+      page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+      for (int seed = 0; seed < 10; seed++) {
+        assertRoundTrip(page, seed);
+      }
+      assertUndoKeepsThePaste(page);
+      assertButtonAndShortcut(page);
+      say(page, "[README.md](https://a.test/x) and [the plan](https://b.test)");
+      assertThat(lines(page).last().locator("a")).hasText(new String[] {"README.md", "the plan"});
+      assertThat(lines(page).last().locator(".host")).hasAttribute("data-host", "a.test");
+      assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
+      assertThat(demo.browser.errors()).isEmpty();
+    }
+  }
+
+  private static void assertRoundTrip(Page page, int seed) {
+    String code = randomCode(new Random(seed));
+    boolean startsBlock = seed % 2 == 1;
+    page.locator("#line").focus();
+    if (startsBlock) {
+      page.keyboard().press("ControlOrMeta+e");
+    }
+    paste(page, code);
+    page.keyboard().press(startsBlock ? "Control+Enter" : "Enter");
+    page.evaluate("navigator.clipboard.writeText('')");
+    Locator block = page.locator("[data-id] .code-block").nth(seed);
+    block.hover();
+    block.getByLabel("Copy").click();
+    page.waitForCondition(() -> !clipboard(page).isEmpty());
+    assertThat(clipboard(page)).as("seed %d", seed).isEqualTo(code.replace("\r", ""));
+  }
+
+  private static void assertUndoKeepsThePaste(Page page) {
+    Locator input = page.locator("#line");
+    input.pressSequentially("see ");
+    paste(page, CODE);
+    assertThat(input).hasValue("see \n```\n" + CODE + "\n```\n");
+    page.keyboard().press("ControlOrMeta+z");
+    assertThat(input).hasValue("see " + CODE);
+    paste(page, "\n- one\n- two");
+    assertThat(input).hasValue("see " + CODE + "\n- one\n- two");
+    input.clear();
+  }
+
+  private static void assertButtonAndShortcut(Page page) {
+    Locator input = page.locator("#line");
+    press(page, "Code block");
+    page.keyboard().type("ls\npwd");
+    assertThat(input).hasValue("```\nls\npwd\n```\n");
+    assertThat(page.locator(".composer")).containsText("Ctrl Enter sends");
+    page.keyboard().press("ControlOrMeta+e");
+    assertThat(input).hasValue("ls\npwd");
+    input.clear();
+  }
+
+  private static String randomCode(Random random) {
+    StringBuilder code = new StringBuilder();
+    for (int line = 0; line < 5; line++) {
+      for (List<String> part : List.of(INDENTS, List.of("f('"), STRINGS, List.of("');"), ENDS)) {
+        code.append(part.get(random.nextInt(part.size())));
+      }
+    }
+    return code.toString();
+  }
+
+  private static void paste(Page page, String text) {
+    page.evaluate("(text) => navigator.clipboard.writeText(text)", text);
+    page.keyboard().press("ControlOrMeta+v");
+  }
+
+  private static String clipboard(Page page) {
+    return (String) page.evaluate("navigator.clipboard.readText()");
+  }
+}
