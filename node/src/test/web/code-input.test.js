@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { languageOf } from './composer/code-detection.js';
 import { endsInCode, toggledBlock, unfenced, withCodeEnded } from './composer/markup.js';
@@ -51,39 +52,11 @@ test('pasted code arrives with the same characters', () => {
   }
 });
 
-test('code, diffs and stack traces are recognized', () => {
-  for (const [text, language = ''] of [
-    [CODE],
-    ['def f(a):\n    return a'],
-    ['spec:\n  replicas: 3\n  image: a:1'],
-    ['SELECT *\nFROM users\nWHERE id = 1'],
-    ['curl -s \\\n  -d x'],
-    ['<p>\n<b>a</b>\n</p>'],
-    ['java.io.IOException: no space left\n\tat a.B.c(B.java:1)'],
-    ['Traceback (most recent call last):\n  File "a.py", line 1\nKeyError: the key is gone'],
-    ['{\n  "a": 1\n}', 'json'],
-    ['@@ -1,2 +1 @@\n ```\n- a\n', 'diff'],
-  ])
-    assert.equal(languageOf(text), language, text);
-});
-
-test('prose, lists, URLs, single lines and existing blocks get no fence', () => {
-  for (const text of [
-    'Hi all,\nthe deploy is done (finally);\nthanks :(',
-    'oh no :(\nit broke again :(',
-    'We pay the fee (net);\nyou send the goods (insured);',
-    '- call f();\n- call g();',
-    '1. a = 1\n2. b = 2',
-    '+ fast\n- costly',
-    'Name: Ann\nTeam: ops',
-    'Meet\n  at 10:30:00\n  at 11:00:00',
-    'https://a.test/?a=1;\nhttps://a.test/?b=(2);',
-    'f(x);\n',
-    `@ann why?\n${CODE}`,
-    `\`\`\`\n${CODE}\n\`\`\``,
-    `/dm bob\n${CODE}`,
-  ])
-    assert.equal(paste(input(), text).value, text);
+test('code, diffs and stack traces get a fence, and other pastes get none', () => {
+  for (const { text, language } of JSON.parse(readFileSync(`${process.env.EXAMPLES}/pastes.json`, 'utf8'))) {
+    if (language === undefined) assert.equal(paste(input(), text).value, text);
+    else assert.equal(languageOf(text), language, text);
+  }
 });
 
 test('a paste into code or a command gets no fence', () => {

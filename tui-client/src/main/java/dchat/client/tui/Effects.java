@@ -148,6 +148,7 @@ final class Effects implements AutoCloseable {
       case Cmd.CopyLink(long index) ->
           untilEnded(
               () -> post.accept(new Msg.Told("link: " + MessageLink.of(client, index), false)));
+      case Cmd.Copy c -> {}
       case Cmd.CopySecret c -> {}
       case Cmd.Redraw r -> {}
       case Cmd.Suspend s -> {}

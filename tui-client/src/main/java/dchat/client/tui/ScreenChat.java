@@ -4,6 +4,7 @@ import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.TimeOrderedIds;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Step;
@@ -126,7 +127,11 @@ public final class ScreenChat {
   }
 
   private void draw(TerminalDevice device) throws IOException {
-    device.draw(view.draw(model), model.ui().settings().theme());
+    if (model.pane().mode() instanceof Mode.Bare(String text)) {
+      device.print(text);
+    } else {
+      device.draw(view.draw(model), model.ui().settings().theme());
+    }
     device.title(StatusLine.title(model));
     lastDrawn = System.nanoTime();
     dirty = false;
@@ -151,6 +156,7 @@ public final class ScreenChat {
           device.copy(MessageLink.of(session.client(), index).toString());
           effects.run(command);
         }
+        case Cmd.Copy(String text) -> device.copy(text);
         case Cmd.CopySecret copy -> device.copy(copy.secret().text());
         case Cmd.Suspend s -> {
           device.suspend();

@@ -93,6 +93,25 @@ class RealTerminalTest {
   }
 
   @Test
+  void pasted_code_can_be_copied_and_selected() {
+    String longLine = "+run: kubectl" + " --namespace prod".repeat(6);
+    String code = "@@ -1,2 +1,2 @@\n \tkeep  \n-run: true\n" + longLine;
+    terminal.paste(code).awaitText("^_ removes").press("C-_");
+    eventually(TIMEOUT, () -> assertThat(terminal.screen()).doesNotContain("```"));
+    terminal.press("C-u").paste(code).awaitText("^_ removes");
+    terminal.press("Enter");
+    awaitPosted("```diff\n" + code + "\n```");
+    terminal.awaitPattern("\\d:\\d\\d you").allowCopying().press("C-x", "c").awaitText("copied");
+    eventually(TIMEOUT, () -> assertThat(terminal.clipboard()).isEqualTo(code));
+    terminal.press("C-x", "a").awaitText("Esc returns");
+    assertThat(terminal.selection()).contains("\n" + longLine);
+    assertThat(terminal.isReportingMouse()).isFalse();
+    terminal.press("Escape").awaitText("LIVE");
+    assertThat(terminal.isOnAlternateScreen()).isTrue();
+    assertThat(terminal.isReportingMouse()).isTrue();
+  }
+
+  @Test
   void a_paste_of_two_lines_waits_for_enter_and_is_one_message() {
     terminal.paste("one\ntwo\n").awaitPattern("ann> one *\n +two");
     assertThat(posted()).isEmpty();

@@ -43,6 +43,11 @@ public final class Examples {
     return read("texts");
   }
 
+  /** Returns pasted texts, and the language of those that are code. */
+  public static JsonNode pastes() {
+    return read("pastes");
+  }
+
   /** Returns times of reminders as people type them, and what they mean. */
   public static JsonNode times() {
     return read("times");

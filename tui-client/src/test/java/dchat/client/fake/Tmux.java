@@ -76,6 +76,21 @@ public final class Tmux implements AutoCloseable {
     return run(List.of("capture-pane", "-p"));
   }
 
+  /** Returns the screen as a selection would copy it, with wrapped rows joined. */
+  public String selection() {
+    return run(List.of("capture-pane", "-p", "-J"));
+  }
+
+  /** Accepts text for the clipboard from now on, and deletes the last paste. */
+  public Tmux allowCopying() {
+    run(List.of("set", "-g", "set-clipboard", "on", ";", "delete-buffer"));
+    return this;
+  }
+
+  public String clipboard() {
+    return run(List.of("show-buffer"));
+  }
+
   public String cursor() {
     return run(List.of("display-message", "-p", "#{cursor_x},#{cursor_y}")).strip();
   }

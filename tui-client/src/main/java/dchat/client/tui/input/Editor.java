@@ -85,7 +85,11 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
   }
 
   public Editor replaceBefore(String text) {
-    return new Editor(Grapheme.split(text + after()), Grapheme.split(text).size(), cut, pasted);
+    return with(text, after());
+  }
+
+  Editor with(String before, String after) {
+    return new Editor(Grapheme.split(before + after), Grapheme.split(before).size(), cut, pasted);
   }
 
   public Editor left() {
@@ -158,7 +162,8 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
 
   /** Inserts text that has to be sent literally. */
   public Editor paste(String text) {
-    Editor longer = insert(text);
+    // A final carriage return would otherwise merge with a line feed after the cursor.
+    Editor longer = insert(Sanitizer.sendable(text));
     return longer == this ? this : longer.withPasted(cursor == 0 ? "\n" + text : text);
   }
 
@@ -209,7 +214,7 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
     return clusters.get(i).text().isBlank();
   }
 
-  private String after() {
+  String after() {
     return join(cursor, clusters.size());
   }
 

@@ -180,6 +180,9 @@ public sealed interface Cmd {
    */
   record CopyLink(long index) implements Cmd {}
 
+  /** Puts a text on the clipboard if there is a screen. */
+  record Copy(String text) implements Cmd {}
+
   /** Puts a text on the clipboard if there is a screen, without showing it. */
   record CopySecret(Secret secret) implements Cmd {}
 

@@ -19,6 +19,7 @@ public sealed interface Mode {
     return this instanceof Help
         || this instanceof Choosing
         || this instanceof Preview
+        || this instanceof Bare
         || this instanceof ClusterView;
   }
 
@@ -122,6 +123,9 @@ public sealed interface Mode {
    * @param text empty until it has arrived
    */
   record Preview(SharedFile file, Optional<String> text, int scroll) implements Mode {}
+
+  /** Selecting plain text on the terminal's normal screen. */
+  record Bare(String text) implements Mode {}
 
   /** Looking at the members of the cluster. */
   record ClusterView() implements Mode {}

@@ -47,6 +47,9 @@ public sealed interface Question {
   /** Asks whether to open one of a message's links and rooms. If not, the next one is offered. */
   record Open(List<String> targets, int at) implements Question {}
 
+  /** Asks whether to copy one of a message's code blocks. If not, the next one is offered. */
+  record Block(List<String> blocks, int at) implements Question {}
+
   /** Asks whether to forward a copy of a message below a comment. If not, its link is sent. */
   record Copy(Line line, Command.Say comment) implements Question {}
 
@@ -96,6 +99,10 @@ public sealed interface Question {
           "%d/%d open %s? y/n "
               .formatted(
                   at + 1, targets.size(), Grapheme.fit(targets.get(at), Math.max(8, columns - 28)));
+      case Block(List<String> all, int at) ->
+          "%d/%d copy \"%s\"? y/n "
+              .formatted(
+                  at + 1, all.size(), Grapheme.fit(Sanitizer.line(all.get(at)), columns / 2));
       case Copy any -> "forward a quoted copy (c) or only a link (l)? ";
       case AsFile(String text) -> "too long for a message; send it as a file? y/n ";
       case Paste(String text) ->

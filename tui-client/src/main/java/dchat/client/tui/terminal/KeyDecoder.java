@@ -140,6 +140,7 @@ final class KeyDecoder {
       // Control and J: a line break in every terminal.
       case '\n' -> press(Key.Name.ENTER, false, true);
       case '\t' -> press(Key.Name.TAB, false, alt);
+      case 0x1F -> messages.add(new Msg.Pressed(Key.control('_')));
       case 0x7F, 0x08 -> press(Key.Name.BACKSPACE, false, alt);
       default -> {
         if (b >= ' ') {

@@ -64,6 +64,8 @@ public final class TerminalDevice implements AutoCloseable {
   private static final String WHEEL_ARROWS_OFF = "\u001b[?1007s\u001b[?1007l";
 
   private static final String WHEEL_ARROWS_BACK = "\u001b[?1007h\u001b[?1007r";
+  private static final String NORMAL_SCREEN = "\u001b[?1049l";
+  private static final String ALTERNATE_SCREEN = "\u001b[?1049h";
   private static final String UPDATE_BEGINS = "\u001b[?2026h\u001b[?25l";
   private static final String UPDATE_ENDS = "\u001b[?25h\u001b[?2026l";
 
@@ -74,6 +76,7 @@ public final class TerminalDevice implements AutoCloseable {
   private String title = "";
   private boolean restored;
   private boolean selecting;
+  private boolean printing;
 
   private TerminalDevice(Tty tty, Consumer<Msg> events) {
     this.tty = tty;
@@ -111,7 +114,8 @@ public final class TerminalDevice implements AutoCloseable {
     if (restored || shown.filter(frame::equals).isPresent()) {
       return;
     }
-    tty.write(UPDATE_BEGINS);
+    tty.write((printing ? ALTERNATE_SCREEN + MOUSE_ON : "") + UPDATE_BEGINS);
+    printing = false;
     Optional<Frame> before =
         shown.filter(s -> s.columns() == frame.columns() && s.rows() == frame.rows());
     if (before.isEmpty()) {
@@ -124,6 +128,19 @@ public final class TerminalDevice implements AutoCloseable {
     tty.write(UPDATE_ENDS);
     tty.flush();
     shown = Optional.of(frame);
+  }
+
+  /**
+   * Shows sanitized text on the normal screen until the next frame. The terminal wraps and scrolls
+   * it, so a selection gets no extra line breaks.
+   */
+  public synchronized void print(String text) throws IOException {
+    if (!restored && !printing) {
+      printing = true;
+      forget();
+      tty.write(MOUSE_OFF + NORMAL_SCREEN + text.replace("\n", "\r\n"));
+      tty.flush();
+    }
   }
 
   /** Draws the next frame completely. */
@@ -167,6 +184,7 @@ public final class TerminalDevice implements AutoCloseable {
     tty.takeKeys();
     tty.begin();
     selecting = false;
+    printing = false;
     title = "";
     forget();
   }

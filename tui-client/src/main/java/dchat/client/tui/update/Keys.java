@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.tui.input.Editor;
+import dchat.client.tui.input.Fences;
 import dchat.client.tui.input.History;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Slash;
@@ -93,6 +94,7 @@ public final class Keys {
       case Mode.Help help -> Pages.help(model, help, key);
       case Mode.Preview preview -> Pages.preview(model, preview, key);
       case Mode.Choosing list -> lists.press(model, list, key);
+      case Mode.Bare b -> Step.of(Prompts.back(model));
       case Mode.ClusterView c ->
           Prompts.isLeaving(key) ? Step.of(Prompts.back(model)) : Step.of(model);
     };
@@ -153,7 +155,14 @@ public final class Keys {
       return Step.of(
           Prompts.ask(model, asFile ? new Question.AsFile(text) : new Question.Paste(text)));
     }
-    Model pasted = Prompts.insert(model, mode instanceof Mode.Typing ? text : stripped);
+    Optional<Editor> fenced =
+        mode instanceof Mode.Typing && !TextSplitter.isTooLong(text)
+            ? Fences.paste(model.pane().editor(), text)
+            : Optional.empty();
+    Model pasted =
+        fenced.isPresent()
+            ? edit(model, fenced.get())
+            : Prompts.insert(model, mode instanceof Mode.Typing ? text : stripped);
     boolean isCommand =
         model.pane().draft().isEmpty() && Slash.command(pasted.pane().editor().text()).isPresent();
     return Step.of(
@@ -225,6 +234,7 @@ public final class Keys {
           pane.editor().paste() == pane.editor()
               ? paste(model, pane.editor().cut())
               : Step.of(edited(model, key));
+      case "_" -> Step.of(edit(model, Fences.remove(pane.editor())));
       case "o" -> MessageLinks.openLast(model, picker);
       case "t" -> ThreadPanes.toggle(model, picker);
       case "x" -> Step.of(picker.open(Prompts.withoutAbout(model)));
@@ -253,6 +263,7 @@ public final class Keys {
     }
     return switch (key.text()) {
       case "a" -> ReadCommands.next(model, picker);
+      case "c" -> Step.of(edit(model, Fences.toggle(pane.editor())));
       case "s" -> Step.of(ThreadPanes.toggleAlso(model));
       case "/" -> Lists.search(model, "");
       case "u" -> Step.of(ReadCommands.firstNew(model, picker));

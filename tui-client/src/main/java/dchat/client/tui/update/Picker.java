@@ -187,6 +187,9 @@ final class Picker {
               : Attachments.save(Prompts.back(model), line, true);
       case "g" -> MessageLinks.openIn(Prompts.back(model), line, this);
       case "l" -> Step.of(Prompts.back(model), new Cmd.CopyLink(line.index()));
+      case "c" -> Copying.code(Prompts.back(model), line);
+      case "y" -> Copying.text(Prompts.back(model), line.text());
+      case "a" -> Step.of(Copying.bare(model, timeline));
       case "f" -> Step.of(Forwarding.offer(Prompts.back(model), line, ""));
       case "u" -> ReadCommands.markUnread(Prompts.back(model), line);
       case "b" -> SavedMessages.save(Prompts.back(model), line);

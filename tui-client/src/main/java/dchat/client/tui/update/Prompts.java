@@ -136,6 +136,7 @@ final class Prompts {
       case Question.Open(List<String> targets, int at) ->
           MessageLinks.follow(model, targets.get(at), picker);
       case Question.Copy(var line, var comment) -> Forwarding.copy(model, line, comment);
+      case Question.Block(List<String> blocks, int at) -> Copying.text(model, blocks.get(at));
       case Question.Paste(String text) -> sendInParts(model, text);
       case Question.AsFile(String text) -> sendAsFile(model, text);
       case Question.SendUnencrypted(Cmd command, String node) ->
@@ -151,6 +152,8 @@ final class Prompts {
       case Question.Copy(var line, var comment) -> Forwarding.link(model, line, comment);
       case Question.Open(List<String> targets, int at) when at + 1 < targets.size() ->
           Step.of(ask(model, new Question.Open(targets, at + 1)));
+      case Question.Block(List<String> blocks, int at) when at + 1 < blocks.size() ->
+          Step.of(ask(model, new Question.Block(blocks, at + 1)));
       default -> Step.of(refused(model, question));
     };
   }
@@ -165,6 +168,7 @@ final class Prompts {
       case Question.GoOn(ApiAction<?> change) -> model.note("nothing was changed");
       case Question.Notify(String id, String warning) -> Audiences.refused(model, id);
       case Question.Copy c -> model.note("not forwarded");
+      case Question.Block b -> model;
       case Question.Open o -> model;
       case Question.TakeBack t -> model;
       case Question.Paste(String text) -> insert(model, text);

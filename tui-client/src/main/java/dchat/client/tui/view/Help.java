@@ -33,6 +33,7 @@ public final class Help {
           new Entry(
               "  o g s v",
               "open its file or link; go to its link or #room; save its files; view all"),
+          new Entry("  c y a", "copy its code; copy its text; show all as plain text"),
           new Entry("^T or F6, Alt-s", "with a thread: change the pane; also send to the room"),
           new Entry("^O", "open the last link"),
           new Entry("Tab on an empty line", "choose a room, + new, - delete"),
@@ -40,6 +41,7 @@ public final class Help {
           new Entry("letters in a list", "filter it; Backspace, ^W and ^U take them back"),
           new Entry("Alt-u", "first unread message here"),
           new Entry("Alt-/ or /search", "return to the search results"),
+          new Entry("Alt-c, ^_", "start a code block; remove its backticks"),
           new Entry("//text", "send text that looks like a command"),
           new Entry("Up Down, ^R", "earlier input; search it"),
           new Entry("^A ^E ^B ^F Alt-b Alt-f", "move in the line"),

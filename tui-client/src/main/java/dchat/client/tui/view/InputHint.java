@@ -3,6 +3,7 @@ package dchat.client.tui.view;
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ProfileCalls.Status;
 import dchat.client.text.Formats;
+import dchat.client.tui.input.Fences;
 import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -48,7 +49,11 @@ public final class InputHint {
                     .describeExternals(model.chat().currentRoom(), model.me()))
             .filter(all -> !all.isEmpty())
             .map(all -> "external: " + all);
-    return Stream.concat(externals, names.flatMap(name -> about(model, name).stream()))
+    Stream<String> undo =
+        Stream.of("^_ removes the backticks")
+            .filter(any -> Fences.isAtBlock(model.pane().editor()));
+    return Stream.of(externals, names.flatMap(name -> about(model, name).stream()), undo)
+        .flatMap(some -> some)
         .distinct()
         .collect(Collectors.joining("; "));
   }

@@ -115,6 +115,7 @@ public final class InputLine {
       case Mode.Help h -> false;
       case Mode.Choosing c -> false;
       case Mode.Preview p -> false;
+      case Mode.Bare b -> false;
       case Mode.ClusterView c -> false;
     };
   }
@@ -146,6 +147,7 @@ public final class InputLine {
       case Mode.Help h -> "PgUp PgDn, Esc closes ";
       case Mode.Preview p -> "PgUp PgDn, Esc closes ";
       case Mode.Choosing list -> "filter> " + list.filter();
+      case Mode.Bare b -> "";
       case Mode.ClusterView c -> "Esc closes ";
     };
   }
@@ -171,10 +173,10 @@ public final class InputLine {
   private static String picking(Model model, long index, Layout layout) {
     boolean hasFiles = hasFiles(model, index);
     String open = hasFiles ? "s save, o open, " : "o open, ";
-    String keep = "l link, f forward, b later, u unread, ";
+    String keep = "c copy, l link, f forward, b later, u unread, ";
     Stream<String> choices =
         model.chat().currentRoom().isArchived()
-            ? Stream.of("j k, " + open + keep + "d delete", open + "l f b u d")
+            ? Stream.of(open + keep + "d delete", open + "c copy, l f b u d")
             : Stream.of(
                 "r reply, e edit, d delete, p pin, " + open + keep + "m remind, " + keys() + "+",
                 "r reply, e edit, d delete, p pin, " + open + keep + keys() + "+",
@@ -182,7 +184,7 @@ public final class InputLine {
                 "r reply, e edit, d del, " + open + keep + "p, 1-6 +",
                 "r reply, "
                     + open
-                    + "l link, b later, u unread, e d p f 1-6"
+                    + "c copy, l link, b later, e d p f u 1-6"
                     + (hasFiles ? "" : " +"),
                 hasFiles ? open + "r e d p l f b u" : "r e d p o l f b u, 1-6 +",
                 hasFiles ? "s o r e d p l f b u" : "r e d p o l f b u");

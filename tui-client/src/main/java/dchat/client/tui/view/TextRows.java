@@ -24,6 +24,7 @@ record TextRows(KnownNames known, Tone tone, boolean whole, int indent, int widt
   /** Code is indented, because its colour may not be visible. */
   private static final Row.Span INDENT = new Row.Span("  ", Tone.NORMAL);
 
+  private static final Row.Span CONTINUED = new Row.Span("↳ ", Tone.QUIET);
   private static final Row.Span QUOTE = new Row.Span("> ", Tone.QUIET);
   private static final Row.Span BETWEEN_CELLS = new Row.Span(" | ", Tone.QUIET);
 
@@ -50,12 +51,38 @@ record TextRows(KnownNames known, Tone tone, boolean whole, int indent, int widt
         yield Row.wrap(with(head, new Row.Span(sign, tone)), spans(line.pieces(), tone), width);
       }
       case QUOTE -> quoted(head, spans(line.pieces(), Tone.QUIET));
-      case BLOCK -> Row.wrap(with(head, INDENT), line.pieces().get(1).text(), Tone.CODE, width);
-      case OUTPUT -> output(head, line);
+      case BLOCK -> code(head, line);
+      case OUTPUT -> line.language().equals("diff") ? code(head, line) : output(head, line);
       case TABLE -> {
         List<Row> aligned = table(head, line);
         yield aligned.stream().allMatch(row -> row.width() <= width) ? aligned : output(head, line);
       }
+    };
+  }
+
+  /** Marks wrapped rows, which could be mistaken for new commands or for removed lines. */
+  private List<Row> code(List<Row.Span> head, Paragraph block) {
+    boolean isDiff = block.language().matches("diff|patch");
+    List<Row> rows = new ArrayList<>();
+    for (String line : block.code().split("\n", -1)) {
+      int first = rows.size();
+      Tone colour = isDiff ? diffTone(line) : Tone.CODE;
+      for (Row row : Row.wrap(List.of(INDENT), line, colour, width - new Row(head).width())) {
+        var spans =
+            with(rows.isEmpty() ? head : below(head), rows.size() == first ? INDENT : CONTINUED);
+        spans.addAll(row.spans().subList(1, row.spans().size()));
+        rows.add(new Row(spans));
+      }
+    }
+    return rows;
+  }
+
+  private static Tone diffTone(String line) {
+    return switch (line.isEmpty() ? ' ' : line.charAt(0)) {
+      case '+' -> Tone.GOOD;
+      case '-' -> Tone.ERROR;
+      case '@' -> Tone.NOTICE;
+      default -> Tone.NORMAL;
     };
   }
 

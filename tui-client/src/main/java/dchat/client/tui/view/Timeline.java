@@ -72,7 +72,7 @@ public final class Timeline {
     this.time = DateTimeFormatter.ofPattern("HH:mm").withZone(zone);
   }
 
-  String time(Instant at) {
+  public String time(Instant at) {
     return time.format(at);
   }
 

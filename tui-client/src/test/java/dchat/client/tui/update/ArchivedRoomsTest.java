@@ -128,7 +128,7 @@ class ArchivedRoomsTest {
     assertThat(c.screen())
         .contains(
             "ARCHIVED, read-only",
-            "j k, o open, l link, f forward, b later, u unread, d delete, Esc");
+            "o open, c copy, l link, f forward, b later, u unread, d delete, Esc");
     c.press(Key.Name.ESCAPE).enter("/join ops");
     assertThat(c.listed()).doesNotContain("old");
   }

@@ -118,7 +118,7 @@ class InputTest {
   @Test
   void pasted_text_is_sent_unchanged_and_sanitized_only_for_the_screen() {
     String python = "def f(x):\n\treturn x  # \u202egnp.exe";
-    c.send(new Msg.Pasted(python));
+    c.send(new Msg.Pasted(python)).press(Key.control('_'));
     assertThat(c.screen()).contains("ann> def f(x):\n").contains("\u2192return x  # gnp.exe");
     c.press(Key.Name.ENTER);
     assertThat(c.model.outbox().pending().getFirst().command())

@@ -1,0 +1,130 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.fake.Examples;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.text.Frame;
+import dchat.client.tui.text.Tone;
+import dchat.client.tui.view.Timeline;
+import dchat.client.tui.view.View;
+import dchat.client.unicode.Sanitizer;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Pasting, reading and copying code. */
+class CodeTest {
+  private static final String CODE = "if (a) {\n\tb();\n}";
+  private static final List<String> PARTS =
+      List.of(
+          " ", "\t", "`", "```", "````", "**", "- ", " :smile: ", "@bob", "é", "日本", "\\", "sh");
+
+  private static TestClient picking(String text) {
+    return TestClient.live(80, 24)
+        .said("bob", "general", Sanitizer.text(text))
+        .press(Key.control('x'));
+  }
+
+  private static String input(TestClient c) {
+    return c.model.pane().editor().text();
+  }
+
+  private static String lines(Random random, String format) {
+    var code = new StringBuilder();
+    for (int i = 0; i < 3; i++) {
+      String noise =
+          random.ints(4, 0, PARTS.size()).mapToObj(PARTS::get).collect(Collectors.joining());
+      code.append(List.of("\n", "\n\t", "  \n\n").get(random.nextInt(3)))
+          .append(format.formatted(noise));
+    }
+    return code.substring(random.nextInt(2)) + "\n".repeat(random.nextInt(2));
+  }
+
+  @Test
+  void code_is_pasted_sent_and_copied_with_the_same_characters() {
+    var random = new Random(1);
+    for (int round = 0; round < 150; round++) {
+      TestClient c = TestClient.live(80, 24).type(random.nextBoolean() ? "see `a` " : "");
+      boolean byKey = random.nextBoolean();
+      String code = lines(random, byKey ? "%s" : "f(\"%s\");");
+      (byKey ? c.press(Key.alt("c")) : c)
+          .send(new Msg.Pasted(code.replace('\n', '\r')))
+          .press(Key.Name.ENTER);
+      String sent = Timeline.text(c.model.outbox().pending().getFirst().command());
+      assertThat(
+              picking(sent).type("c").press(Key.control('x')).type("y").requested(Cmd.Copy.class))
+          .as("round %d", round)
+          .containsExactly(new Cmd.Copy(code), new Cmd.Copy(sent));
+    }
+  }
+
+  @Test
+  void the_same_pastes_get_fences_as_in_browsers() {
+    assertThat(Examples.pastes())
+        .isNotEmpty()
+        .allSatisfy(
+            example -> {
+              String text = example.path("text").asText();
+              String fence = text.contains("```") ? "````" : "```";
+              String fenced =
+                  fence + example.path("language").asText() + "\n" + text + "\n" + fence + "\n";
+              assertThat(input(TestClient.live(80, 24).send(new Msg.Pasted(text))))
+                  .isEqualTo(example.hasNonNull("language") ? fenced : text);
+            });
+  }
+
+  @Test
+  void one_key_removes_the_fences_of_the_last_paste() {
+    TestClient c = TestClient.live(80, 24).send(new Msg.Pasted(CODE)).send(new Msg.Pasted(CODE));
+    assertThat(c.screen()).contains("```", "^_ removes");
+    assertThat(input(c.press(Key.control('_')))).isEqualTo("```\n" + CODE + "\n```\n" + CODE);
+    assertThat(input(TestClient.live(80, 24).press(Key.alt("c")).press(Key.alt("c")))).isEmpty();
+  }
+
+  @Test
+  void commands_open_code_and_full_messages_get_no_fences() {
+    for (String before : List.of("/dm bob ", "```\n", "see `", "x".repeat(4_096 - CODE.length()))) {
+      assertThat(input(TestClient.live(80, 24).type(before).send(new Msg.Pasted(CODE))))
+          .isEqualTo(before + CODE);
+    }
+    assertThat(input(TestClient.live(80, 24).send(new Msg.Pasted("/dm bob\n" + CODE))))
+        .startsWith("/dm");
+  }
+
+  @Test
+  void several_blocks_are_offered_in_turn() {
+    TestClient c = picking("```\nls\n```\nor\n```\npwd\n```").type("c").enter("n");
+    assertThat(c.screen()).contains("2/2 copy \"pwd\"?");
+    assertThat(c.enter("y").requested(Cmd.Copy.class)).containsExactly(new Cmd.Copy("pwd"));
+  }
+
+  @Test
+  void plain_text_includes_folded_lines_and_covers_the_panes() {
+    String text = "line\n".repeat(60) + "end";
+    TestClient c = picking(text).type("a");
+    assertThat(((Mode.Bare) c.model.pane().mode()).text()).contains("14:00 bob\n" + text);
+    assertThat(View.showsPanes(c.model)).isFalse();
+  }
+
+  @Test
+  void a_diff_keeps_its_signs_and_its_colours_on_wrapped_rows() {
+    String diff = "@@ -1 +1 @@\n- old\n+ new" + " -x".repeat(25);
+    for (String text : List.of(diff, "```diff\n" + diff + "\n```")) {
+      TestClient c = TestClient.live(80, 24).said("bob", "general", text);
+      Frame frame = c.view.draw(c.model);
+      Map.of("- old", Tone.ERROR, "+ new", Tone.GOOD, "↳ -x", Tone.GOOD)
+          .forEach(
+              (words, tone) -> {
+                int row = (int) c.screen().lines().takeWhile(line -> !line.contains(words)).count();
+                assertThat(frame.tones(row).charAt(frame.row(row).indexOf(words) + 2))
+                    .isEqualTo(tone.letter());
+              });
+    }
+  }
+}
