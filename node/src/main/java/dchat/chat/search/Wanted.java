@@ -30,9 +30,7 @@ record Wanted(List<Phrase> phrases) {
       if (last > 0 && first.matches("v?\\d+")) {
         forms.add(replaced(words, 0, first.startsWith("v") ? first.substring(1) : "v" + first));
       }
-      // 10.0.4.12 and 10.0.4.120 are different hosts.
-      boolean endsWithNumber = last > 0 && words.getLast().matches("\\d+");
-      return new Phrase(words, isOpen && !endsWithNumber, forms);
+      return new Phrase(words, isOpen, forms);
     }
 
     private static List<String> replaced(List<String> words, int at, String word) {
@@ -54,14 +52,29 @@ record Wanted(List<Phrase> phrases) {
     }
 
     boolean isIn(String normalized) {
-      return patterns().stream().anyMatch(normalized::contains);
+      return patterns().stream().anyMatch(pattern -> find(normalized, pattern, 0) >= 0);
+    }
+
+    /** Skips longer numbers: 10.0.4.120 is not 10.0.4.12, but 10:30am is 10:30. */
+    private int find(String normalized, String pattern, int from) {
+      boolean endsWithNumber =
+          words.size() > 1
+              && !pattern.endsWith(" ")
+              && words.getLast().chars().allMatch(Character::isDigit);
+      int at = normalized.indexOf(pattern, from);
+      while (endsWithNumber
+          && at >= 0
+          && Character.isDigit(normalized.charAt(at + pattern.length()))) {
+        at = normalized.indexOf(pattern, at + 1);
+      }
+      return at;
     }
 
     /** Adds the first matches. The beginning of a word matches the whole word. */
     private void addMatches(String normalized, List<Match> matches) {
       boolean endsAnywhere = Words.isWithoutSpaces(words.getLast());
       for (String pattern : patterns()) {
-        int at = normalized.indexOf(pattern);
+        int at = find(normalized, pattern, 0);
         for (int count = 0; at >= 0 && count < Match.MAX_PER_TEXT; count++) {
           int start = pattern.startsWith(" ") ? at + 1 : at;
           int end =
@@ -69,7 +82,7 @@ record Wanted(List<Phrase> phrases) {
                   ? at + pattern.length()
                   : normalized.indexOf(' ', at + pattern.length() - 1);
           matches.add(new Match(start, end));
-          at = normalized.indexOf(pattern, end);
+          at = find(normalized, pattern, end);
         }
       }
     }

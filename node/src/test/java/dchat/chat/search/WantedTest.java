@@ -49,6 +49,9 @@ class WantedTest {
           down: 10.0.4.12:9000                 | 10.0.4.12 down
           at 00:11:22:33:44:55                 | 00:11:22:33:44:55
           at 2001:7f8:4::b02e:2                | 2001:7f8:4::b02e:2
+          failed at 2027-01-15T10:00:03Z       | 2027-01-15
+          see you at 10:30am                   | 10:30
+          from 10.0.4.120 to 10.0.4.12         | 10.0.4.12
           see /var/log/nginx/error.log         | log/ngi
           two pull requests                    | pull-request two
           買ったのは新しい白のiPhone           | 新しいiPhone
