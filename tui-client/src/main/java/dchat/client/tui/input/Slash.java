@@ -12,6 +12,9 @@ public final class Slash {
 
   private static final Pattern POSTING = Pattern.compile("/(?:me|msg|dm|query|forward|upload)\\s");
 
+  private static final Pattern PRIVATE =
+      Pattern.compile("(?i)^/(?:dm|msg|query|forward|report|login|register|pair)\\b");
+
   private Slash() {}
 
   /**
@@ -24,15 +27,14 @@ public final class Slash {
     return COMMAND.matcher(text).lookingAt() ? Optional.of(text) : Optional.empty();
   }
 
-  /**
-   * Returns whether a paste only looks like a command: it has several lines. A direct message stays
-   * a command, because it would otherwise become public.
-   */
+  /** Returns whether a paste only looks like a command: it has several lines. */
   public static boolean needsEscape(String pasted) {
-    return command(pasted)
-        .filter(
-            text -> text.strip().lines().count() > 1 && !text.matches("(?is)/(dm|msg|query)\\b.*"))
-        .isPresent();
+    return command(pasted).isPresent() && pasted.strip().lines().count() > 1 && !isPrivate(pasted);
+  }
+
+  /** Returns whether this is a command whose text must not be posted in the open room. */
+  public static boolean isPrivate(String typed) {
+    return command(typed).filter(PRIVATE.asPredicate()).isPresent();
   }
 
   /** Returns whether this is a message, or a command that contains one. */

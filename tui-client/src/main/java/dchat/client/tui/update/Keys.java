@@ -150,6 +150,7 @@ public final class Keys {
     }
     if (TextSplitter.isTooLong(text)
         && mode instanceof Mode.Typing
+        && !Slash.isPrivate(model.pane().editor().text() + " " + text)
         && model.pane().about().isEmpty()) {
       boolean asFile = model.identity() instanceof Identity.Member;
       return Step.of(

@@ -98,6 +98,24 @@ class CodeTest {
   }
 
   @Test
+  void a_long_paste_for_one_person_is_not_offered_to_the_room() {
+    String text = "/msg bob " + "x".repeat(5_000);
+    for (int typed : List.of(0, "/msg bob ".length())) {
+      TestClient c = TestClient.live(80, 24).type(text.substring(0, typed));
+      c.send(new Msg.Pasted(text.substring(typed)));
+      assertThat(c.model.pane().mode()).isInstanceOf(Mode.Typing.class);
+      assertThat(input(c)).isEqualTo(text);
+    }
+  }
+
+  @Test
+  void pasted_reports_and_codes_stay_commands() {
+    for (String text : List.of("/report bob rude\nagain", "/register ann 1234\n/join ops")) {
+      assertThat(input(TestClient.live(80, 24).send(new Msg.Pasted(text)))).isEqualTo(text);
+    }
+  }
+
+  @Test
   void several_blocks_are_offered_in_turn() {
     TestClient c = picking("```\nls\n```\nor\n```\npwd\n```").type("c").enter("n");
     assertThat(c.screen()).contains("2/2 copy \"pwd\"?");
