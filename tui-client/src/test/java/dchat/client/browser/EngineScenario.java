@@ -66,6 +66,7 @@ final class EngineScenario {
     window.resize(WIDE);
     window.signIn(home.url(), reader);
 
+    highlightsCode();
     keepsThePlace();
     keepsTheMentionUnread(firstUnread);
     followsAboveALongDraft();
@@ -103,6 +104,14 @@ final class EngineScenario {
       indexes.add(chat.post(writer, room, id(prefix + "-" + i), text));
     }
     return indexes;
+  }
+
+  private void highlightsCode() {
+    String room = name + "-code";
+    chat.createRoom(reader, room);
+    chat.post(reader, room, id("code"), "```sql\nSELECT 1\n```");
+    window.openRoom(room);
+    window.awaitTexts("[data-token]", "SELECT", "1");
   }
 
   private String id(String label) {
