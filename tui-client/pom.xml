@@ -95,6 +95,9 @@
   <build>
     <resources>
       <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
         <!-- Both clients have the same emoji. -->
         <directory>../node/src/main/resources/dchat/web</directory>
         <includes>

@@ -317,6 +317,7 @@ setInterval(() => {
   // Other tabs may have been closed before they could send their lines.
   if (model.link.phase !== 'offline') run({ do: 'deliver' });
   if (model.me?.token && model.link.phase === 'live' && idleTime() < 10_000 && !nodes.isBusy()) run({ do: 'active' });
+  if (model.demo?.guide && !document.hidden) watcher.askDemo(idleTime() < 10_000 ? 'input' : undefined);
 }, 1000);
 
 async function people() {
@@ -362,9 +363,11 @@ function showRoute() {
 
 /** The demo's address contains the key to its buttons, which shouldn't stay visible. */
 function readDemo() {
-  const [, port, token] = location.hash.match(/^#demo=(\d+)\.([\w-]+)$/) ?? [];
-  const found = port ? { url: `http://127.0.0.1:${port}`, token, nodes: [] } : recall('demo', null);
+  const [, port, token, owner] = location.hash.match(/^#demo=(\d+)\.([\w-]+)(\.owner)?$/) ?? [];
+  const found = port ? { url: `http://127.0.0.1:${port}`, token, nodes: [], ...(owner && { sample: true, joining: true }) } : recall('demo', null);
   if (port) {
+    // An earlier demo may have left its user at this origin.
+    if (owner) keep('me', null);
     keep('demo', found);
     history.replaceState(null, '', location.pathname);
   }
@@ -383,6 +386,7 @@ function followInvitation() {
 }
 
 addEventListener('popstate', ({ state }) => {
+  if (location.hash.startsWith('#demo=')) return location.reload();
   const leavesOverlay = isOverlayEntry && state && !state.overlay && location.hash === hashOf(model);
   isOverlayEntry = Boolean(state?.overlay);
   if (leavesOverlay && !hasOverlay()) return history.back();
@@ -438,6 +442,7 @@ else followCode();
 // The network and the store work while the first screen is drawn.
 world.markers.resume(model.me?.token ?? '', () => connection.run());
 watchAttention(world);
+if (demo?.sample) watcher.askDemo('input');
 keeper.follow(model, model);
 people();
 // Another tab may follow the chat for this one.

@@ -35,6 +35,14 @@ export function accounts(world) {
 
     talkAsGuest: ({ name }) => become({ name }),
 
+    /** @param {{name: string, token: string} | null} me the owner of the demo's sample chat */
+    joinDemo(me) {
+      const demo = { ...model().demo, joining: false };
+      keep('demo', { ...demo, nodes: [], guide: undefined });
+      dispatch({ type: 'set', change: { demo } });
+      become(me);
+    },
+
     /** Asks first if an account has unsent texts. @param {{unsent?: 'keep' | 'discard'}} [answer] */
     async signOut({ unsent } = {}) {
       const { me } = model();

@@ -37,6 +37,7 @@ export function ClusterPage({ model, actions }) {
       ? h('p', { class: 'faint' }, playable ? 'Nothing yet. Kill a node and see.' : `${inWords(watch.nodes)} Changes appear here.`)
       : h('ol', { class: 'story' }, watch.story.map((event) =>
         h('li', { key: event.at + event.text, class: event.kind }, h('time', null, timeOf(event.at)), event.text))),
+    demo?.guide?.terminal && [h('h3', null, 'Open this chat in a terminal'), h('code', null, demo.guide.terminal)],
     h(RoundTrips, { nodes: watch.nodes }));
 }
 

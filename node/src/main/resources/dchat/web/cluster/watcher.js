@@ -11,6 +11,7 @@ const PATIENCE = 700;
 /** A node is gone if it is this much later than another one. A slow connection delays them all. */
 const GONE_AFTER = 2000;
 const TIMEOUT = 15_000;
+const DEMO_START_TIMEOUT = 15 * 60_000;
 const MAX_BACKOFF = 2000;
 
 /** @param {{http?: string, publicUrl?: string}} member */
@@ -127,7 +128,12 @@ export class Watcher {
     const { demo } = this.model();
     if (!demo) return;
     const call = { method: act ? 'POST' : 'GET', path: `/${act ?? 'nodes'}` };
-    const { data } = await sendTo(demo.url, call, demo.token, AbortSignal.timeout(act ? 10_000 : PATIENCE));
-    this.dispatch({ type: 'set', change: { demo: { ...demo, nodes: data?.nodes ?? [], notice: data?.notice } } });
+    const timeout = act?.startsWith('join') ? DEMO_START_TIMEOUT : act ? 10_000 : PATIENCE;
+    const { data } = await sendTo(demo.url, call, demo.token, AbortSignal.timeout(timeout));
+    const latest = this.model().demo;
+    // One late answer on a busy machine must not make the hints flicker.
+    const guide = data?.guide ?? (act ? undefined : latest?.guide);
+    this.dispatch({ type: 'set', change: { demo: { ...latest, nodes: data?.nodes ?? [], notice: data?.notice, guide } } });
+    return data;
   }
 }

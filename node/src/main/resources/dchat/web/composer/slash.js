@@ -14,6 +14,7 @@ import { remind } from '../reminders/remind.js';
 import { LEADING_TIME, endFrom, questionAbout } from '../reminders/times.js';
 import { presentKey } from '../rooms/renaming.js';
 import { isLimited } from '../accounts/limited.js';
+import { runInDemo } from '../page/demo.js';
 
 /**
  * @typedef {import('../state/model.js').Model} Model
@@ -167,6 +168,7 @@ export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
 
 /** Runs a command. @param {{name: string, what: string}} typed @param {Model} model @param {any} actions @returns {string} why it can't be done */
 export function run({ name, what }, model, actions, pane = model.pane) {
+  if (runInDemo({ name, what }, model, actions)) return '';
   const command = COMMANDS.find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as text, begin with two slashes.`;
   if (!commandsFor(model).includes(command)) return `Limited accounts can’t use /${name}.`;

@@ -18,6 +18,7 @@ import { SavedPanel } from '../messages/saved-panel.js';
 import { ClusterPage } from '../cluster/cluster.js';
 import { NotificationOffer } from '../notifications/offer.js';
 import { Sidebar } from '../rooms/sidebar.js';
+import { DemoBar, DemoWelcome } from './demo.js';
 import { JoinBar, Newcomer } from './welcome.js';
 import { Timeline } from '../messages/timeline.js';
 import { Trouble } from './trouble.js';
@@ -68,11 +69,12 @@ function Pane({ model, pane, actions }) {
   return h('div', { class: 'pane', 'data-pane': pane.id },
     h(Header, props),
     !pane.thread?.covers && !model.admin && h(Trouble, props),
+    h(DemoBar, props),
     h(Newcomer, props),
-    h(NotificationOffer, props),
+    !model.demo?.guide && h(NotificationOffer, props),
     h(Timeline, { ...props, key: pane.visit }),
     h(JoinBar, props),
-    h(Composer, props));
+    h(model.demo?.joining && !model.me ? DemoWelcome : Composer, props));
 }
 
 function Header({ model, actions, chat }) {

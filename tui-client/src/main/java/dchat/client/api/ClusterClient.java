@@ -147,6 +147,11 @@ public final class ClusterClient implements AutoCloseable {
     return addresses;
   }
 
+  /** Sends the next command to this node first. */
+  public void prefer(URI node) {
+    addresses.leaderIs(node);
+  }
+
   public Routes routes() {
     return routes;
   }

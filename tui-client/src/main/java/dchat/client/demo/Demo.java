@@ -9,17 +9,20 @@ import dchat.client.tui.ChatSession;
 import dchat.client.tui.Programs;
 import dchat.client.tui.ScreenChat;
 import dchat.client.tui.files.SettingsFile;
+import dchat.client.tui.model.Msg;
 import dchat.client.tui.text.Theme;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -48,7 +51,7 @@ import picocli.CommandLine.Spec;
       "Exit codes of a script: 0 every guarantee held, 1 a guarantee was broken."
     })
 public final class Demo implements Callable<Integer> {
-  private static final int START_SECONDS = 120;
+  private static final Duration BOTS_IDLE_AFTER = Duration.ofMinutes(2);
 
   @Spec private CommandSpec spec;
   @Mixin private NameOption name;
@@ -64,7 +67,7 @@ public final class Demo implements Callable<Integer> {
       names = "--data",
       paramLabel = "DIR",
       description =
-          "Keep the chat in this folder. Default: a folder that is deleted with the demo.")
+          "Keep the chat in this folder; implies --empty. By default, it is deleted on exit.")
   private Optional<Path> data = Optional.empty();
 
   /** The scripts that can run instead of the chat. */
@@ -86,6 +89,9 @@ public final class Demo implements Callable<Integer> {
       description = "Open the chat in your browser instead of this terminal.")
   private boolean browser;
 
+  @Option(names = "--empty", description = "Start as a guest, without sample messages or bots.")
+  private boolean empty;
+
   private final List<String> lastWords = new CopyOnWriteArrayList<>();
   private volatile Consumer<String> onDeath = words -> {};
 
@@ -98,9 +104,12 @@ public final class Demo implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     boolean screen = ScreenChat.isPossible();
     boolean tour = !browser && !screen || script.isPresent();
+    boolean sample = !tour && !empty && data.isEmpty();
+    List<String> options = sample ? List.of(DemoAccounts.NODE_OPTION) : List.of();
     try (DemoControl control = DemoControl.prepare();
         DemoCluster cluster =
-            DemoCluster.prepare(size, data, Optional.of(control.url()), this::onDeath);
+            DemoCluster.prepare(0, size, data, Optional.of(control.url()), options, this::onDeath);
+        Traffic traffic = new Traffic(cluster, BOTS_IDLE_AFTER);
         ClusterClient client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
       if (!cluster.hasUsualPorts()) {
         out.println(
@@ -110,8 +119,6 @@ public final class Demo implements Callable<Integer> {
       long began = System.nanoTime();
       if (tour) {
         tourScreen(out, screen).title("DChat, a guided tour of what happens when machines die");
-      }
-      if (tour) {
         cluster.start();
       } else {
         cluster.startMajorityFirst(client::isReady);
@@ -125,11 +132,16 @@ public final class Demo implements Callable<Integer> {
         FaultTour played = new FaultTour(cluster, client, tourScreen(out, screen), began);
         return played.play() ? ExitCode.OK : ExitCode.FAILED;
       }
-      var commands = new DemoCommands(cluster, client, control.page(cluster));
+      Optional<DemoGuide> guide =
+          sample ? Optional.of(new DemoGuide(cluster, client, traffic)) : Optional.empty();
+      URI page = sample ? control.ownersPage(cluster) : control.page(cluster);
+      var commands = new DemoCommands(cluster, client, page, guide);
       onDeath = commands::onDeath;
       control.serve(cluster, commands);
       if (browser) {
-        inBrowser(control.page(cluster), commands, out);
+        me.filter(any -> sample)
+            .ifPresent(given -> Thread.startVirtualThread(() -> commands.join(given)));
+        inBrowser(page, sample ? redirectTo(page, cluster.data()) : page, commands, out);
       } else {
         chat(client, me, commands);
       }
@@ -155,18 +167,35 @@ public final class Demo implements Callable<Integer> {
     onDeath.accept(words);
   }
 
+  /**
+   * Returns a private file that leads to the page. The page's URL signs the owner in, and other
+   * users can read a browser's arguments.
+   */
+  private static URI redirectTo(URI page, Path data) throws IOException {
+    // A browser that is installed as a snap can read neither /tmp nor hidden files.
+    Path snap = Path.of(System.getProperty("user.home"), "snap");
+    Path file =
+        Files.createTempFile(
+            Files.isWritable(snap) ? snap.getParent() : data, "dchat-demo-", ".html");
+    file.toFile().deleteOnExit();
+    String html = "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=" + page + "\">";
+    return Files.writeString(file, html).toUri();
+  }
+
   /** Prints reports about the nodes until the program is stopped. */
-  private static void inBrowser(URI page, DemoCommands commands, PrintWriter out)
+  private static void inBrowser(URI page, URI toOpen, DemoCommands commands, PrintWriter out)
       throws InterruptedException {
     out.println("DChat is running: " + page);
     out.println("Press Ctrl-C to stop it.");
     out.flush();
     commands.reportTo(
-        told -> {
-          out.println(told.text());
-          out.flush();
+        message -> {
+          if (message instanceof Msg.Told told) {
+            out.println(told.text());
+            out.flush();
+          }
         });
-    Programs.open(page.toString());
+    Programs.open(toOpen.toString());
     new CountDownLatch(1).await();
   }
 
@@ -195,28 +224,25 @@ public final class Demo implements Callable<Integer> {
       out.flush();
     }
     long began = System.nanoTime();
-    while (true) {
-      long ready = cluster.nodes().stream().filter(n -> client.isReady(n.url())).count();
-      long seconds = (System.nanoTime() - began) / 1_000_000_000;
-      if (spinner) {
-        out.printf("\r\u001b[Kstarting %d nodes: %d ready, %d s", size, ready, seconds);
-        out.flush();
-      }
-      if (ready >= enough) {
-        if (spinner) {
-          out.print("\r\u001b[K");
-          out.flush();
-        }
-        return true;
-      }
-      Optional<DemoNode> dead =
-          cluster.nodes().stream().filter(DemoNode::hasDiedByItself).findFirst();
-      if (dead.isPresent() || seconds > START_SECONDS) {
-        explainFailure(cluster, dead);
-        return false;
-      }
-      Thread.sleep(100);
+    String clear = spinner ? "\r\u001b[K" : "";
+    BooleanSupplier isOver =
+        () -> {
+          long ready = cluster.nodes().stream().filter(n -> client.isReady(n.url())).count();
+          if (spinner) {
+            long seconds = (System.nanoTime() - began) / 1_000_000_000;
+            out.printf("%sstarting %d nodes: %d ready, %d s", clear, size, ready, seconds).flush();
+          }
+          return ready >= enough || cluster.nodes().stream().anyMatch(DemoNode::hasDiedByItself);
+        };
+    boolean inTime = cluster.awaitStart(isOver, text -> out.printf("%s%s%n", clear, text).flush());
+    out.append(clear).flush();
+    Optional<DemoNode> dead =
+        cluster.nodes().stream().filter(DemoNode::hasDiedByItself).findFirst();
+    if (!inTime || dead.isPresent()) {
+      explainFailure(cluster, dead);
+      return false;
     }
+    return true;
   }
 
   private void explainFailure(DemoCluster cluster, Optional<DemoNode> dead) throws IOException {
@@ -224,8 +250,7 @@ public final class Demo implements Callable<Integer> {
     err.println();
     cluster.keepData();
     if (dead.isEmpty()) {
-      err.println(
-          "dchat: no leader after " + START_SECONDS + " s; the logs are in " + cluster.data());
+      err.println("dchat: the nodes didn't become ready; the logs are in " + cluster.data());
       return;
     }
     List<String> log = Files.readAllLines(dead.get().log());

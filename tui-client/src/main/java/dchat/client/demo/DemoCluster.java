@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -67,23 +68,13 @@ public final class DemoCluster implements AutoCloseable {
   /**
    * Prepares a cluster without starting it.
    *
+   * @param firstBlock how many blocks of ten ports to skip, for clusters that start together
    * @param data where the nodes keep their data; empty for a folder that is deleted with the demo
    * @param control the address to which the browser's cluster page sends its commands; empty for no
    *     buttons
+   * @param jvmOptions further options for the nodes
    * @param onDeath receives a message when a node ends unexpectedly
    * @throws IOException if there is no node to start, no free port, or no folder
-   */
-  public static DemoCluster prepare(
-      int size, Optional<Path> data, Optional<URI> control, Consumer<String> onDeath)
-      throws IOException {
-    return prepare(0, size, data, control, List.of(), onDeath);
-  }
-
-  /**
-   * Does the same with other ports, for clusters that start at the same time.
-   *
-   * @param firstBlock how many blocks of ten ports to skip
-   * @param jvmOptions further options for the nodes
    */
   public static DemoCluster prepare(
       int firstBlock,
@@ -346,6 +337,31 @@ public final class DemoCluster implements AutoCloseable {
         node.startIfNew();
       }
     }
+  }
+
+  /** Waits for a condition while the nodes make progress. Returns false if they stall. */
+  boolean awaitStart(BooleanSupplier isDone, Consumer<String> say) throws InterruptedException {
+    var watch = new StartWatch();
+    long began = System.nanoTime();
+    long sayAt = 20;
+    while (!isDone.getAsBoolean()) {
+      Duration waited = Duration.ofNanos(System.nanoTime() - began);
+      if (watch.hasTimedOut(waited, cpuTime())) {
+        return false;
+      }
+      if (waited.toSeconds() >= sayAt) {
+        say.accept("still starting after " + waited.toSeconds() + " s; the machine may be busy");
+        sayAt = 2 * waited.toSeconds();
+      }
+      Thread.sleep(100);
+    }
+    return true;
+  }
+
+  Duration cpuTime() {
+    return nodes.stream()
+        .flatMap(node -> node.handle().flatMap(p -> p.info().totalCpuDuration()).stream())
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   /** Returns the cluster's state, from the latest leader that a running node knows. */

@@ -1,6 +1,8 @@
 package dchat.client.demo;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Session;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.tui.Host;
 import dchat.client.tui.model.Cmd;
@@ -14,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Commands that act on the nodes of a demo from inside its chat. */
@@ -29,23 +32,28 @@ public final class DemoCommands implements Host {
               "demo", "/demo", "show how to join from a browser or another terminal"));
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
   private static final long WAIT_MILLIS = 250;
   private static final long LOOK_EVERY_MILLIS = 50;
 
   private final DemoCluster cluster;
   private final ClusterClient client;
   private final URI page;
+  private final Optional<DemoGuide> guide;
 
   /** Keeps two commands from each counting on the node that the other one kills. */
   private final Lock deciding = new ReentrantLock();
 
-  private volatile Consumer<Msg.Told> tell = told -> {};
+  private volatile Consumer<Msg> tell = told -> {};
 
   /**
    * @param page opens the chat in a browser
    */
   public DemoCommands(DemoCluster cluster, ClusterClient client, URI page) {
+    this(cluster, client, page, Optional.empty());
+  }
+
+  DemoCommands(DemoCluster cluster, ClusterClient client, URI page, Optional<DemoGuide> guide) {
+    this.guide = guide;
     this.cluster = cluster;
     this.client = client;
     this.page = page;
@@ -72,16 +80,50 @@ public final class DemoCommands implements Host {
     return true;
   }
 
+  @Override
+  public boolean createsAccount() {
+    return guide.isPresent();
+  }
+
+  @Override
+  public void onInput() {
+    guide.ifPresent(DemoGuide::onInput);
+  }
+
+  Optional<DemoGuide> guide() {
+    return guide;
+  }
+
+  /** Returns a session of the sample chat's owner. A failure is announced. */
+  Optional<Session> join(String name) {
+    try {
+      return guide.orElseThrow().join(name.strip(), message -> tell.accept(message));
+    } catch (IOException e) {
+      announce("the demo couldn't sign you in: " + e.getMessage(), true);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
+  }
+
+  private void welcome(Session session) {
+    tell.accept(new Msg.CodeEnded(new Outcome.Done<>(session)));
+    tell.accept(new Msg.Told("you own this chat; /demo has its link for a browser", false));
+    guide.orElseThrow().suggest(tell);
+  }
+
   /** Sets the receiver of reports about the nodes. */
-  void reportTo(Consumer<Msg.Told> consumer) {
+  void reportTo(Consumer<Msg> consumer) {
     tell = consumer;
   }
 
   @Override
-  public void begin(Consumer<Msg.Told> consumer) {
+  public void begin(Consumer<Msg> consumer) {
     reportTo(consumer);
-    tell.accept(
-        new Msg.Told("try /kill leader and keep chatting; /demo shows how others join", false));
+    if (guide.isEmpty()) {
+      tell.accept(
+          new Msg.Told("try /kill leader and keep chatting; /demo shows how others join", false));
+    }
   }
 
   /** A node has ended unexpectedly. */
@@ -95,10 +137,18 @@ public final class DemoCommands implements Host {
       String target = command.arguments().replaceFirst("^(\\d)$", "node$1");
       Optional<DemoNode> node = cluster.node(target);
       boolean stops = List.of("kill", "pause").contains(command.name());
-      if (command.name().equals("demo")) {
+      if (command.name().equals(Cmd.Extra.JOIN)) {
+        join(command.arguments()).ifPresent(this::welcome);
+      } else if (command.name().equals("demo")) {
         URI link = cluster.aliveUrl().resolve("/#" + page.getRawFragment());
-        tell.accept(new Msg.Told("in a browser: " + link, false));
-        tell.accept(new Msg.Told("in another terminal: " + cluster.howToJoin(), false));
+        tell.accept(
+            new Msg.Told("in a browser" + (guide.isPresent() ? ", as you: " : ": ") + link, false));
+        tell.accept(
+            new Msg.Told(
+                "in another terminal: "
+                    + cluster.howToJoin()
+                    + (guide.isPresent() ? " --name visitor" : ""),
+                false));
       } else if (stops && (node.isPresent() || target.equals(KillRule.LEADER))) {
         stopWhenSafe(command.name(), target);
       } else if (node.isEmpty()) {
@@ -121,7 +171,8 @@ public final class DemoCommands implements Host {
   private void stopWhenSafe(String verb, String target) throws IOException, InterruptedException {
     String action = verb + (target.equals(KillRule.LEADER) ? " the " : " ") + target;
     List<String> aliveBefore = cluster.alive();
-    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+    long began = System.nanoTime();
+    var watch = new StartWatch();
     String announced = "";
     while (true) {
       switch (tryToStop(verb, target, aliveBefore)) {
@@ -133,10 +184,11 @@ public final class DemoCommands implements Host {
           return;
         }
         case KillRule.Wait(String reason) -> {
-          if (System.nanoTime() - deadline > 0) {
+          Duration waited = Duration.ofNanos(System.nanoTime() - began);
+          if (watch.hasTimedOut(waited, cluster.cpuTime())) {
             announce(
                 "didn't %s: %s after %d s; see the logs in %s"
-                    .formatted(action, reason, START_TIMEOUT.toSeconds(), cluster.data()),
+                    .formatted(action, reason, waited.toSeconds(), cluster.data()),
                 true);
             return;
           }
@@ -168,6 +220,11 @@ public final class DemoCommands implements Host {
         return new KillRule.Refuse("it isn't running");
       }
       verdict = rule().judge(target, aliveBefore);
+      if (verdict instanceof KillRule.Proceed && guide.isPresent() && cluster.hasMajority()) {
+        guide.get().beforeFailure();
+        // The leader may have changed meanwhile.
+        verdict = rule().judge(target, aliveBefore);
+      }
       if (!(verdict instanceof KillRule.Proceed proceed)) {
         return verdict;
       }
@@ -207,6 +264,8 @@ public final class DemoCommands implements Host {
   /** Reports the consequences of losing a node, and the new leader. */
   private void lost(DemoNode node, String how, Optional<ClusterStatus> before, long began)
       throws InterruptedException {
+    int change = onChange();
+    String event = node.id() + " was " + how;
     boolean led = before.flatMap(ClusterStatus::leader).filter(node.id()::equals).isPresent();
     String up = cluster.working() + " of " + cluster.nodes().size() + " nodes left";
     tell.accept(new Msg.Told(how + " " + node.id() + (led ? ", the leader; " : "; ") + up, false));
@@ -215,7 +274,20 @@ public final class DemoCommands implements Host {
           new Msg.Told("no majority: messages wait until a node is back (/start nodeN)", true));
     } else if (led) {
       long oldTerm = before.map(ClusterStatus::term).orElse(0L);
-      awaitLeader(oldTerm, began).ifPresent(words -> tell.accept(new Msg.Told(words, false)));
+      Optional<String> elected = awaitLeader(oldTerm, began);
+      elected.ifPresent(words -> tell.accept(new Msg.Told(words, false)));
+      event = elected.orElse(event);
+    }
+    check(change, began, event);
+  }
+
+  private int onChange() {
+    return guide.map(DemoGuide::onChange).orElse(0);
+  }
+
+  private void check(int change, long began, String event) throws InterruptedException {
+    if (guide.isPresent()) {
+      guide.get().check(change, began, event, tell);
     }
   }
 
@@ -245,15 +317,21 @@ public final class DemoCommands implements Host {
     }
     long began = System.nanoTime();
     node.start();
-    cluster.notice("");
-    tell.accept(new Msg.Told("starting " + node.id() + " ...", false));
-    while (node.isRunning() && System.nanoTime() - began < PATIENCE.toNanos()) {
-      if (client.isReady(node.url())) {
-        tell.accept(
-            new Msg.Told(node.id() + " is back and has caught up, " + seconds(began), false));
-        return;
-      }
-      Thread.sleep(LOOK_EVERY_MILLIS);
+    String starting = "starting " + node.id() + " ...";
+    announce(starting, false);
+    onChange();
+    // Without a majority, no node becomes ready.
+    BooleanSupplier isOver =
+        () -> !node.isAlive() || !cluster.hasMajority() || client.isReady(node.url());
+    boolean inTime = cluster.awaitStart(isOver, text -> tell.accept(new Msg.Told(text, false)));
+    if (cluster.notice().equals(starting)) {
+      cluster.notice("");
+    }
+    if (!cluster.hasMajority()) {
+      guide.ifPresent(present -> present.suggest(tell));
+    } else if (inTime && node.isAlive()) {
+      tell.accept(new Msg.Told(node.id() + " is back and has caught up, " + seconds(began), false));
+      check(onChange(), began, node.id() + " is back");
     }
   }
 
@@ -262,9 +340,11 @@ public final class DemoCommands implements Host {
       tell.accept(new Msg.Told(node.id() + " isn't paused", true));
       return;
     }
+    long began = System.nanoTime();
     node.resume();
     cluster.notice("");
     tell.accept(new Msg.Told(node.id() + " continues", false));
+    check(onChange(), began, node.id() + " continues");
   }
 
   private static String seconds(long began) {

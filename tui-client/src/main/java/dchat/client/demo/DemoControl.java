@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dchat.client.tui.Host;
+import dchat.client.api.Session;
 import dchat.client.tui.model.Cmd;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,13 +15,15 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Allows the browser's cluster page to kill, pause and start the nodes of a demo. It accepts only
- * connections from this machine, from pages of the demo's nodes, with the token from the URL that
- * the demo prints.
+ * Allows the browser's cluster page to kill, pause and start the nodes of a demo, and to sign in as
+ * the owner of its sample chat. It accepts only connections from this machine, from pages of the
+ * demo's nodes, with the token from the URL that the demo prints.
  */
 public final class DemoControl implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,11 +40,15 @@ public final class DemoControl implements AutoCloseable {
 
   /** Chooses a port and a token. Nothing is answered before {@link #serve}. */
   public static DemoControl prepare() throws IOException {
-    byte[] secret = new byte[TOKEN_BYTES];
-    new SecureRandom().nextBytes(secret);
     return new DemoControl(
         HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0),
-        Base64.getUrlEncoder().withoutPadding().encodeToString(secret));
+        newSecret(TOKEN_BYTES));
+  }
+
+  static String newSecret(int bytes) {
+    byte[] secret = new byte[bytes];
+    new SecureRandom().nextBytes(secret);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
   }
 
   /** Returns the address for the page's commands. Nodes must allow their pages to connect to it. */
@@ -56,15 +62,21 @@ public final class DemoControl implements AutoCloseable {
     return cluster.nodes().getFirst().url().resolve("/#demo=" + port + "." + token);
   }
 
+  /** Returns the URL that also signs in as the owner of the sample chat. */
+  URI ownersPage(DemoCluster cluster) {
+    return URI.create(page(cluster) + ".owner");
+  }
+
   /**
    * @param commands runs the commands, as in the terminal
    */
-  public void serve(DemoCluster cluster, Host commands) {
+  public void serve(DemoCluster cluster, DemoCommands commands) {
     server.createContext("/", exchange -> answer(exchange, cluster, commands));
+    server.setExecutor(Thread::startVirtualThread);
     server.start();
   }
 
-  private void answer(HttpExchange exchange, DemoCluster cluster, Host commands)
+  private void answer(HttpExchange exchange, DemoCluster cluster, DemoCommands commands)
       throws IOException {
     try (exchange) {
       String origin = String.valueOf(exchange.getRequestHeaders().getFirst("Origin"));
@@ -85,8 +97,14 @@ public final class DemoControl implements AutoCloseable {
         exchange.sendResponseHeaders(401, -1);
         return;
       }
-      Matcher deed = DEED.matcher(exchange.getRequestURI().getPath());
-      if (method.equals("POST") && deed.matches()) {
+      String path = exchange.getRequestURI().getPath();
+      Matcher deed = DEED.matcher(path);
+      Optional<Session> session = Optional.empty();
+      if (method.equals("POST") && path.equals("/join") && commands.createsAccount()) {
+        session = commands.join(Objects.toString(exchange.getRequestURI().getQuery(), ""));
+      } else if (method.equals("POST") && path.equals("/input")) {
+        commands.onInput();
+      } else if (method.equals("POST") && deed.matches()) {
         // Don't wait for the command, because it waits for starting nodes and for a new leader.
         var command = new Cmd.Extra(deed.group(1), deed.group(2));
         Thread.startVirtualThread(() -> commands.run(command));
@@ -94,7 +112,18 @@ public final class DemoControl implements AutoCloseable {
         exchange.sendResponseHeaders(404, -1);
         return;
       }
-      byte[] body = JSON.writeValueAsBytes(states(cluster));
+      ObjectNode state = states(cluster);
+      session.ifPresent(s -> state.putObject("me").put("name", s.name()).put("token", s.token()));
+      commands
+          .guide()
+          .ifPresent(
+              guide ->
+                  state
+                      .putObject("guide")
+                      .put("report", guide.report())
+                      .put("terminal", guide.howToJoin().orElse(""))
+                      .putPOJO("hint", guide.hint()));
+      byte[] body = JSON.writeValueAsBytes(state);
       headers.set("Content-Type", "application/json");
       exchange.sendResponseHeaders(200, body.length);
       exchange.getResponseBody().write(body);

@@ -7,6 +7,7 @@ import dchat.client.local.NameFile;
 import dchat.client.local.SessionFolder;
 import dchat.client.tui.files.OutboxFolder;
 import dchat.client.tui.files.SettingsFile;
+import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import java.time.Instant;
@@ -43,6 +44,9 @@ public record ChatSession(
     if (host.hasStartedNodes()) {
       model = model.link(model.link().starting());
     }
+    if (host.createsAccount()) {
+      model = model.identity(new Identity.Joining());
+    }
     for (String problem : found.problems()) {
       model = model.warning(problem);
     }
@@ -55,7 +59,7 @@ public record ChatSession(
   }
 
   Effects start(Optional<Session> signedIn, Consumer<Msg> post) {
-    host.begin(post::accept);
+    host.begin(post);
     client.use(signedIn);
     return new Effects(this, post);
   }

@@ -191,6 +191,7 @@ final class Effects implements AutoCloseable {
   Step apply(Update update, Model model, Msg msg) {
     if (msg instanceof Msg.Pressed || msg instanceof Msg.Pasted) {
       used.set(true);
+      session.host().onInput();
     }
     Step step = update.apply(model, msg);
     for (Cmd command : step.commands()) {

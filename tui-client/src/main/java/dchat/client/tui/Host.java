@@ -18,7 +18,7 @@ public interface Host {
         }
 
         @Override
-        public void begin(Consumer<Msg.Told> tell) {}
+        public void begin(Consumer<Msg> tell) {}
 
         @Override
         public void run(Cmd.Extra command) {}
@@ -37,8 +37,16 @@ public interface Host {
     return false;
   }
 
+  /** Returns whether it answers {@link Cmd.Extra#JOIN} with a session for the reader. */
+  default boolean createsAccount() {
+    return false;
+  }
+
+  /** Called for each key. Must not block. */
+  default void onInput() {}
+
   /** Called when the chat begins. Notices passed to {@code tell} are shown to the reader. */
-  void begin(Consumer<Msg.Told> tell);
+  void begin(Consumer<Msg> tell);
 
   /** Runs one of the commands. May take a while. */
   void run(Cmd.Extra command);

@@ -82,6 +82,8 @@ public final class ScreenChat {
         apply(effects.recall(session.name().get()), device, effects);
         if (model.identity() instanceof Identity.Guest) {
           effects.run(FoundNames.check(session.name().get()));
+        } else if (model.identity() instanceof Identity.Joining) {
+          effects.run(new Cmd.Extra(Cmd.Extra.JOIN, session.name().get()));
         }
       }
       try {

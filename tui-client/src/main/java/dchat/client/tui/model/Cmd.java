@@ -193,7 +193,10 @@ public sealed interface Cmd {
   record ShowCode() implements Cmd {}
 
   /** Runs a command of the surrounding program. */
-  record Extra(String name, String arguments) implements Cmd {}
+  record Extra(String name, String arguments) implements Cmd {
+    /** Asks for an account with the name in the arguments. */
+    public static final String JOIN = "join";
+  }
 
   /** Returns to the shell until it continues this program. */
   record Suspend() implements Cmd {}

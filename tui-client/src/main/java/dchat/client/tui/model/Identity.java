@@ -9,6 +9,9 @@ public sealed interface Identity {
   /** A guest, whose name anyone may use. */
   record Guest() implements Identity {}
 
+  /** The demo is about to provide an account. Messages wait for it. */
+  record Joining() implements Identity {}
+
   /**
    * Signed in.
    *
@@ -67,7 +70,7 @@ public sealed interface Identity {
   }
 
   default boolean maySend() {
-    return !(this instanceof Locked);
+    return this instanceof Guest || this instanceof Member;
   }
 
   default Optional<Session> signedIn() {

@@ -14,6 +14,7 @@ import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.DisplayNames;
+import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Settings;
@@ -48,7 +49,10 @@ final class Notifications {
 
   /** Rings for an event if it should. It has been applied to {@code model} already. */
   static Step onEvent(Model before, Model model, ChatEvent event, Predicate<Model> isOnScreen) {
-    if (!isWanted(before, event) || !isNews(before, event)) {
+    // The demo's sample chat mentions the reader while the account is being set up.
+    if (model.identity() instanceof Identity.Joining
+        || !isWanted(before, event)
+        || !isNews(before, event)) {
       return Step.of(model);
     }
     if (!isOnScreen.test(model)) {

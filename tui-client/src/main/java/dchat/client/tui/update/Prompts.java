@@ -12,6 +12,7 @@ import dchat.client.tui.input.Slash;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
+import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
@@ -54,6 +55,11 @@ final class Prompts {
     Optional<Step> ofTheDemo = Slash.command(typed).flatMap(t -> SlashCommands.extra(cleared, t));
     if (ofTheDemo.isPresent()) {
       return ofTheDemo.get();
+    }
+    if (model.identity() instanceof Identity.Joining && typed.matches("[^/].*")) {
+      return Step.of(
+          cleared.me(Names.accountFor(typed).orElse("you")).mode(new Mode.Typing()),
+          new Cmd.Extra(Cmd.Extra.JOIN, typed));
     }
     if (!Names.isValid(typed)) {
       String problem = typed.isEmpty() ? "" : "letters, digits, . _ - only, at most 32";

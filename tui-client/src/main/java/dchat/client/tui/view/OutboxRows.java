@@ -55,7 +55,9 @@ public final class OutboxRows {
 
   private static String waitingFor(Model model, Pending pending) {
     if (!model.identity().maySend()) {
-      return "kept until you sign in";
+      return model.identity().locked().isPresent()
+          ? "kept until you sign in"
+          : "waiting for the demo to start";
     }
     return model.outbox().uploadAhead(pending).isPresent() && !model.outbox().isUploading(pending)
         ? "waiting for the upload; /now sends it first"

@@ -33,7 +33,7 @@ public final class StatusLine {
   private StatusLine() {}
 
   static Tone tone(Model model) {
-    if (!model.identity().maySend()) {
+    if (model.identity().locked().isPresent()) {
       return Tone.BAR_ERROR;
     }
     return showsRisk(model) ? Tone.BAR_WARNING : tone(model.link());

@@ -2,12 +2,18 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.Outcome;
+import dchat.client.api.Session;
 import dchat.client.demo.DemoCommands;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Msg;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is typed in the demo reaches {@link DemoCommands}. */
 class DemoSlashCommandsTest {
@@ -29,6 +35,26 @@ class DemoSlashCommandsTest {
 
     assertThat(client.requested(Cmd.Extra.class)).containsExactly(new Cmd.Extra("pause", "leader"));
     assertThat(client.model.me()).contains("ann");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Ann Lee,ann.lee", "Zoë,zoe", "Bob,Bob", "李明,you"})
+  void any_name_asks_for_an_account_and_messages_wait_for_it(String typed, String shown) {
+    TestClient client = demo(Optional.empty());
+    client.model = client.model.identity(new Identity.Joining());
+
+    client.connect().enter(typed).enter("hello");
+
+    assertThat(client.model.me()).contains(shown);
+    assertThat(client.requested(Cmd.Extra.class))
+        .containsExactly(new Cmd.Extra(Cmd.Extra.JOIN, typed));
+    assertThat(client.requested(Cmd.Send.class)).isEmpty();
+
+    client.send(new Msg.CodeEnded(new Outcome.Done<>(new Session("ann.lee", "token"))));
+
+    assertThat(client.requested(Cmd.Send.class))
+        .extracting(send -> send.command().user())
+        .containsExactly("ann.lee");
   }
 
   private static TestClient demo(Optional<String> name) {

@@ -1,0 +1,103 @@
+package dchat.client.demo;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.tui.model.Msg;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Compares the bots' confirmed messages with what each running node has stored. */
+record TrafficCheck(List<Traffic.Receipt> receipts) {
+  private static final Duration CATCH_UP = Duration.ofSeconds(10);
+
+  /** Reads the nodes, and reports on the failure that began at that {@link System#nanoTime}. */
+  Msg.Told run(DemoCluster cluster, ClusterClient client, long began) throws InterruptedException {
+    Map<String, Optional<List<ChatEvent>>> histories = new TreeMap<>();
+    for (String id : cluster.alive()) {
+      histories.put(id, history(client, cluster.node(id).orElseThrow()));
+    }
+    return report(histories, began);
+  }
+
+  /** Returns empty for a node that is behind, because its missing messages aren't lost. */
+  private Optional<List<ChatEvent>> history(ClusterClient client, DemoNode node)
+      throws InterruptedException {
+    long goal = receipts.stream().mapToLong(Traffic.Receipt::index).max().orElse(0);
+    long began = System.nanoTime();
+    while (node.isAlive() && System.nanoTime() - began < CATCH_UP.toNanos()) {
+      List<ChatEvent> events = new ArrayList<>();
+      if (client.refresh(node.url()).filter(r -> r.status().appliedIndex() >= goal).isPresent()
+          && client.messages(node.url(), 0, events::add) instanceof Outcome.Done) {
+        return Optional.of(events);
+      }
+      Thread.sleep(100);
+    }
+    return Optional.empty();
+  }
+
+  Msg.Told report(Map<String, Optional<List<ChatEvent>>> histories, long began) {
+    List<String> checked = new ArrayList<>();
+    String skipped = "";
+    int count = receipts.size();
+    for (var node : histories.entrySet()) {
+      if (node.getValue().isEmpty()) {
+        skipped += " " + node.getKey() + " wasn't checked: it is behind or can't be read.";
+        continue;
+      }
+      List<ChatEvent> events = node.getValue().get();
+      var history = new TourHistory();
+      // Edits and reactions repeat the id of their message.
+      events.stream().filter(event -> event.type() == ChatEvent.Type.CHAT).forEach(history::add);
+      Map<String, Long> expected = expected(events);
+      List<String> faults = history.faults(expected);
+      if (!faults.isEmpty()) {
+        return new Msg.Told("Check failed on " + node.getKey() + ": " + faults.getFirst(), true);
+      }
+      count = Math.min(count, expected.size());
+      checked.add(node.getKey());
+    }
+    long slowest =
+        receipts.stream()
+            .filter(r -> r.confirmedAt() - began >= 0)
+            .mapToLong(r -> r.confirmedAt() - r.sentAt())
+            .max()
+            .orElse(0);
+    String text =
+        String.format(Locale.ROOT, "The bots' slowest message took %.2f s.", slowest / 1e9);
+    if (!checked.isEmpty() && count > 0) {
+      String nodes = String.join(", ", checked).replaceFirst(", (\\w+)$", " and $1");
+      text += " All " + count + " confirmed messages are on " + nodes + ", once and in order.";
+    }
+    String removed = count < receipts.size() ? " Deleted or private messages weren't checked." : "";
+    return new Msg.Told(text + removed + skipped, false);
+  }
+
+  /** Returns the index of each confirmed message that nobody has removed on purpose. */
+  private Map<String, Long> expected(List<ChatEvent> events) {
+    Map<String, Long> expected = new HashMap<>();
+    receipts.forEach(receipt -> expected.put(receipt.id(), receipt.index()));
+    long firstVisible =
+        events.stream()
+            .filter(
+                event -> event.type() == ChatEvent.Type.CHAT && expected.containsKey(event.id()))
+            .mapToLong(ChatEvent::index)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    for (ChatEvent event : events) {
+      if (event.type() == ChatEvent.Type.MESSAGE_DELETE) {
+        expected.remove(event.id());
+      } else if (event.type() == ChatEvent.Type.ROOM_DELETE) {
+        // Deleting the room or making it private hides all its messages, under any name.
+        expected.values().removeIf(index -> index < firstVisible);
+      }
+    }
+    return expected;
+  }
+}
