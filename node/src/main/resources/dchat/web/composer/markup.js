@@ -2,6 +2,7 @@
 /** Writes the signs of formats for the sender: bold, italic, and the fences of a code block. */
 
 import { FENCE } from '../messages/pasted.js';
+import { parse } from './writing.js';
 
 /** Unlike in a message, a block in a draft may lack its end. */
 const BLOCKS = new RegExp(String.raw`${FENCE}(?<head>[\w+#-]*(?:\n|$))?(?<code>[^]*?)(?<tail>\n?\k<fence>|$)`, 'g');
@@ -50,6 +51,12 @@ export function fenced(text, { from, to, code, language = '' }) {
 
 /** Makes the selection a code block, or removes the fences around it. @param {string} text @param {number} from @param {number} to @returns {Edit} */
 export function toggledBlock(text, from, to) {
+  // A fence before "/dm bob" would post a private message in the room.
+  const command = 'name' in parse(text) && text.match(/\/[a-z\d-]+ *\S*\s?/i);
+  if (command && from <= text.indexOf('/')) {
+    from = text.indexOf('/') + command[0].length;
+    to = Math.max(from, to);
+  }
   const block = blockAt(text, Math.min(from + 1, to));
   if (!block || text.slice(block.to, to).trim()) return fenced(text, { from, to, code: text.slice(from, to) });
   const end = block.from + block.code.length;
