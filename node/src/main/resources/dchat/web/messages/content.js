@@ -68,7 +68,8 @@ function elementOf(group, reader) {
   switch (kind) {
     case 'block':
       if (table) return tableOf(codeOf(pieces), reader);
-      if (pieces[0]?.kind !== 'sign') return h(CodeBlock, { code, language }, inside(group[0]));
+      // Colours would replace the links and mentions in output without fences.
+      if (pieces[0]?.kind !== 'sign') return h(CodeBlock, { code, language: pieces.length > 1 ? '' : language }, inside(group[0]));
       return pieces.map(({ kind: part, text }) => (part === 'sign' ? h('div', SIGN, text.trim()) : h(CodeBlock, { code, language })));
     case 'quote': return h('blockquote', { dir: 'auto' }, group.map((line, index) => [index > 0 && '\n', h('span', SIGN, line.sign), inside(line)]));
     case 'item': return h('ul', { dir: 'auto' }, group.map((line) =>
