@@ -76,6 +76,21 @@ test('the shortcut adds fences and removes them again', () => {
   for (const field of [selected, input()]) assert.deepEqual(toggle(toggle(field)), field);
 });
 
+test('the shortcut doesn’t turn a private message into a public block', () => {
+  for (const command of ['/dm bob ', ' /dm @bob,@cy ', '/dm@bob ', '/dm bob\n']) {
+    const field = toggle({ ...input(command + CODE), selectionStart: 0 });
+    assert.equal(parse(field.value).name, 'dm');
+    assert.equal(field.value.slice(field.selectionStart, field.selectionEnd), CODE);
+    assert.equal(parse(toggle(input('', command)).value).name, 'dm');
+  }
+  assert.deepEqual(sentBlocks(toggle({ ...input('/bin/ls -l'), selectionStart: 0 })), ['/bin/ls -l']);
+});
+
+test('a paste of many lines gets a fence', () => {
+  const code = 'f();\n'.repeat(500);
+  assert.deepEqual(sentBlocks(paste(input(), code)), [code]);
+});
+
 test('fences may share a line with words', () => {
   for (const value of ['see ```\nls``` there', '```ls```']) assert.deepEqual(sentBlocks({ value }), ['ls']);
 });

@@ -282,13 +282,14 @@ export class Composer extends Component {
     this.edit(input, fence ?? { from, to, text: formatted, start: end, end });
   }
 
-  /** Updates the draft once, although Chromium reports each inserted line. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */
+  /** Applies an edit without completing names or emoji in it. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */
   edit(input, { from, to, text, start, end }) {
     this.editing = true;
     replaceText(input, text, from, to);
     this.editing = false;
     this.typed(input, true);
     input.setSelectionRange(start, end);
+    if (start === input.value.length) input.scrollTop = input.scrollHeight;
   }
 }
 

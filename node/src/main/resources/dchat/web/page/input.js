@@ -1,6 +1,8 @@
 // @ts-check
 /** Keys, typed fields and the clipboard. */
 
+import { escapedHtml } from './scripts.js';
+
 export const NAME_HINT = 'Letters, digits and _ . - without spaces';
 
 /**
@@ -25,10 +27,16 @@ export function shortcutOf({ key = '', code, shiftKey }) {
 /** Edits a field as typing would, with an input event. @param {HTMLTextAreaElement} input @param {string} text */
 export function replaceText(input, text, from = input.selectionStart, to = input.selectionEnd) {
   input.setSelectionRange(from, to);
-  // Only this command keeps the undo history, and it needs the focus.
-  if (input === document.activeElement && document.execCommand('insertText', false, text)) return;
+  // Only editing commands keep the undo history, and they need the focus.
+  if (input === document.activeElement && insert(text)) return;
   input.setRangeText(text, from, to, 'end');
   input.dispatchEvent(new Event('input'));
+}
+
+/** With `insertText`, Chromium lays out the field after every line, which takes seconds for a file. @param {string} text */
+function insert(text) {
+  const isSlow = navigator.userAgent.includes('Chrome/') && text.trim().includes('\n');
+  return document.execCommand(isSlow ? 'insertHTML' : 'insertText', false, isSlow ? escapedHtml(text) : text);
 }
 
 /** Passes on the fields of a form. @param {(given: any) => void} act */

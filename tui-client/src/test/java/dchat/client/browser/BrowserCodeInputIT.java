@@ -36,6 +36,12 @@ class BrowserCodeInputIT {
       }
       assertUndoKeepsThePaste(page);
       assertButtonAndShortcut(page);
+      assertLongPasteTakesTwoEdits(page);
+      say(page, "- url = none\n+ url = https://c.test");
+      assertThat(lines(page).last().locator("pre a")).hasText("https://c.test");
+      say(page, "- a = 1\n+ a = 2");
+      assertThat(lines(page).last().locator("[data-token=added]")).hasText("+ a = 2");
+      assertThat(lines(page).locator("pre a")).hasText("https://c.test");
       say(page, "[README.md](https://a.test/x) and [the plan](https://b.test)");
       assertThat(lines(page).last().locator("a")).hasText(new String[] {"README.md", "the plan"});
       assertThat(lines(page).last().locator(".host")).hasAttribute("data-host", "a.test");
@@ -70,6 +76,19 @@ class BrowserCodeInputIT {
     assertThat(input).hasValue("see " + CODE);
     paste(page, "\n- one\n- two");
     assertThat(input).hasValue("see " + CODE + "\n- one\n- two");
+    input.clear();
+  }
+
+  private static void assertLongPasteTakesTwoEdits(Page page) {
+    Locator input = page.locator("#line");
+    String code = "\tf('<b>&amp;\u00a0');  \n\n".repeat(150);
+    page.evaluate("window.edits = 0; addEventListener('input', () => edits++)");
+    paste(page, code);
+    assertThat(input).hasValue("```\n" + code + "\n```\n");
+    assertThat(page.evaluate("edits")).isEqualTo(2);
+    assertThat(input).not().hasJSProperty("scrollTop", 0);
+    page.keyboard().press("ControlOrMeta+z");
+    assertThat(input).hasValue(code);
     input.clear();
   }
 
