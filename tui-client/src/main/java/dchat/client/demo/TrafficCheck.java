@@ -85,17 +85,24 @@ record TrafficCheck(List<Traffic.Receipt> receipts) {
     receipts.forEach(receipt -> expected.put(receipt.id(), receipt.index()));
     long firstVisible =
         events.stream()
-            .filter(
-                event -> event.type() == ChatEvent.Type.CHAT && expected.containsKey(event.id()))
+            .filter(event -> event.type() == ChatEvent.Type.CHAT)
+            .filter(e -> e.conversation().equals(Traffic.ROOM) || expected.containsKey(e.id()))
             .mapToLong(ChatEvent::index)
             .min()
             .orElse(Long.MAX_VALUE);
+    long hiddenAt = Long.MAX_VALUE;
     for (ChatEvent event : events) {
+      boolean isHere = event.conversation().equals(Traffic.ROOM);
       if (event.type() == ChatEvent.Type.MESSAGE_DELETE) {
         expected.remove(event.id());
       } else if (event.type() == ChatEvent.Type.ROOM_DELETE) {
         // Deleting the room or making it private hides all its messages, under any name.
         expected.values().removeIf(index -> index < firstVisible);
+        hiddenAt = isHere ? event.index() : hiddenAt;
+      } else if (event.type() == ChatEvent.Type.ROOM_ADD && isHere) {
+        // The room is public again, except for what was posted while it was private.
+        long from = hiddenAt;
+        expected.values().removeIf(index -> index > from && index < event.index());
       }
     }
     return expected;

@@ -2,6 +2,7 @@ package dchat.client.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.ChatEvent.Type;
 import dchat.client.tui.model.Msg;
@@ -42,6 +43,27 @@ class TrafficCheckTest {
     assertThat(report(A, event(5, Type.MESSAGE_DELETE, "b")).bad()).isFalse();
     assertThat(report(event(5, Type.MESSAGE_DELETE, "b")).bad()).isTrue();
     assertThat(report(event(2, Type.ROOM_DELETE, "room"), A).bad()).isTrue();
+  }
+
+  @Test
+  void deleting_another_room_excuses_no_loss() {
+    ChatEvent intro = event(1, Type.CHAT, "intro");
+    var other = ConversationId.room("releases");
+    var deletion = new ChatEvent(5, Type.ROOM_DELETE, "ann", "", other, "c", Instant.EPOCH);
+
+    assertThat(List.of(report(intro, B, deletion), report(intro, deletion)))
+        .allMatch(Msg.Told::bad);
+    assertThat(report(event(5, Type.ROOM_DELETE, "c")).bad()).isFalse();
+  }
+
+  @Test
+  void messages_from_while_the_room_was_private_are_not_lost() {
+    ChatEvent intro = event(1, Type.CHAT, "intro");
+    ChatEvent hidden = event(2, Type.ROOM_DELETE, "c");
+
+    assertThat(report(intro, hidden, event(5, Type.ROOM_ADD, "d")).bad()).isFalse();
+    assertThat(report(intro, event(5, Type.ROOM_DELETE, "c"), event(6, Type.ROOM_ADD, "d")).bad())
+        .isTrue();
   }
 
   @Test
