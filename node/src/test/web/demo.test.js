@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MEMBER, after, opened } from './sample.js';
-import { DemoWelcome, runInDemo } from './page/demo.js';
+import { DemoWelcome, demoOf, runInDemo } from './page/demo.js';
+import { Watcher } from './cluster/watcher.js';
 import { draftOf } from './composer/writing.js';
 
 test('messages, commands and a draft from before the account existed all arrive', async () => {
@@ -32,4 +33,25 @@ test('messages, commands and a draft from before the account existed all arrive'
 test('the demo takes only its own commands, and none in a real chat', () => {
   assert.equal(runInDemo({ name: 'pause', what: '1h' }, { demo: { sample: true } }, {}), false);
   assert.equal(runInDemo({ name: 'kill', what: 'leader' }, { demo: null }, {}), false);
+});
+
+test('a link to a real chat cannot pass for the demo’s, which signs the user out', () => {
+  const hash = '#demo=1234.key.owner';
+
+  assert.equal(demoOf({ hostname: '127.0.0.1', hash }).joining, true);
+  assert.equal(demoOf({ hostname: 'chat.example.org', hash }), null);
+});
+
+test('the hints survive a timeout, and end with the demo', async (t) => {
+  let model = { demo: { url: 'http://127.0.0.1:1234', token: 'key', guide: { report: '' } } };
+  const watcher = { model: () => model, dispatch: ({ change }) => (model = change) };
+  t.mock.method(globalThis, 'fetch', () => Promise.reject(new TypeError('failed')));
+  const timeout = t.mock.method(AbortSignal, 'timeout', () => AbortSignal.abort());
+
+  await Watcher.prototype.askDemo.call(watcher, 'input');
+  assert.ok(model.demo.guide);
+
+  timeout.mock.mockImplementation(() => new AbortController().signal);
+  await Watcher.prototype.askDemo.call(watcher);
+  assert.equal(model.demo.guide, undefined);
 });

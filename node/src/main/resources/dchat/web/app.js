@@ -35,6 +35,7 @@ import { App } from './page/view.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
 import { GENERAL, keyIn } from './state/conversation.js';
 import { MAIN, linesIn, openThread, startAt, threadOf, threadPane, withPane } from './state/panes.js';
+import { demoOf } from './page/demo.js';
 import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
@@ -363,14 +364,12 @@ function showRoute() {
 
 /** The demo's address contains the key to its buttons, which shouldn't stay visible. */
 function readDemo() {
-  const [, port, token, owner] = location.hash.match(/^#demo=(\d+)\.([\w-]+)(\.owner)?$/) ?? [];
-  const found = port ? { url: `http://127.0.0.1:${port}`, token, nodes: [], ...(owner && { sample: true, joining: true }) } : recall('demo', null);
-  if (port) {
-    // An earlier demo may have left its user at this origin.
-    if (owner) keep('me', null);
-    keep('demo', found);
-    history.replaceState(null, '', location.pathname);
-  }
+  const found = demoOf(location);
+  if (!found) return recall('demo', null);
+  // An earlier demo may have left its user at this origin.
+  if (found.joining) keep('me', null);
+  keep('demo', found);
+  history.replaceState(null, '', location.pathname);
   return found;
 }
 
@@ -386,7 +385,7 @@ function followInvitation() {
 }
 
 addEventListener('popstate', ({ state }) => {
-  if (location.hash.startsWith('#demo=')) return location.reload();
+  if (demoOf(location)) return location.reload();
   const leavesOverlay = isOverlayEntry && state && !state.overlay && location.hash === hashOf(model);
   isOverlayEntry = Boolean(state?.overlay);
   if (leavesOverlay && !hasOverlay()) return history.back();

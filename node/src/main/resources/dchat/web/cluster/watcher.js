@@ -129,10 +129,11 @@ export class Watcher {
     if (!demo) return;
     const call = { method: act ? 'POST' : 'GET', path: `/${act ?? 'nodes'}` };
     const timeout = act?.startsWith('join') ? DEMO_START_TIMEOUT : act ? 10_000 : PATIENCE;
-    const { data } = await sendTo(demo.url, call, demo.token, AbortSignal.timeout(timeout));
+    const signal = AbortSignal.timeout(timeout);
+    const { data } = await sendTo(demo.url, call, demo.token, signal);
     const latest = this.model().demo;
-    // One late answer on a busy machine must not make the hints flicker.
-    const guide = data?.guide ?? (act ? undefined : latest?.guide);
+    // Polling ends without a guide, and a timeout only means that the machine is busy.
+    const guide = data?.guide ?? (signal.aborted ? latest?.guide : undefined);
     this.dispatch({ type: 'set', change: { demo: { ...latest, nodes: data?.nodes ?? [], notice: data?.notice, guide } } });
     return data;
   }

@@ -7,6 +7,13 @@ import { whoOf } from '../state/model.js';
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any}} Props */
 
+/** Reads the demo's link. A demo runs only on loopback. @param {{hostname: string, hash: string}} url */
+export function demoOf({ hostname, hash }) {
+  const [, port, token, owner] = hash.match(/^#demo=(\d+)\.([\w-]+)(\.owner)?$/) ?? [];
+  if (!port || hostname !== '127.0.0.1') return null;
+  return { url: `http://127.0.0.1:${port}`, token, nodes: [], sample: Boolean(owner), joining: Boolean(owner) };
+}
+
 /** Runs a command of the demo. Returns false for any other. @param {{name: string, what: string}} typed @param {Props['model']} model @param {any} actions */
 export function runInDemo({ name, what }, model, actions) {
   if (!model.demo?.sample) return false;
