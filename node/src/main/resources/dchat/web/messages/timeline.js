@@ -164,7 +164,9 @@ export class Timeline extends Component {
       keepAnchor(this.list, this.anchor);
     }
     const follows = !target && pane.atEnd && !this.left && (!pane.jump || this.jumped === pane.jump);
-    if (follows) this.toEnd();
+    // A trackpad or a finger needs several steps to leave the end.
+    const isLeaving = this.isRising && !this.isResized() && this.below() < 30;
+    if (follows && !isLeaving) this.toEnd();
     this.held?.keep();
     this.report({ moved: Boolean(target || follows || pane.start), started: pane.start });
     // If it was there already, nothing has moved, and no event asks for more.
@@ -195,6 +197,7 @@ export class Timeline extends Component {
 
   toEnd() {
     this.list.scrollTop = this.list.scrollHeight;
+    this.lastTop = this.list.scrollTop;
   }
 
   scrolled() {
@@ -203,6 +206,8 @@ export class Timeline extends Component {
     if (!this.list || pane.start || this.isWaiting()) return;
     // Browsers report the scrolling that a change of heights causes before the change itself.
     this.resized();
+    this.isRising = this.list.scrollTop < this.lastTop;
+    this.lastTop = this.list.scrollTop;
     // The model that is shown may be older than this.
     this.left = this.below() >= 30;
     this.report(this.left ? { atEnd: false } : {});

@@ -104,6 +104,23 @@ class BrowserEverydayIT {
   }
 
   @Test
+  void a_trackpad_leaves_the_end_of_a_room_in_small_steps() {
+    reader = demo.member("ivy");
+    reader.setViewportSize(1000, 400);
+    for (int i = 0; i < 6; i++) {
+      post(reader, "word ".repeat(80) + i);
+    }
+    lines(reader).last().hover();
+    for (int i = 0; i < 40; i++) {
+      reader.mouse().wheel(0, -4);
+      reader.evaluate(
+          "new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
+    }
+    String below = "(list) => list.scrollHeight - list.scrollTop - list.clientHeight";
+    assertThat(((Number) reader.locator(".lines").evaluate(below)).intValue()).isGreaterThan(120);
+  }
+
+  @Test
   void the_toolbar_stays_under_the_pointer_while_others_post() {
     reader = demo.member("hana");
     post(reader, "roll back?");
