@@ -99,3 +99,7 @@ test('a block that is sent as a file loses only its fences', () => {
   assert.equal(unfenced(paste(input(), `${CODE}\n`).value.trim()), `${CODE}\n`);
   for (const text of ['see\n```\na\n```', '```\na\n```\nok?']) assert.equal(unfenced(text), text);
 });
+
+test('a paste after an opening fence begins a new line', () => {
+  for (const fence of ['```', '```yaml']) assert.deepEqual(sentBlocks(paste(input(fence), 'pool\n  a')), ['pool\n  a']);
+});

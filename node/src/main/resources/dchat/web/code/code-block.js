@@ -23,7 +23,11 @@ export class CodeBlock extends Component {
     const buttons = [
       h('button', { 'aria-label': outcome, onClick: () => this.copy() }),
       /.{25}/.test(code) &&
-        h('button', { 'aria-label': wraps ? 'Unwrap' : 'Wrap', onClick: () => this.setState({ wraps: !wraps }) }),
+        h('button', {
+          class: /.{81}/.test(code.replaceAll('\t', ' '.repeat(8))) ? '' : 'if-narrow',
+          'aria-label': wraps ? 'Unwrap' : 'Wrap',
+          onClick: () => this.setState({ wraps: !wraps }),
+        }),
     ];
     const shown = h(Code, { key: `${language} ${code}`, code, language: languageOf(language), wraps }, children);
     return h('div', { class: 'code-block', dir: 'ltr' }, h('div', { 'data-language': language }, buttons), shown);

@@ -6,7 +6,8 @@ import { diffAt } from '../messages/pasted.js';
 const TRACE = /^\s+(?:at \D.*(?:\.\w+:(?:line )?\d+|:\d+:\d+)|File ".*", line \d|\/\S+\.go:\d)/;
 const TRACE_HEADING = /(?:Exception|Error)\b|^(?:Traceback|panic)/;
 const COMMENT = /^\s*(?:\/\/|\/\*|#(?: |$)|-- )|^\s+\*/;
-const PROSE = /^(?:[-*>•] |\d+[.)] |\||https?:|@[a-z][\w.-]*[,:]? |(?:[\p{L}'’]+[,.:]? ){3}|\p{Lu}\p{Ll}+[ ,])/u;
+const PROSE =
+  /^(?:[-*>•] (?![a-z_]+:(?: |$))|\d+[.)] |\||https?:|@[a-z][\w.-]*[,:]? |(?:[\p{L}'’]+[,.:]? ){3}|\p{Lu}\p{Ll}+[ ,])/u;
 const CODE = [
   /(?:[{[]|[\w ]\(|; \})$|^\s*[}\])]+[,;]?$|(?:=|\w\().*;$|^\s+[\w-]+:? \S+;$/,
   /^\s*(?:(?:const|let|var|val|export) )?[\w.$[\]-]+(?:=\S| [:+]?= (?:\S+$|.*[(["']))/,

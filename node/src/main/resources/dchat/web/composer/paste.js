@@ -102,6 +102,9 @@ export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text
     const edit = fenced(result, { ...block, to: block.to + result.length - value.length, code });
     return { ...edit, start: edit.start + upToCursor.length, end: edit.start + upToCursor.length };
   }
+  // Directly after an opening fence, the first word would become part of the language.
+  if (block && /^`+[\w+#-]*$/.test(value.slice(block.from, from)) && /^.+\n/.test(text))
+    return { from, to: from, text: '\n', start: from + text.length + 1, end: from + text.length + 1 };
   // A fence before "/dm" would post a private message in the room.
   const language = isLiteral(value, from) || 'name' in parse(result) ? null : languageOf(text);
   if (language === null) return null;

@@ -18,7 +18,7 @@ public final class CodeDetection {
       anyOf("^\\s*(?:[-*>•]|\\d+[.)]) (?![\\w-]+:)|^[-*>]|^https?:");
   private static final Predicate<String> PROSE =
       anyOf(
-          "^(?:[-*>•] |\\d+[.)] |\\||https?:|@[a-z][\\w.-]*[,:]? )",
+          "^(?:[-*>•] (?![a-z_]+:(?: |$))|\\d+[.)] |\\||https?:|@[a-z][\\w.-]*[,:]? )",
           "^(?:[\\p{L}'’]+[,.:]? ){3}|^\\p{Lu}\\p{Ll}+[ ,]");
   private static final Predicate<String> CODE =
       anyOf(
