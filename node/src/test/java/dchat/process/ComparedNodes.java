@@ -268,6 +268,10 @@ final class ComparedNodes {
       Set<String> fields = new TreeSet<>();
       got.fieldNames().forEachRemaining(fields::add);
       fields.removeAll(NEW_FIELDS);
+      if (got.path("code").asText().equals("session-ended")) {
+        // Only here is the field new. Elsewhere it could reveal a moderator's words.
+        fields.remove("reason");
+      }
       wanted.fieldNames().forEachRemaining(fields::add);
       fields.removeAll(ACTIVITY_FIELDS);
       for (String field : fields) {
