@@ -95,9 +95,13 @@ export class DemoWelcome extends Component {
 export function DemoBar({ model: { demo, me }, actions }) {
   if (!demo?.guide || !me) return null;
   const { report, hint } = demo.guide;
+  const shown = `${demo.notice} ${report} ${hint.command}`;
+  if (demo.hidden === shown) return null;
+  const hide = () => actions.set({ demo: { ...demo, hidden: shown } });
   const [verb, target] = hint.command.slice(1).split(' ');
   function onClick() {
     if (verb !== 'search') return actions.demo(`${verb}/${target}`);
+    hide();
     actions.set({ panel: 'search' });
     actions.dispatch({ type: 'search', text: target });
   }
@@ -112,6 +116,7 @@ export function DemoBar({ model: { demo, me }, actions }) {
         null,
         `${hint.text}:`,
         h('button', { onClick }, `${verb[0].toUpperCase()}${verb.slice(1)} ${target.replace('leader', 'the leader')}`),
+        h('button', { class: 'quiet', onClick: hide }, 'Hide'),
       ),
   );
 }

@@ -39,6 +39,9 @@ final class DemoGuide {
       if (name.isBlank() && accounts.owner().isEmpty()) {
         return Optional.empty();
       }
+      if (accounts.owner().isEmpty()) {
+        tell.accept(new Msg.Told("setting up your account and a sample chat ...", false));
+      }
       if (!cluster.awaitStart(
           () -> cluster.urls().stream().anyMatch(client::isReady),
           text -> tell.accept(new Msg.Told(text, false)))) {

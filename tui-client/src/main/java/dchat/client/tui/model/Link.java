@@ -69,8 +69,8 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
   /** How long an election may take before the reader gets a notice. */
   public static final Duration LONG_ELECTION = Duration.ofSeconds(3);
 
-  /** After this time, nodes that don't answer have failed to start. */
-  public static final Duration LONG_START = Duration.ofSeconds(30);
+  /** After this time, nodes that don't answer have failed to start. A crash is shown at once. */
+  public static final Duration LONG_START = Duration.ofMinutes(15);
 
   /** How many entries a node may lag behind before that is shown. */
   private static final long TOLERABLE_LAG = 100;
