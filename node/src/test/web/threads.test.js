@@ -403,5 +403,8 @@ test('a thread that the reader leaves is new only after another reply', () => {
 
 test('typing a command is not reported, unless it posts here', () => {
   const isReported = (text) => tell(reading(member()), typed(text))[1].some((command) => command.do === 'typing');
-  assert.deepEqual(['/', '/d', ' /dm bob hi', '/me waves', '/etc/hosts'].filter(isReported), ['/me waves', '/etc/hosts']);
+  assert.deepEqual(['/', '/d', ' /dm bob hi', '/me waves', '/etc/hosts'].filter(isReported), [
+    '/me waves',
+    '/etc/hosts',
+  ]);
 });
