@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cluster administration over HTTP. */
+@Tag("gate")
 class AdminRoutesTest extends HttpTest {
   private static final String MEMBER = "/v1/cluster/members/node3";
   private static final String LEADER = "/v1/cluster/leader";

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Programs post at the address of a webhook, as they do at Slack's. */
+@Tag("gate")
 class HooksTest extends HttpTest {
   private PopulatedChat chat;
 
@@ -382,7 +383,6 @@ class HooksTest extends HttpTest {
     assertThat(messages("ops")).containsExactly("alerts: hello", "builds: hello");
   }
 
-  @Tag("gate")
   @Test
   void an_alert_with_any_title_arrives_and_can_fire_again() {
     String path = add("alerts");

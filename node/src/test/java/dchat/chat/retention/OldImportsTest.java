@@ -25,10 +25,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An import puts old messages behind new ones in the log. They expire all the same. */
+@Tag("gate")
 class OldImportsTest {
   private static final int OLD = 2_000;
   private static final int NEW = 1;

@@ -34,6 +34,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 
 @Order(1)
+@Tag("gate")
 class CommandLineTest {
   private final FakeCluster cluster = new FakeCluster(3);
   private final StringWriter out = new StringWriter();
@@ -153,7 +154,6 @@ class CommandLineTest {
     assertThat(err.toString()).contains(cluster.urls().getFirst().getPort() + " refused");
   }
 
-  @Tag("gate")
   @Test
   void bench_without_a_leader_exits_with_5() {
     cluster.holdElection();
@@ -162,7 +162,6 @@ class CommandLineTest {
     assertThat(cluster.log()).isEmpty();
   }
 
-  @Tag("gate")
   @Test
   void bench_explains_why_it_cannot_measure_a_closed_chat() {
     cluster.nodes().forEach(node -> node.requireToken("secret"));

@@ -120,6 +120,7 @@ public final class FakeNode implements AutoCloseable {
     server.createContext("/v1/session", this::signIn);
     server.createContext("/messages", this::messages);
     server.createContext("/v1/search", this::search);
+    server.createContext("/v1/files", e -> problem(e, 404, "not-found", "No usage is known."));
     server.createContext("/v1/files/", this::file);
     server.createContext("/v1/rooms", this::room);
     server.createContext("/v1/cluster/backup", onceCaughtUp(this::backup));

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads random exports for a cluster in which random accounts are limited. */
+@Tag("gate")
 class LimitedReadersTest {
   private static final int SEEDS = Integer.getInteger("dchat.import.seeds", 120);
 

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code dchat backup --into} and {@code --check}. */
+@Tag("gate")
 class BackupRotationTest {
   private static final String FIRST = "chat-2026-01-01T020000Z-chat-1.backup";
   private static final String SECOND = "chat-2026-01-02T020000Z-chat-1.backup";
