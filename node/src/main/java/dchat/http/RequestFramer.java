@@ -14,7 +14,7 @@ import org.apache.pekko.util.ByteString;
 /**
  * Cuts the bytes of one connection into pieces that are safe for Pekko's parser. That parser
  * recurses once for each pipelined request, buffers whole chunks, and has no limit for a request's
- * head, for repeated {@code Connection} headers or for a chunk's size line.
+ * head, for the items of a {@code Connection} header or for a chunk's size line.
  *
  * <p>A piece never contains more than one request. To refuse a request, this class passes on
  * something short that Pekko rejects, so that Pekko answers in turn and closes the connection.

@@ -213,7 +213,7 @@ class ThroughProxyTest {
       String wanted = head.getFirst().split(" ")[1];
       tunnels.add(wanted);
       if (wanted.startsWith("endless")) {
-        String unfinished = "HTTP/1.1 200 OK\r\n" + "Connection: a\r\n".repeat(20_000);
+        String unfinished = "HTTP/1.1 200 OK\r\n" + ("X: " + "a".repeat(8_000) + "\r\n").repeat(40);
         client.getOutputStream().write(unfinished.getBytes(StandardCharsets.US_ASCII));
         return client.getInputStream().read();
       }
