@@ -8,17 +8,13 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dchat.chat.command.AsMember;
-import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
-import dchat.chat.command.ThreadRef;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
 import dchat.http.api.Context;
@@ -26,18 +22,12 @@ import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
-import dchat.http.message.Problem;
-import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.CommandCheck;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -63,35 +53,17 @@ public final class ConversationEndpoints extends ConversationResource {
     }
   }
 
-  /** The body of a new message. */
-  private record NewMessage(
-      String text,
-      Optional<String> replyTo,
-      List<String> files,
-      Optional<ThreadRef> thread,
-      Optional<Long> conversationId) {
-    static NewMessage of(JsonFields fields, int maxLength) {
-      List<String> files = fields.ids("files", FileCommand.PostFiles.MAX_FILES);
-      String text =
-          files.isEmpty() ? fields.text("text", maxLength) : fields.optionalText("text", maxLength);
-      return new NewMessage(
-          text,
-          fields.id("replyTo"),
-          files,
-          Valid.thread(fields.id("thread"), fields.flag("alsoInRoom")),
-          fields.optionalNumber("conversationId"));
-    }
-  }
-
   private record Messages(
       @JsonUnwrapped Pages.Answer page,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> conversationId) {}
 
+  private final Posting posting;
   private final TypingNotices typing;
   private final ExpectedConversations expected;
 
   public ConversationEndpoints(Context context) {
     super(context);
+    posting = new Posting(context);
     typing = new TypingNotices(services);
     expected = new ExpectedConversations(context);
   }
@@ -105,9 +77,8 @@ public final class ConversationEndpoints extends ConversationResource {
                 concat(
                     put(
                         () ->
-                            api.member(
-                                (request, member) ->
-                                    send(call(request, member, kind, name, id), kind))),
+                            posting.route(
+                                kind, id, member -> named(kind, name, Optional.of(member)))),
                     patch(() -> about(kind, name, id, this::edit)),
                     delete(() -> about(kind, name, id, this::remove)))),
         api.resource(
@@ -146,12 +117,11 @@ public final class ConversationEndpoints extends ConversationResource {
   /** For members. Checks the id and the name in the path before the handler runs. */
   private Route about(
       Kind kind, String name, String id, Function<MessageCall, HttpResponse> handler) {
-    return asMember((request, member) -> handler.apply(call(request, member, kind, name, id)));
-  }
-
-  private MessageCall call(Request request, Caller member, Kind kind, String name, String id) {
-    return new MessageCall(
-        request, member, named(kind, name, Optional.of(member)), Valid.id("id", id));
+    return asMember(
+        (request, member) ->
+            handler.apply(
+                new MessageCall(
+                    request, member, named(kind, name, Optional.of(member)), Valid.id("id", id))));
   }
 
   private HttpResponse page(Request request, Optional<Caller> reader, Kind kind, String name) {
@@ -193,22 +163,11 @@ public final class ConversationEndpoints extends ConversationResource {
     long index = fields.number("index");
     Optional<Long> id = fields.optionalNumber("conversationId");
     long seen = fields.optionalNumber("seen").orElse(Long.MAX_VALUE);
-    catchUpWith(id);
+    expected.catchUpWith(id);
     var move =
         new MoveMarker(
             member.session(), conversation.get(), index, id.orElse(MoveMarker.ANYWHERE), seen);
     return proposals.submit(request, await(expected.checked(move)), name, Responses::ok);
-  }
-
-  /** An id is a log index, so this node may still take the name for an earlier account. */
-  private void catchUpWith(Optional<Long> conversationId) {
-    if (isAhead(conversationId)) {
-      await(consensus.awaitLatest());
-    }
-  }
-
-  private boolean isAhead(Optional<Long> conversationId) {
-    return conversationId.orElse(0L) > services.chat().get().appliedIndex();
   }
 
   /** Any node accepts a notice that someone is typing. Nothing is stored, and it may get lost. */
@@ -229,70 +188,6 @@ public final class ConversationEndpoints extends ConversationResource {
       typing.direct(request, where, reader.orElseThrow(), fields, this::peopleVisibleTo);
     }
     return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
-  }
-
-  private CompletionStage<HttpResponse> send(MessageCall call, Kind kind) {
-    return call.request()
-        .fields("text", "replyTo", "files", "thread", "alsoInRoom", "conversationId")
-        .thenApply(fields -> NewMessage.of(fields, settings.maxTextLength()))
-        .thenCompose(
-            message ->
-                destination(call, kind, message)
-                    .thenCompose(where -> propose(call, message, where)));
-  }
-
-  /** Changes threads only for a lookup that may block, because posting is the hot path. */
-  private CompletionStage<Conversation> destination(
-      MessageCall call, Kind kind, NewMessage message) {
-    if (kind == Kind.ROOM && !isAhead(message.conversationId())) {
-      return CompletableFuture.completedFuture(call.conversation().get());
-    }
-    return onVirtualThread(
-        () -> {
-          catchUpWith(message.conversationId());
-          return call.conversation().get();
-        });
-  }
-
-  private CompletionStage<HttpResponse> propose(
-      MessageCall call, NewMessage message, Conversation where) {
-    LogCommand command;
-    if (!message.files().isEmpty()) {
-      command =
-          new FileCommand.PostFiles(
-              call.session(), call.id(), where, message.files(), message.text(), message.replyTo());
-    } else if (where instanceof Conversation.InRoom(String room)) {
-      command =
-          new AsMember(
-              call.session(),
-              new ChatCommand.Chat(
-                  call.id(), call.member().name(), message.text(), room, message.replyTo()));
-    } else {
-      command =
-          MessageCommand.DirectMessage.of(
-              call.id(), call.session(), where, message.text(), message.replyTo());
-    }
-    LogCommand placed =
-        CommandCheck.expecting(
-            CommandCheck.inThread(command, message.thread()), message.conversationId());
-    return expected
-        .checked(placed)
-        .thenCompose(
-            checked ->
-                proposals.submitAsync(
-                    call.request(),
-                    checked,
-                    Responses::createdOrReplayed,
-                    reason -> refusal(reason, where).response()));
-  }
-
-  private static Problem refusal(Reason reason, Conversation where) {
-    return reason == Reason.ROOM_LIMIT
-        ? Problem.of(
-            ProblemType.ROOM_LIMIT,
-            "You have started %d groups, which is the limit. Write in one of them, or in a room."
-                .formatted(Conversation.MAX_GROUPS_BEGUN))
-        : Rejections.of(reason, where.name());
   }
 
   private HttpResponse edit(MessageCall call) {

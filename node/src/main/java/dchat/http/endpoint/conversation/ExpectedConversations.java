@@ -8,6 +8,7 @@ import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.conversation.Room;
 import dchat.chat.message.ConversationHistory;
 import dchat.http.api.Context;
+import dchat.http.api.Futures;
 import dchat.http.api.Rejections;
 import dchat.http.message.Problem;
 import dchat.service.Services;
@@ -33,6 +34,17 @@ final class ExpectedConversations {
     services = context.services();
     history = new ConversationHistory(services.history());
     blocking = context.blocking();
+  }
+
+  /** An id is a log index, so this node may still take the name for an earlier account. Blocks. */
+  void catchUpWith(Optional<Long> conversationId) {
+    if (isAhead(conversationId)) {
+      Futures.await(services.consensus().awaitLatest());
+    }
+  }
+
+  boolean isAhead(Optional<Long> conversationId) {
+    return conversationId.orElse(0L) > services.chat().get().appliedIndex();
   }
 
   /** Returns the command to propose, or fails with {@code conversation-changed}. */
