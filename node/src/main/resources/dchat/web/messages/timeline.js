@@ -22,6 +22,8 @@ import { counts } from '../state/lines.js';
 const NEAR = 800;
 /** So much of what was read stays visible above the first unread message. */
 const CONTEXT = 110;
+/** Within this many pixels of the bottom, the reader is at the end. */
+const END_MARGIN = 30;
 const DOUBLE_TAP = 400;
 
 export class Timeline extends Component {
@@ -165,7 +167,7 @@ export class Timeline extends Component {
     }
     const follows = !target && pane.atEnd && !this.left && (!pane.jump || this.jumped === pane.jump);
     // A trackpad or a finger needs several steps to leave the end.
-    const isLeaving = this.isRising && !this.isResized() && this.below() < 30;
+    const isLeaving = this.isRising && !this.isResized() && this.below() < END_MARGIN;
     if (follows && !isLeaving) this.toEnd();
     this.held?.keep();
     this.report({ moved: Boolean(target || follows || pane.start), started: pane.start });
@@ -209,7 +211,7 @@ export class Timeline extends Component {
     this.isRising = this.list.scrollTop < this.lastTop;
     this.lastTop = this.list.scrollTop;
     // The model that is shown may be older than this.
-    this.left = this.below() >= 30;
+    this.left = this.below() >= END_MARGIN;
     this.report(this.left ? { atEnd: false } : {});
     this.fill();
   }
@@ -227,7 +229,7 @@ export class Timeline extends Component {
     this.anchor = anchorIn(this.list, rows, [pane.thread?.id, pane.jump?.id], this.anchor);
     this.heights = `${this.list.scrollHeight} ${this.list.clientHeight}`;
     const shown = { from: chat.lines[first]?.index ?? chat.lines.at(-1)?.index ?? 0, to: chat.lines[next - 1]?.index ?? 0 };
-    actions.dispatch({ type: 'scrolled', shown, clipped: isClipped(this.list, rows[first]), copied: chat.copied, ...(chat.live && { atEnd: this.below() < 30 }), ...more });
+    actions.dispatch({ type: 'scrolled', shown, clipped: isClipped(this.list, rows[first]), copied: chat.copied, ...(chat.live && { atEnd: this.below() < END_MARGIN }), ...more });
     // The rows just above come last. They are included so that they don't grow while they scroll into view.
     const indexes = chat.lines.slice(Math.max(0, first - 5), next + 1).reverse().flatMap((line) => linkedBy(line, this.props.model));
     if (indexes.length && !document.hidden) actions.dispatch({ type: 'links-shown', indexes });

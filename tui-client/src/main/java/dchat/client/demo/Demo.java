@@ -234,7 +234,8 @@ public final class Demo implements Callable<Integer> {
           }
           return ready >= enough || cluster.nodes().stream().anyMatch(DemoNode::hasDiedByItself);
         };
-    boolean inTime = cluster.awaitStart(isOver, text -> out.printf("%s%s%n", clear, text).flush());
+    boolean inTime =
+        StartWatch.await(cluster, isOver, text -> out.printf("%s%s%n", clear, text).flush());
     out.append(clear).flush();
     Optional<DemoNode> dead =
         cluster.nodes().stream().filter(DemoNode::hasDiedByItself).findFirst();

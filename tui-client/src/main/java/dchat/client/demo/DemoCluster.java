@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -337,25 +336,6 @@ public final class DemoCluster implements AutoCloseable {
         node.startIfNew();
       }
     }
-  }
-
-  /** Waits for a condition while the nodes make progress. Returns false if they stall. */
-  boolean awaitStart(BooleanSupplier isDone, Consumer<String> say) throws InterruptedException {
-    var watch = new StartWatch();
-    long began = System.nanoTime();
-    long sayAt = 20;
-    while (!isDone.getAsBoolean()) {
-      Duration waited = Duration.ofNanos(System.nanoTime() - began);
-      if (watch.hasTimedOut(waited, cpuTime())) {
-        return false;
-      }
-      if (waited.toSeconds() >= sayAt) {
-        say.accept("still starting after " + waited.toSeconds() + " s; the machine may be busy");
-        sayAt = 2 * waited.toSeconds();
-      }
-      Thread.sleep(100);
-    }
-    return true;
   }
 
   Duration cpuTime() {

@@ -323,7 +323,8 @@ public final class DemoCommands implements Host {
     // Without a majority, no node becomes ready.
     BooleanSupplier isOver =
         () -> !node.isAlive() || !cluster.hasMajority() || client.isReady(node.url());
-    boolean inTime = cluster.awaitStart(isOver, text -> tell.accept(new Msg.Told(text, false)));
+    boolean inTime =
+        StartWatch.await(cluster, isOver, text -> tell.accept(new Msg.Told(text, false)));
     if (cluster.notice().equals(starting)) {
       cluster.notice("");
     }

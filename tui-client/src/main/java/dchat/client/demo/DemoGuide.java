@@ -42,7 +42,8 @@ final class DemoGuide {
       if (accounts.owner().isEmpty()) {
         tell.accept(new Msg.Told("setting up your account and a sample chat ...", false));
       }
-      if (!cluster.awaitStart(
+      if (!StartWatch.await(
+          cluster,
           () -> cluster.urls().stream().anyMatch(client::isReady),
           text -> tell.accept(new Msg.Told(text, false)))) {
         throw new IOException("no node is ready; see the logs in " + cluster.data());

@@ -21,7 +21,6 @@ import dchat.client.tui.model.Ui;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.tui.view.InputLine;
 import dchat.client.tui.view.Timeline;
-import dchat.client.unicode.Sanitizer;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -121,57 +120,6 @@ public final class Keys {
     };
   }
 
-  Step paste(Model untouched, String text) {
-    Model before = Moves.touched(untouched);
-    if (before.pane().mode() instanceof Mode.Asking asking) {
-      return Step.of(Prompts.pasted(before, asking, text));
-    }
-    String stripped = text.stripTrailing();
-    if (stripped.isEmpty() && !(before.pane().mode() instanceof Mode.Typing)) {
-      return Step.of(before);
-    }
-    if (before.pane().mode() instanceof Mode.Choosing list) {
-      return Lists.complete(Lists.show(before, list.filter(list.filter() + stripped)), list);
-    }
-    if (before.pane().mode() instanceof Mode.Browsing) {
-      return Lists.switcher(before, stripped);
-    }
-    Model model =
-        switch (before.pane().mode()) {
-          case Mode.Naming n -> before;
-          case Mode.NewRoom n -> before;
-          case Mode.Confirming c -> before;
-          // Pages close, so that the text isn't lost.
-          default -> Prompts.back(before);
-        };
-    Mode mode = model.pane().mode();
-    if (mode instanceof Mode.Naming || mode instanceof Mode.NewRoom) {
-      return Step.of(edit(model, model.pane().editor().insert(Sanitizer.line(stripped))));
-    }
-    if (TextSplitter.isTooLong(text)
-        && mode instanceof Mode.Typing
-        && !Slash.isPrivate(model.pane().editor().text() + " " + text)
-        && model.pane().about().isEmpty()) {
-      boolean asFile = model.identity() instanceof Identity.Member;
-      return Step.of(
-          Prompts.ask(model, asFile ? new Question.AsFile(text) : new Question.Paste(text)));
-    }
-    Optional<Editor> fenced =
-        mode instanceof Mode.Typing && !TextSplitter.isTooLong(text)
-            ? Fences.paste(model.pane().editor(), text)
-            : Optional.empty();
-    Model pasted =
-        fenced.isPresent()
-            ? edit(model, fenced.get())
-            : Prompts.insert(model, mode instanceof Mode.Typing ? text : stripped);
-    boolean isCommand =
-        model.pane().draft().isEmpty() && Slash.command(pasted.pane().editor().text()).isPresent();
-    return Step.of(
-        isCommand
-            ? pasted.hint("Enter runs this as a command; to post it, press Home and type /")
-            : pasted);
-  }
-
   private Step typing(Model model, Key key) {
     Pane pane = model.pane();
     if (key.control()) {
@@ -233,7 +181,7 @@ public final class Keys {
       case "r" -> Step.of(pane.edited().isPresent() ? model : Prompts.startRecalling(model));
       case "y" ->
           pane.editor().paste() == pane.editor()
-              ? paste(model, pane.editor().cut())
+              ? Pasting.paste(model, pane.editor().cut())
               : Step.of(edited(model, key));
       case "_" -> Step.of(edit(model, Fences.remove(pane.editor())));
       case "o" -> MessageLinks.openLast(model, picker);

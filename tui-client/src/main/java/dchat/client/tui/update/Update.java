@@ -126,7 +126,7 @@ public final class Update {
   private Step react(Model model, Msg msg) {
     return switch (msg) {
       case Msg.Pressed(Key key) -> keys.press(model, key);
-      case Msg.Pasted(String text) -> keys.paste(model, text);
+      case Msg.Pasted(String text) -> Pasting.paste(model, text);
       case Msg.Focused(boolean here, boolean isReliable) ->
           here ? attend(model, isReliable) : Step.of(model.ui(model.ui().gaze(Gaze.AWAY)));
       case Msg.Drawn() -> Step.of(Seen.drawn(model));
