@@ -231,6 +231,14 @@ class FilesTest extends HttpTest {
   }
 
   @Test
+  void a_members_message_does_not_wait_for_a_check_of_free_space() throws Exception {
+    int checks = node.freeSpaceChecks.get();
+    assertThat(ann.put("/v1/rooms/general/messages/m1", "{\"text\":\"hi\"}").status())
+        .isEqualTo(201);
+    assertThat(node.freeSpaceChecks).hasValue(checks);
+  }
+
+  @Test
   void the_policy_says_who_may_send_how_much() {
     policy("files.mib-per-day", "1");
     upload("f1", "a.bin", bytes(5 * PART));

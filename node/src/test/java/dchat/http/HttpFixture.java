@@ -67,6 +67,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -113,6 +114,7 @@ public final class HttpFixture implements AutoCloseable {
 
   volatile boolean isStopping;
   volatile boolean diskIsAlmostFull;
+  final AtomicInteger freeSpaceChecks = new AtomicInteger();
   final AtomicReference<Optional<String>> diskFailure = new AtomicReference<>(Optional.empty());
 
   /** Requests to Raft about reads and members. The responses are set below; empty for none. */
@@ -206,7 +208,10 @@ public final class HttpFixture implements AutoCloseable {
             accountSettings,
             exclusion::get,
             diskFailure::get,
-            () -> OptionalLong.of(diskIsAlmostFull ? 0 : 1L << 40),
+            () -> {
+              freeSpaceChecks.incrementAndGet();
+              return OptionalLong.of(diskIsAlmostFull ? 0 : 1L << 40);
+            },
             chat::view,
             chat::formatInUse,
             chat.accounts(),

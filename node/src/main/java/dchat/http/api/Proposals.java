@@ -318,9 +318,9 @@ public final class Proposals {
 
   /** Counts the commands towards the sender's limits, unless the address is exempt. */
   private void count(Request request, List<? extends LogCommand> commands) {
-    if (services.diskIsAlmostFull()
-        && commands.stream()
-            .anyMatch(command -> command.withoutPlacement() instanceof ChatCommand)) {
+    // The disk comes last, because asking it can block one of HTTP's threads.
+    if (commands.stream().anyMatch(command -> command.withoutPlacement() instanceof ChatCommand)
+        && services.diskIsAlmostFull()) {
       throw Problem.of(
               ProblemType.OVERLOADED,
               "The node's disk is almost full, so only people with an account can write.")
