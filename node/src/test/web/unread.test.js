@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { ActivityPanel } from './activity/activity-panel.js';
 import { readingEffects } from './reading/reading-effects.js';
 import { MEMBER, after, line, opened, receive, sent, shown, snapshot } from './sample.js';
 import { calls, isBold, withChat } from './state/model.js';
@@ -28,6 +29,13 @@ test('a marker of another device lowers a badge without loaded messages or a req
   const model = started({}, { dms: [{ user: 'bob', unread: 3, unreadIndexes: [3, 4, 6] }] });
   const result = receive(model, ['read', { index: 10, user: 'bob', marker: 4 }]);
   assert.deepEqual([calls(result[0]), asks(result)], [1, false]);
+});
+
+test('an open Activity panel reloads after a stored marker, but not after an ordinary message', () => {
+  const revision = (model) => ActivityPanel({ model, actions: {} }).props.revision;
+  const [model] = receive(started(), ['chat', line(10, { cause: 'mention' })]);
+  assert.equal(revision(receive(model, ['chat', line(11)])[0]), revision(model));
+  assert.notEqual(revision(receive(model, ['read', { index: 11, room: 'general', marker: 10 }])[0]), revision(model));
 });
 
 test('the number of an older node stays until it has answered again', () => {

@@ -34,7 +34,7 @@ export function ActivityPanel({ model, actions }) {
     model,
     actions,
     count: mentionsInAll(model),
-    revision: model.countedAt + model.activityAt,
+    revision: model.countedAt + model.activityAt + model.markedAt,
     call: api.activity,
     field: 'items',
     keyOf: (/** @type {Item} */ item) => item.index,

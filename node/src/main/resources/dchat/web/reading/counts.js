@@ -197,7 +197,8 @@ export function withChange(model, data, event) {
   if (!model.chats[key]) return [model, []];
   const [chat, commands] = applied(model, model.chats[key], event);
   const activityAt = data.cause || event.type.endsWith('delete') ? data.index : model.activityAt;
-  const next = withChat({ ...model, activityAt }, key, chat);
+  const markedAt = event.type === 'read' ? data.index : model.markedAt;
+  const next = withChat({ ...model, activityAt, markedAt }, key, chat);
   if (data.back) return [withMarkerBack(next, key, data.marker), [RECOUNT]];
   if (!data.cause || data.cause === 'thread') return [next, commands];
   // Only the node knows whether the message has reached the reader before this edit.
