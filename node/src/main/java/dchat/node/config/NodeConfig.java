@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -148,7 +149,11 @@ public final class NodeConfig {
       String path, ConfigValue own, ConfigObject known, List<String> allKnown) {
     if (!(own instanceof ConfigObject object)) {
       throw new BadSettings(
-          own.origin().description() + ": " + path + " must be a group of keys { ... }");
+          "%s: %s must be a group of keys { ... }: %s"
+              .formatted(
+                  own.origin().description(),
+                  path,
+                  String.join(", ", new TreeSet<>(known.keySet()))));
     }
     for (Map.Entry<String, ConfigValue> entry : object.entrySet()) {
       String key = path + "." + ConfigUtil.joinPath(entry.getKey());

@@ -225,6 +225,7 @@ class NodeSettingsTest {
         "dchat.node.drain-for = 5 | write the unit, as in 5 s",
         "dchat.accounts.session-idle = 30 | write the unit, as in 30 days",
         "dchat.http.max-request-size = 64 | means 64 bytes; write the unit, as in 64 KiB",
+        "dchat.raft.election-timeout = 1s | must be a group of keys { ... }: max, min",
         "dchat.raft = 5 | dchat.raft must be a group of keys { ... }",
         "dchat.presence.port = 9000 | dchat.presence.port is 9000, but dchat.http.port already"
             + " uses",

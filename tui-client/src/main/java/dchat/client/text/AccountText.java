@@ -118,7 +118,7 @@ public final class AccountText {
         "private rooms that you aren't in: "
             + access.hiddenRooms().map(String::valueOf).orElse("unknown; the node is too old"));
     if (access.privateRooms().isEmpty() && access.hiddenRooms().orElse(0) > 0) {
-      lines.add("The admin token is in no room. To see the names of yours, use dchat login.");
+      lines.add("Only a room's members see its name; the admin token is in no room.");
     }
     return lines;
   }

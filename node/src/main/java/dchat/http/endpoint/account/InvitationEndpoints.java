@@ -193,7 +193,9 @@ public final class InvitationEndpoints extends Endpoint {
     if (by.member().isPresent()) {
       return await(lookups.room(name, by.account()));
     }
-    String advice = ". To invite people to a private room, run 'dchat login' as a member of it.";
+    String advice =
+        ". To invite people to a private room, run 'dchat login' as a member of it,"
+            + " and don't pass the admin token (DCHAT_ADMIN_TOKEN, DCHAT_ADMIN_TOKEN_FILE).";
     return await(
         lookups.inMemory(
             () -> services.room(name).filter(room -> !room.isPrivate()),
