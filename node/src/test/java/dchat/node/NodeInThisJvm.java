@@ -77,8 +77,19 @@ public final class NodeInThisJvm extends Process {
           NodeConfig.load(
               Optional.empty(), ConfigFactory.parseProperties(properties).withFallback(given));
       exitCode = Main.run(NodeSettings.from(config), running, stopping);
+      awaitPresence();
     } catch (InterruptedException | RuntimeException e) {
       append(log, "dchat node: " + e);
+    }
+  }
+
+  /** A node waits only briefly for presence, because the end of its process frees that port. */
+  private void awaitPresence() throws InterruptedException {
+    for (Thread thread : Thread.getAllStackTraces().keySet()) {
+      if (thread.getName().equals("presence")
+          && thread.getContextClassLoader() == main.getContextClassLoader()) {
+        thread.join();
+      }
     }
   }
 
