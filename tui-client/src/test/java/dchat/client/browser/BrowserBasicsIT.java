@@ -124,6 +124,23 @@ class BrowserBasicsIT {
   }
 
   @Test
+  void marking_everything_as_read_updates_an_open_activity_panel() {
+    Page rhea = demo.member("rhea");
+    Page sven = demo.member("sven");
+    say(sven, "/create errands");
+    DemoInBrowser.press(sven, "Create room");
+    assertThat(sven.locator("h1")).hasText("#errands");
+    say(sven, "@rhea look");
+    say(rhea, "/activity");
+    assertThat(rhea.locator("aside .fresh")).containsText("sven mentioned you");
+    assertThat(rhea).hasTitle("(1) #general – DChat");
+
+    rhea.keyboard().press("Shift+Escape");
+    DemoInBrowser.press(rhea, "Mark as read");
+    assertThat(rhea.locator("aside .item:not(.fresh)")).containsText("sven mentioned you");
+  }
+
+  @Test
   void the_message_that_is_being_read_stays_in_place_and_unseen_ones_stay_unread() {
     Page lena = demo.member("lena");
     Page nils = demo.member("nils");
