@@ -169,7 +169,12 @@ class MigratedReplicasAgreeTest {
   /** Favours the commands whose rules differ between these formats. */
   @ParameterizedTest
   @ValueSource(
-      ints = {LogCommand.RULES_OF_0_5_0, LogCommand.RULES_OF_0_6_0, LogCommand.RULES_OF_0_7_0})
+      ints = {
+        LogCommand.RULES_OF_0_5_0,
+        LogCommand.RULES_OF_0_6_0,
+        LogCommand.RULES_OF_0_7_0,
+        LogCommand.RULES_OF_0_8_0
+      })
   void the_last_release_applies_released_formats_in_the_same_way(int format, @TempDir Path folder)
       throws Exception {
     assumeTrue(Files.isRegularFile(OldJar.PREVIOUS), "no last release: -Ddchat.previous.jar=FILE");
