@@ -6,7 +6,7 @@ import { Network, settle } from './network.js';
 export const NODES = ['n0', 'n1', 'n2'].map((id) => `https://${id}.chat.test`);
 /** Leads to the first node. */
 export const COMMON = 'https://chat.test';
-/** Leads each new connection to the first node that isn't stopping. */
+/** Leads to the first healthy node. The page's policy forbids the nodes' own URLs. */
 export const BALANCER = 'https://balancer.test';
 
 const HEALTHY = { handshake: 20, delay: 10, heartbeat: 2000, leader: 'n2' };
@@ -24,6 +24,12 @@ export class Sockets extends Network {
   /** When each text was first stored. */
   stored = new Map();
   spread = 0;
+  /** The balancer sends 'connections' or 'requests' to a healthy node. If it is 'blind', requests reach frozen ones too. */
+  balancing = 'connections';
+  /** When a stream last delivered from a node that is up to date. */
+  deliveredAt = 0;
+  /** Returns whether the page may not use an origin. */
+  forbids = () => false;
 
   install() {
     super.install();
@@ -56,14 +62,26 @@ export class Sockets extends Network {
     this.nodes.forEach((_, at) => this.set(at, fault));
   }
 
+  /** Silently drops the open connections, while new ones work. */
+  changeNetwork() {
+    for (const socket of this.sockets) socket.isDead = true;
+  }
+
   async fetch(url, { method = 'GET', body, signal }) {
     const { origin, pathname: path } = new URL(url);
+    if (this.forbids(origin)) throw new TypeError('forbidden');
     const pool = () => [...this.sockets].filter((socket) => socket.origin === origin);
     for (const socket of pool()) if (socket.idleSince < this.now - IDLE_TIMEOUT) socket.close();
-    while (pool().filter(({ idleSince }) => !idleSince).length === 6) await new Promise((go) => this.stalled.push(go));
+    signal.addEventListener('abort', () => this.release());
+    while (!signal.aborted && pool().filter(({ idleSince }) => !idleSince).length === 6)
+      await new Promise((go) => this.stalled.push(go));
     signal.throwIfAborted();
-    const idle = pool().find(({ idleSince }) => idleSince);
+    // Like Chromium, it takes the connection that was used last.
+    const [idle] = pool()
+      .filter(({ idleSince }) => idleSince)
+      .sort((a, b) => b.idleSince - a.idleSince);
     const socket = idle ?? this.connect(origin);
+    if (idle && origin === BALANCER && this.balancing !== 'connections') socket.node = this.balanced() ?? socket.node;
     const { node } = socket;
     const isStream = method === 'GET' && path === '/v1/events';
     const { handshake, delay, down, stopping, slowPath } = node.state;
@@ -72,7 +90,7 @@ export class Sockets extends Network {
     return new Promise((resolve, reject) => {
       Object.assign(socket, { idleSince: undefined, fail: reject });
       const answer = () => {
-        if (!this.sockets.has(socket) || node.state.frozen || (node.state.deaf && !isStream)) return;
+        if (!this.sockets.has(socket) || socket.isDead || node.state.frozen || (node.state.deaf && !isStream)) return;
         const response = this.respond(node, { method, path, body, isStream });
         if (isStream && response.ok) return resolve({ ...response, body: this.events(socket) });
         signal.removeEventListener('abort', socket.close);
@@ -87,7 +105,7 @@ export class Sockets extends Network {
   }
 
   connect(origin) {
-    const balanced = origin === BALANCER && this.nodes.find(({ state }) => !state.stopping);
+    const balanced = origin === BALANCER && this.balanced();
     const socket = { origin, node: balanced || this.nodes[Math.max(0, NODES.indexOf(origin))] };
     socket.close = () => {
       this.sockets.delete(socket);
@@ -99,12 +117,18 @@ export class Sockets extends Network {
     return socket;
   }
 
+  balanced() {
+    const accepting = this.nodes.filter(({ state }) => !state.stopping && !state.down);
+    if (this.balancing === 'blind') return this.dice.pick(accepting);
+    return accepting.find(({ state }) => !state.frozen && !state.cutOff);
+  }
+
   release() {
     for (const go of this.stalled.splice(0)) go();
   }
 
   respond({ id, state }, { method, path, body, isStream }) {
-    const lacksLeader = !state.leader && (path === '/ready' || !['GET', 'OPTIONS'].includes(method));
+    const lacksLeader = (!state.leader || state.isLeaderLost) && (path === '/ready' || !['GET', 'OPTIONS'].includes(method));
     const code = (lacksLeader && 'no-quorum') || (isStream && state.stopping && 'not-ready');
     const status = (isStream ? state.streamStatus : state.status) ?? (code ? 503 : 200);
     const ok = status === 200;
@@ -120,13 +144,18 @@ export class Sockets extends Network {
     let unread = frame(...snapshot());
     let deliver;
     socket.announce = () => {
-      if (node.state.frozen) return;
-      const state = { node: node.id, leader: node.state.leader, reconnectSpreadMillis: this.spread };
-      deliver?.({ value: unread + frame('cluster', { ...state, behind: node.state.behind, publicNodes: NODES }) });
+      const { frozen, leader, isLeaderLost, stopping, behind } = node.state;
+      if (frozen || socket.isDead) return;
+      const urls = socket.origin === BALANCER ? { nodes: NODES } : { publicNodes: NODES };
+      const state = { node: node.id, leader, behind, reconnectSpreadMillis: this.spread, ...urls };
+      deliver?.({ value: unread + frame('cluster', state) });
+      if (leader && !isLeaderLost && !stopping) this.deliveredAt = this.now;
       unread = '';
     };
     const beat = () => {
-      if (!this.sockets.has(socket) || node.state.frozen) return;
+      if (!this.sockets.has(socket)) return;
+      socket.isDead ||= node.state.frozen;
+      if (socket.isDead) return;
       socket.announce();
       setTimeout(node.state.drops ? socket.close : beat, node.state.drops ?? node.state.heartbeat);
     };

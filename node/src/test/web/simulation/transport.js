@@ -9,7 +9,7 @@ import { effects } from '../state/effects.js';
 import { firstModel, whoOf } from '../state/model.js';
 import { update } from '../state/update.js';
 import { Dice } from './dice.js';
-import { NODES, Sockets } from './sockets.js';
+import { BALANCER, NODES, Sockets } from './sockets.js';
 
 const BROWSER = {
   window: {},
@@ -29,6 +29,12 @@ export async function openPage(seed, { origin = NODES[0], spread = 0, age = 40_0
     Object.defineProperty(globalThis, name, { value, configurable: true });
   let model = firstModel({ ...kept, now: net.now, me: MEMBER });
   const nodes = new Nodes(origin, []);
+  net.forbids = (url) => {
+    const isForbidden = origin === BALANCER && url !== origin;
+    // The browser reports the violation a moment later.
+    if (isForbidden) setTimeout(() => nodes.forbid(url));
+    return isForbidden;
+  };
   const world = withLoader({ nodes, model: () => model, dispatch });
   const run = effects({ ...world, outbox: new Outbox(nodes, world.model, dispatch), reach: new Reach(world) });
   const connection = new Connection(world, () => {});
@@ -66,6 +72,7 @@ export async function openPage(seed, { origin = NODES[0], spread = 0, age = 40_0
   }
 
   const isLiveSince = (time) => connection.heardAt > time && model.link.phase === 'live';
+  setInterval(() => (model = { ...model, now: net.now }), 1000);
   connection.tabs.lead();
   connection.run();
   await net.run(age + net.dice.below(2000));

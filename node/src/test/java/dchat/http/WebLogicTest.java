@@ -77,6 +77,19 @@ class WebLogicTest extends HttpTest {
         .contains("seeds failed");
   }
 
+  /** {@code -Ddchat.golden.write=true} updates the table. */
+  @Test
+  void every_failure_has_its_recorded_outcome() throws Exception {
+    copyScripts(TESTS);
+    copyPackage("preact", "dist/preact.module.js", "preact.js");
+    Path golden = TESTS.resolve("simulation/failover-outcomes.txt");
+    String table = node("simulation/outcomes.js");
+    if (Boolean.getBoolean("dchat.golden.write")) {
+      Files.writeString(golden, table);
+    }
+    assertThat(table).isEqualTo(Files.readString(golden));
+  }
+
   @Test
   void the_simulated_node_answers_like_a_real_one() throws Exception {
     copyScripts(TESTS);

@@ -39,6 +39,14 @@ public final class VirtualCluster implements AutoCloseable {
     String status();
   }
 
+  /** What the balancer sends to the first healthy node. */
+  enum Balancing {
+    CONNECTIONS,
+    REQUESTS,
+    /** Nothing: each request goes to any node that accepts it, even a frozen one. */
+    BLIND
+  }
+
   record Load(long millis, String target) {}
 
   final VirtualTime time = new VirtualTime();
@@ -49,10 +57,25 @@ public final class VirtualCluster implements AutoCloseable {
   final List<Load> connections = new ArrayList<>();
   final List<Load> accepted = new ArrayList<>();
   final Set<String> stored = new LinkedHashSet<>();
+
+  /** What the nodes did with each message. */
+  final List<String> posts = new ArrayList<>();
+
   final Client client;
   Optional<VirtualNode> leader = Optional.of(nodes.getFirst());
   long spreadMillis;
   boolean hasPrivateUrls;
+
+  /** Whether the nodes have {@code not-leader = forward}, as with one name or a balancer. */
+  boolean forwards;
+
+  Balancing balancing = Balancing.CONNECTIONS;
+
+  /** When a stream last delivered from a node that is up to date. */
+  long deliveredAt;
+
+  /** Connections that were opened in an earlier network get no further byte. */
+  int network;
 
   /** Where private URLs lead. It is dead or frozen. */
   final VirtualNode nowhere = new VirtualNode(this, NOWHERE);
@@ -79,14 +102,26 @@ public final class VirtualCluster implements AutoCloseable {
   /** Returns the node that gets a new connection. The balancer prefers the first healthy one. */
   VirtualNode nodeAt(int address) {
     return switch (address) {
-      case BALANCER ->
-          nodes.stream()
-              .filter(node -> node.votes() && node.accepts())
-              .findFirst()
-              .orElse(nodes.getFirst());
+      case BALANCER -> balanced();
       case NOWHERE -> nowhere;
       default -> nodes.get(address);
     };
+  }
+
+  private VirtualNode balanced() {
+    boolean isBlind = balancing == Balancing.BLIND;
+    List<VirtualNode> usable =
+        nodes.stream().filter(node -> node.accepts() && (isBlind || node.isHealthy())).toList();
+    if (usable.isEmpty()) {
+      return nodes.getFirst();
+    }
+    return usable.get(isBlind ? random.nextInt(usable.size()) : 0);
+  }
+
+  /** Silently drops the client's open connections, while new ones work. */
+  void changeNetwork() {
+    network++;
+    nodes.forEach(VirtualNode::forgetStreams);
   }
 
   void record(List<Load> loads, String target) {
@@ -108,7 +143,7 @@ public final class VirtualCluster implements AutoCloseable {
         () -> lead(leader.or(() -> nodes.stream().filter(VirtualNode::votes).findFirst())));
   }
 
-  private void lead(Optional<VirtualNode> next) {
+  void lead(Optional<VirtualNode> next) {
     leader = next.filter(any -> nodes.stream().filter(VirtualNode::votes).count() > 1);
     nodes.forEach(VirtualNode::heartbeat);
   }

@@ -1,5 +1,6 @@
 package dchat.client.virtual;
 
+import dchat.client.virtual.VirtualCluster.Balancing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Authenticator;
@@ -33,7 +34,7 @@ import javax.net.ssl.SSLSession;
  * at a time, is pooled for 30 s, and is closed by a timeout or a cancellation.
  */
 final class VirtualHttp extends HttpClient {
-  private record Idle(String host, VirtualNode node, int life, long since) {}
+  private record Idle(String host, VirtualNode node, int life, int network, long since) {}
 
   private record Response<T>(int statusCode, HttpHeaders headers, HttpRequest request, T body)
       implements HttpResponse<T>, HttpResponse.ResponseInfo {
@@ -75,8 +76,12 @@ final class VirtualHttp extends HttpClient {
   public <T> CompletableFuture<HttpResponse<T>> sendAsync(
       HttpRequest request, BodyHandler<T> handler) {
     int address = addressOf(request.uri());
-    Optional<VirtualNode> pooled = reuse(request.uri().getHost(), address);
-    VirtualNode node = pooled.orElseGet(() -> cluster.nodeAt(address));
+    Optional<Idle> pooled = reuse(request.uri().getHost(), address);
+    boolean isPinned =
+        address != VirtualCluster.BALANCER || cluster.balancing == Balancing.CONNECTIONS;
+    VirtualNode node =
+        pooled.filter(any -> isPinned).map(Idle::node).orElseGet(() -> cluster.nodeAt(address));
+    int network = pooled.map(Idle::network).orElse(cluster.network);
     var result = new CompletableFuture<HttpResponse<T>>();
     CompletableFuture<Void> connected =
         pooled.isPresent() ? CompletableFuture.completedFuture(null) : connect(node, result);
@@ -95,7 +100,9 @@ final class VirtualHttp extends HttpClient {
           }
         });
     connected.thenRun(
-        () -> node.serve(request, result, reply -> receive(node, request, reply, handler, result)));
+        () ->
+            node.serve(
+                request, network, result, reply -> receive(node, request, reply, handler, result)));
     return result;
   }
 
@@ -111,14 +118,13 @@ final class VirtualHttp extends HttpClient {
     }
   }
 
-  private Optional<VirtualNode> reuse(String host, int address) {
+  private Optional<Idle> reuse(String host, int address) {
     pool.removeIf(idle -> idle.life != idle.node.life || time.millis() - idle.since > 30_000);
     return pool.reversed().stream()
         .filter(idle -> idle.host.equals(host))
         .filter(idle -> address == VirtualCluster.BALANCER || idle.node == cluster.nodeAt(address))
         .findFirst()
-        .filter(pool::remove)
-        .map(Idle::node);
+        .filter(pool::remove);
   }
 
   private CompletableFuture<Void> connect(VirtualNode node, CompletableFuture<?> exchange) {
@@ -144,7 +150,7 @@ final class VirtualHttp extends HttpClient {
     body.subscribe(subscriber);
     reply.body().accept(body);
     if (!request.uri().getPath().equals("/v1/events") || reply.status() != 200) {
-      pool.add(new Idle(request.uri().getHost(), node, node.life, time.millis()));
+      pool.add(new Idle(request.uri().getHost(), node, node.life, cluster.network, time.millis()));
     }
     subscriber
         .getBody()

@@ -53,6 +53,7 @@ final class VirtualNode {
   long handshakeMillis = 10;
   long heartbeatMillis = 2_000;
   int life;
+  boolean isCatchingUp;
 
   private final VirtualCluster cluster;
   private final List<SubmissionPublisher<List<ByteBuffer>>> streams = new ArrayList<>();
@@ -74,6 +75,10 @@ final class VirtualNode {
 
   boolean votes() {
     return !List.of(State.DEAD, State.FROZEN, State.CUT_OFF).contains(state);
+  }
+
+  boolean isHealthy() {
+    return votes() && state != State.STOPPING;
   }
 
   void become(State next) {
@@ -110,13 +115,17 @@ final class VirtualNode {
         });
   }
 
-  void serve(HttpRequest request, CompletableFuture<?> exchange, Consumer<Reply> respond) {
+  void serve(
+      HttpRequest request, int network, CompletableFuture<?> exchange, Consumer<Reply> respond) {
     String path = request.uri().getPath();
     cluster.record(cluster.requests, id + " " + path);
     later(
         delayByPath.getOrDefault(path, delayMillis),
         exchange,
         () -> {
+          if (network != cluster.network) {
+            return;
+          }
           switch (state) {
             case RESETTING -> reset(exchange);
             case OVERLOADED -> respond.accept(problem(503, "overloaded"));
@@ -129,7 +138,8 @@ final class VirtualNode {
   private Reply answer(String path, HttpRequest request) {
     boolean isStopping = state == State.STOPPING;
     return switch (path) {
-      case "/ready" -> leader().isEmpty() || isStopping ? problem(503, "not-ready") : ok("{}");
+      case "/ready" ->
+          leader().isEmpty() || isStopping || isCatchingUp ? problem(503, "not-ready") : ok("{}");
       case "/v1/events" ->
           isStopping
               ? problem(503, "not-ready")
@@ -143,10 +153,13 @@ final class VirtualNode {
   }
 
   private Reply post(HttpRequest request) {
+    boolean forwards = cluster.forwards || request.headers().firstValue("Prefer").isPresent();
     if (leader().isEmpty()) {
-      return problem(503, "no-quorum");
+      cluster.posts.add(id + " has no leader");
+      return forwards ? problem(503, "no-quorum") : text(302, headers("Retry-After", "1"), "");
     }
-    if (leader().get() != this && request.headers().firstValue("Prefer").isEmpty()) {
+    if (leader().get() != this && !forwards) {
+      cluster.posts.add(id + " redirects");
       return text(302, headers("Location", leader().get().url() + "/chat"), "");
     }
     if (!leader().get().votes()) {
@@ -156,6 +169,7 @@ final class VirtualNode {
     if (text.equals(VirtualCluster.TOO_SOON)) {
       return problem(429, "slow-mode");
     }
+    cluster.posts.add(id + (leader().get() == this ? " stores" : " forwards"));
     cluster.stored.add(text);
     return ok("{\"index\":1}");
   }
@@ -203,10 +217,21 @@ final class VirtualNode {
   }
 
   void heartbeat() {
-    streams.removeIf(stream -> !stream.hasSubscribers());
-    if (state != State.FROZEN) {
+    if (hasStream() && state != State.FROZEN) {
       streams.forEach(stream -> stream.submit(bytes("event: cluster\ndata: " + status() + "\n\n")));
+      if (state == State.UP && leader().filter(VirtualNode::votes).isPresent()) {
+        cluster.deliveredAt = cluster.time.millis();
+      }
     }
+  }
+
+  boolean hasStream() {
+    streams.removeIf(stream -> !stream.hasSubscribers());
+    return !streams.isEmpty();
+  }
+
+  void forgetStreams() {
+    streams.clear();
   }
 
   private Optional<VirtualNode> leader() {
@@ -217,6 +242,9 @@ final class VirtualNode {
   private ObjectNode status() {
     ObjectNode status = JsonNodeFactory.instance.objectNode().put("node", id).put("term", 1);
     status.put("reconnectSpreadMillis", state == State.STOPPING ? 0 : cluster.spreadMillis);
+    if (isCatchingUp) {
+      status.put("behind", 800);
+    }
     leader().ifPresent(leader -> status.put("leader", leader.id));
     for (VirtualNode node : cluster.nodes) {
       status.withArrayProperty("nodes").add(node.url());
