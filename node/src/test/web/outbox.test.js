@@ -41,6 +41,16 @@ test('messages wait when the chat asks for it, and keep their order', async () =
   assert.deepEqual(texts(requests), ['a', 'b', 'b', 'b', 'c']);
 });
 
+test('a long wait is explained by its real reason', async () => {
+  const reasons = [];
+  for (const answer of [problem(429, 'slow-mode', 60_000), problem(503, 'The disk is full.', 60_000), { status: 503, data: null, wait: 60_000 }]) {
+    const { page } = await deliver(after(firstModel(kept), sent('a')), () => answer, (now) => now.outbox[0].reason);
+    reasons.push(page.outbox[0].reason);
+  }
+  const soon = 'This message is sent as soon as possible.';
+  assert.deepEqual(reasons, ['Slow mode: this is sent in 60 s.', `The disk is full. ${soon}`, `The chat is unavailable. ${soon}`]);
+});
+
 test('a text keeps the id of the room in which it was begun, and stays with its writer if that is refused', async () => {
   const room = (conversationId) => ['room_add', { index: conversationId, id: 'c', room: 'pricing', conversationId }];
   const begun = after(opened({}, room(3)), typed('secret', '#pricing'));

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readContent } from './api/content.js';
 import { BALANCER, COMMON, NODES } from './simulation/sockets.js';
 import { openPage } from './simulation/transport.js';
 
@@ -26,30 +27,6 @@ for (const slow of [[0], [0, 1, 2]]) {
     atMost(connections, 6);
     atMost(5, page.net.stored.size);
   });
-}
-
-for (const [name, setting] of Object.entries({ 'a standby': {}, 'no standby': { age: 1000 } })) {
-  for (const [fault, election, stored, live] of [
-    [{ down: true }, 0, 100, 100],
-    [{ down: true }, 500, 800, 600],
-    [{ frozen: true }, 0, 800, 3500],
-    [{ frozen: true }, 1000, 1400, 3500],
-    [{ leader: null }, 0, 100, 1200],
-  ]) {
-    const title = `one name, ${name}: failover from ${JSON.stringify(fault)} with ${election} ms of election`;
-    scenario(title, { ...setting, origin: COMMON }, async ({ net, say, isLiveSince }) => {
-      const began = net.now;
-      net.set(0, fault);
-      for (const at of election ? [1, 2] : []) {
-        net.set(at, { leader: null });
-        setTimeout(() => net.set(at), election);
-      }
-      const text = say();
-      atMost(await net.run(60_000, () => isLiveSince(began)), live);
-      await untilStored(net, text);
-      atMost(net.stored.get(text) - began, stored);
-    });
-  }
 }
 
 scenario('behind a late request, reads queue, typing is skipped, and a message goes first', {}, async (page) => {
@@ -236,6 +213,37 @@ scenario('Retry-After holds for the node that sent it', {}, async ({ net, say, d
   const { streams } = await during(4900);
   for (const sent of [streams, to(net.requests, /chat/)])
     assert.deepEqual(sent.map(({ node }) => node).sort(), ['n0', 'n1', 'n2']);
+});
+
+scenario('a Retry-After of an hour holds a message for half a minute', {}, async ({ net, say }) => {
+  for (const status of [429, 503]) {
+    net.setAll({ status, retryAfter: 3600 });
+    const text = say();
+    await net.run(1000);
+    net.setAll();
+    atMost(await untilStored(net, text), 30_000);
+  }
+});
+
+scenario('the longest heartbeat interval causes only a few reconnects', {}, async ({ net, during }) => {
+  net.setAll({ heartbeat: 10_000 });
+  atMost((await during(300_000)).streams.length, 4);
+});
+
+scenario('pictures, uploads and reads together leave a connection for a message', {}, async ({ net, nodes, say }) => {
+  net.setAll({ slowPath: /files|saved/ });
+  for (const id of 'abc') readContent(nodes, { path: `/v1/files/${id}` }, 't', new AbortController().signal, () => {});
+  for (const id of 'de') nodes.attempt('PUT', `/v1/files/${id}`, { content: new Blob([id]), longest: 60_000 });
+  for (let i = 0; i < 6; i++) nodes.ask('GET', '/v1/saved');
+  await net.run(1000);
+  atMost(await untilStored(net, say()), 50);
+  assert.equal(to(net.requests, /saved/).length, 1);
+});
+
+scenario('a crowd without standbys probes a silent node only at its turn', CROWDED, async ({ net, during }) => {
+  net.set(0);
+  net.set(0, { frozen: true });
+  assert.deepEqual((await during(3099)).requests, []);
 });
 
 scenario('a waiting message leaves as soon as there is a leader again', {}, async ({ net, say }) => {

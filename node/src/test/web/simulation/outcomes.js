@@ -139,7 +139,16 @@ function print(fault, route, ...cells) {
   console.log([fault.padEnd(27), route.padEnd(15), ...figures].join(' '));
 }
 
+/** These hold whatever the golden file says. */
+function checkTargets(fault, route, worst, usualRequests) {
+  const row = `${fault}, ${route}`;
+  if (fault.startsWith('slow')) return assert.ok(worst('requests') <= 1.5 * usualRequests, row);
+  // A page can't close the working connections that this balancer keeps at the failed node.
+  if (row !== 'cut off, tcp balancer') assert.ok(worst('stored') <= 3000 && worst('stream') <= 6000, row);
+}
+
 async function printTable() {
+  const usualRequests = {};
   print('failure', 'route', 'stored', 'stream', 'requests', 'connections');
   for (const fault of Object.keys(FAULTS)) {
     for (const [route, { only = [fault] }] of Object.entries(ROUTES)) {
@@ -148,6 +157,8 @@ async function printTable() {
       for (const seed of VARIANTS.keys()) runs.push(await simulate(fault, route, seed));
       const worst = (column) => Math.max(...runs.map((run) => run[column]));
       print(fault, route, seconds(worst('stored')), seconds(worst('stream')), worst('requests'), worst('connections'));
+      usualRequests[route] ??= worst('requests');
+      checkTargets(fault, route, worst, usualRequests[route]);
     }
   }
 }

@@ -128,7 +128,8 @@ export class Sockets extends Network {
   }
 
   respond({ id, state }, { method, path, body, isStream }) {
-    const lacksLeader = (!state.leader || state.isLeaderLost) && (path === '/ready' || !['GET', 'OPTIONS'].includes(method));
+    const lacksLeader =
+      (!state.leader || state.isLeaderLost) && (path === '/ready' || !['GET', 'OPTIONS'].includes(method));
     const code = (lacksLeader && 'no-quorum') || (isStream && state.stopping && 'not-ready');
     const status = (isStream ? state.streamStatus : state.status) ?? (code ? 503 : 200);
     const ok = status === 200;

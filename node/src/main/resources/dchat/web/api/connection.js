@@ -2,34 +2,18 @@
 /** Follows the chat: reads the event stream of one node after the other, as long as the page is open. */
 
 import { isProxyLogin, pause } from './nodes.js';
-import { MAX_TIMEOUT, Retry, backoff, retryAfter, timeoutAfter } from './retry.js';
+import { Retry, backoff, retryAfter, timeoutAfter } from './retry.js';
+import { SilenceLimit } from './silence.js';
 import { readEvents } from './stream.js';
 import { Tabs } from './tabs.js';
 import { query } from './paths.js';
 import { visitedRooms } from '../state/model.js';
+import {
+  DEAD_STREAM, FIRST_SEARCH_PAUSE, HEAD_START, LEADERLESS, LONGEST_SEARCH_PAUSE, LONGEST_SPREAD, OPEN_TIMEOUT, QUIET, SETTLING, STABLE_STREAM, WATCH_EVERY,
+} from './timings.js';
 
-/** The stream sends something every 2 seconds. After this time, its node is checked. */
-const QUIET = 2600;
-
-/** Replaces QUIET for a while after a late heartbeat, so that a page doesn't hop between busy nodes. */
-const SILENCE = 6500;
-const TOLERANT_FOR = 30_000;
-
-/** An election is over sooner, so a node without a leader may be cut off from the others. */
-const LEADERLESS = 600;
-const WATCH_EVERY = 500;
-
-/** A stream that ends sooner wasn't a success. */
-const LASTING = 5000;
-/** A busy node queues handshakes, and a page that gives up loses its place. */
-const OPEN_TIMEOUT = 10_000;
-const SETTLING = 5000;
-
-/** A crowd leaves this time to the election, and to those who need a new connection for a message. */
-const HEAD_START = 500;
-const LONGEST_SPREAD = 8000;
-/** After this much silence, a page waits no longer: it would report an outage, or it was asleep and is in no crowd. */
-const LATEST_TURN = 11_000;
+/** After this much silence, the tab that shares its stream may be asleep. */
+const TAB_ASLEEP = 6500;
 /** How long a banned guest waits before trying again. */
 const BANNED = 15_000;
 /** Tells leaving a node from reopening a stream, even behind a load balancer. */
@@ -60,7 +44,9 @@ export class Connection {
     this.askAgainAt = 0;
     this.checkedAt = 0;
     this.leftAt = 0;
-    this.lateAt = -Infinity;
+    this.silence = new SilenceLimit();
+    /** Since when the node has had no leader, or has been catching up. */
+    this.unreadySince = Infinity;
     this.searches = 0;
     /** When this stream first delivered. */
     this.openedAt = Infinity;
@@ -84,8 +70,6 @@ export class Connection {
     const { nodes } = this;
     const now = Date.now();
     if (this.tabs.follows && nodes.all.includes(node)) nodes.current = node;
-    // Without a crowd, the gap of a failover says nothing about the new node.
-    if (now - this.heardAt > QUIET && (nodes.spread || this.openedAt < now)) this.lateAt = now;
     this.receivedAt = this.heardAt = now;
     this.openedAt = Math.min(this.openedAt, now);
     if (nodes.settledAt === Infinity) nodes.settledAt = now + SETTLING + 4 * this.stagger();
@@ -95,10 +79,12 @@ export class Connection {
       this.wait = spread > 0 ? HEAD_START + Math.random() * spread : 0;
       if (spread > 0) nodes.spread = spread;
       nodes.backwards = this.wait > 0 && Math.random() < 0.5;
+      this.silence.heartbeat();
+      this.unreadySince = state.data.leader && state.data.behind === undefined ? Infinity : Math.min(this.unreadySince, now);
       if (state.data.leader && !nodes.stream.hasLeader) nodes.recovered();
       Object.assign(nodes.stream, { id: state.data.node, hasLeader: Boolean(state.data.leader) });
     }
-    Object.assign(nodes.stream, { node, heardAt: now, trustedUntil: now + (now - this.lateAt < TOLERANT_FOR ? SILENCE : QUIET) });
+    Object.assign(nodes.stream, { node, heardAt: now, trustedUntil: now + this.silence.millis() });
     if (events.length) this.dispatch({ type: 'events', events });
     // Timers of hidden tabs are slow.
     this.leaveIfCutOff();
@@ -136,7 +122,7 @@ export class Connection {
       // A page that starts from its cache has to find out quickly whether its node is frozen.
       if (this.wasOnline) this.expectStream();
       const wait = await this.read(node).catch(() => 0);
-      const hasLasted = this.heardAt - this.openedAt >= LASTING;
+      const hasLasted = this.heardAt - this.openedAt >= STABLE_STREAM;
       if (wait === null || hasLasted) [retry, this.timeouts] = [new Retry(nodes), 0];
       if (wait === null || (signal.aborted && signal.reason !== LEFT)) continue;
       // Read before the move, which aborts the signal.
@@ -162,7 +148,7 @@ export class Connection {
   /** Spares the current node all probes until its stream delivers or times out, unless this browser may be unable to reach it. */
   expectStream() {
     const { current, origin, probes, stream } = this.nodes;
-    const isReachable = current === origin || probes.healthOf(current).answeredAt > -Infinity;
+    const isReachable = current === origin || probes.hasAnswered(current);
     Object.assign(stream, { node: current, trustedUntil: isReachable ? Infinity : 0 });
   }
 
@@ -174,9 +160,9 @@ export class Connection {
    */
   async awaitTurn(lost) {
     const now = Date.now();
-    const { phase, since, stale, urls } = this.model().link;
-    // A page that leaves a node without a leader has waited already.
-    const turn = Math.min((phase === 'electing' || stale ? since : now) + this.wait, this.heardAt + LATEST_TURN);
+    const { urls } = this.model().link;
+    // A page that leaves a silent or leaderless node has waited already, and one that was asleep is in no crowd.
+    const turn = Math.min(now, this.unreadySince, this.heardAt + QUIET) + this.wait;
     const left = Math.max(0, turn - now);
     // A shared address would lead the whole crowd to the survivors.
     const isOwnAddress = new Set(urls).size > 1 && urls.some((url) => new URL(url).origin === lost);
@@ -212,7 +198,7 @@ export class Connection {
       const problem = await response.json().catch(() => null);
       if (problem?.code === 'not-ready' && !retryAfter(response)) return STOPPING;
       const banned = problem?.code === 'banned';
-      if (response.status !== 401 && !banned) return Math.min(MAX_TIMEOUT, retryAfter(response));
+      if (response.status !== 401 && !banned) return retryAfter(response);
       if (token === this.model().me?.token) await this.refused(problem?.detail ?? '', banned, response.headers.get('X-DChat-Cluster'));
       return null;
     }
@@ -250,12 +236,10 @@ export class Connection {
 
   watch() {
     const silence = Date.now() - this.receivedAt;
-    if (Date.now() - this.heardAt > 2 * SILENCE) this.dispatch({ type: 'cut' });
-    // The other tab may be asleep.
-    if (silence > SILENCE) this.tabs.follow(false);
+    if (Date.now() - this.heardAt > DEAD_STREAM) this.dispatch({ type: 'cut' });
+    if (silence > TAB_ASLEEP) this.tabs.follow(false);
     const { nodes } = this;
-    const timeout = this.openedAt === Infinity ? timeoutAfter(this.timeouts, OPEN_TIMEOUT + 4 * nodes.probes.latency) : 2 * SILENCE;
-    // After a change of networks, the node may answer although this connection to it is dead.
+    const timeout = this.openedAt === Infinity ? timeoutAfter(this.timeouts, OPEN_TIMEOUT + 4 * nodes.probes.latency) : DEAD_STREAM;
     if (silence > timeout) {
       this.timeouts++;
       nodes.moveOn(nodes.current);
@@ -263,23 +247,37 @@ export class Connection {
     this.leaveIfCutOff();
   }
 
-  check() {
+  /** Replaces a silent stream: at another node if this one hangs, or here as soon as a connection works. */
+  async check() {
     const { nodes, receivedAt } = this;
-    this.checkedAt = Date.now();
-    // A probe of the common name may reach another server than the stream does.
-    if (nodes.named && nodes.current === nodes.origin) nodes.moveToReady(() => this.receivedAt === receivedAt);
-    nodes.check();
+    const { current, standby } = nodes;
+    const isSilent = () => this.receivedAt === receivedAt && nodes.current === current;
+    // A crowd notices the silence at the same moment. Until its turn, a page uses only the connections that it has.
+    const isEarly = Date.now() - receivedAt < this.silence.millis() + this.wait && this.wait > 0;
+    if (isEarly && (!standby.isAt(standby.node) || this.checkedAt > receivedAt)) return;
+    const candidates = isEarly ? [standby.node] : nodes.all;
+    this.checkedAt = isEarly ? receivedAt + 1 : Date.now();
+    nodes.check(candidates).then(() => {
+      // A probe of the common name may reach another server than the stream does.
+      const isMisled = nodes.named && current === nodes.origin && nodes.probes.healthOf(current).id !== nodes.stream.id;
+      if (isMisled && isSilent()) nodes.moveToReady(isSilent, 0, candidates);
+    });
+    const hasOwnStream = this.openedAt < Infinity && !this.tabs.follows;
+    if (isEarly || !hasOwnStream || !(await nodes.probes.findLiveConnection(current, isSilent))) return;
+    this.expectStream();
+    nodes.abandon(current);
+    this.stream.abort();
   }
 
   /** Leaves a node that has no leader or is catching up. Asks less and less often, because without a majority no node is ready. */
   async leaveIfCutOff() {
     // After a move, the phase is still that of the previous node.
     const isCutOff = () => (this.model().link.phase === 'electing' || this.model().link.stale) && this.heardAt > this.leftAt;
-    const lasts = Date.now() - this.model().link.since;
+    const lasts = Date.now() - this.unreadySince;
     if (lasts < LEADERLESS) this.searches = 0;
     if (!isCutOff() || lasts < LEADERLESS + this.wait || Date.now() < this.askAgainAt) return;
     this.askAgainAt = Infinity;
     await this.nodes.moveToReady(isCutOff, this.searches);
-    this.askAgainAt = Date.now() + backoff(this.searches++, 200, SILENCE);
+    this.askAgainAt = Date.now() + backoff(this.searches++, FIRST_SEARCH_PAUSE, LONGEST_SEARCH_PAUSE);
   }
 }

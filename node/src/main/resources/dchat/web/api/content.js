@@ -25,10 +25,12 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
   for (let tries = 0; retry.failures < maxFailures() && !cancelled.aborted; tries++) {
     const node = retry.node();
     let wait = 0;
+    const free = await nodes.queueOf(node).reserve('download');
     const { signal, stop, end } = nodes.watch(node);
     cancelled.addEventListener('abort', stop);
     let stalled = setTimeout(stop, STALL_TIMEOUT);
     try {
+      cancelled.throwIfAborted();
       const headers = new Headers(token ? { Authorization: `Bearer ${token}` } : {});
       if (received) headers.set('Range', `bytes=${received}-`);
       const cache = received ? 'no-store' : 'default';
@@ -54,6 +56,7 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
     } finally {
       clearTimeout(stalled);
       end();
+      free();
     }
     await retry.wait(retry.failed({ status: 0, data: null, wait, node }));
   }

@@ -1,17 +1,16 @@
 // @ts-check
-/** Sends a late message to a second node, because a frozen node's stream takes seconds to reveal the failure. */
+/** Sends copies of a late message, because a stream reveals a frozen node or a dead connection only after seconds. */
 
 import { backoff, pause } from './retry.js';
-/** @import { Answer, Nodes } from './nodes.js' */
-
-const DELAY = 700;
-/** If the copy wasn't faster, the whole cluster is probably slow. */
-const COOLDOWN = 15_000;
+import { FIRST_HEDGE_PAUSE, HEDGE_DELAY, LONGEST_HEDGE_PAUSE } from './timings.js';
+/** @import { Answer, Nodes, Options } from './nodes.js' */
 
 const succeeded = (/** @type {Answer} */ { status }) => status >= 200 && status < 300;
 
 export class Hedge {
   allowedAt = 0;
+  /** How many copies in a row weren't faster. */
+  useless = 0;
   /** The latest copy. @type {{id: string, answer: Promise<Answer>} | null} */ copy = null;
 
   /** @param {Nodes} nodes */
@@ -20,35 +19,65 @@ export class Hedge {
   }
 
   /**
-   * Returns the first node's answer, or the copy's success. Aborting the slower request would close its connection.
+   * Returns the first node's answer, or a copy's success. Slower requests continue, because aborting one closes its
+   * connection, unless a copy has overtaken them at the same address.
    *
    * @param {string} id the same for each attempt @param {string} node
-   * @param {(node: string, isNeeded: () => boolean) => Promise<Answer>} send
+   * @param {(node: string, isNeeded: () => boolean, options?: Options) => Promise<Answer>} send
    */
   async send(id, node, send) {
     const { nodes } = this;
     const [began, isTrusted] = [Date.now(), nodes.trusts(node)];
     let isDone = false;
     const isNeeded = () => !isDone;
-    const first = send(node, isNeeded);
-    const second = pause(DELAY + 2 * nodes.probes.latency).then(async () => {
-      const other = nodes.after(node, 1);
-      // Only a silent stream justifies a new connection.
-      const isWorthwhile = nodes.standby.isAt(other) || nodes.stream.heardAt < began + DELAY / 2;
-      if (isDone || !isTrusted || other === node || !isWorthwhile || Date.now() < this.allowedAt) return first;
-      this.allowedAt = Date.now() + COOLDOWN;
+    /** @type {{to: string, stop: AbortController}[]} */ const sent = [];
+    /** @param {string} to @param {Options} [options] */
+    const sendTo = (to, options) => {
+      const stop = new AbortController();
+      sent.push({ to, stop });
+      return send(to, isNeeded, { ...options, signal: stop.signal });
+    };
+    const first = sendTo(node);
+
+    /** @param {string} to @param {string} fallback */
+    const copy = async (to, fallback) => {
       for (let failures = 0; isNeeded(); failures++) {
-        this.copy = { id, answer: send(other, isNeeded) };
+        this.copy = { id, answer: sendTo(to, { lane: 'copy' }) };
         const answer = await this.copy.answer;
         if (isNeeded() && succeeded(answer)) {
-          this.allowedAt = 0;
+          this.allowedAt = this.useless = 0;
+          isDone = true;
+          for (const other of sent) if (other.to === to) other.stop.abort();
           return answer;
         }
+        if (!answer.status && to !== fallback) to = fallback;
         // If the frozen node was the leader, the others need an election first.
-        if (answer.data?.code !== 'no-quorum' && answer.status !== 504) break;
-        await pause(backoff(failures));
+        else if (answer.data?.code === 'no-quorum' || answer.status === 504) await pause(backoff(failures));
+        else break;
       }
       return first;
+    };
+
+    /** If the copy is late too, the network may have changed, or a balancer has chosen the same server. @param {string} to */
+    const copyAgain = async (to) => {
+      if (to === node) {
+        await pause(nodes.probes.suspiciousAfter());
+        return (await nodes.probes.findLiveConnection(to, isNeeded)) ? copy(to, to) : first;
+      }
+      // By then a heartbeat is due. The first copy still occupies the old connection to that node.
+      await pause(2 * HEDGE_DELAY);
+      return nodes.stream.heardAt <= began ? copy(to, to) : first;
+    };
+
+    const second = pause(HEDGE_DELAY + 2 * nodes.probes.latency).then(() => {
+      const other = nodes.after(node, 1);
+      // Behind a load balancer, no other address works, but the same one may lead to another server.
+      const working = nodes.standby.isAt(other) || nodes.probes.hasAnswered(other) ? other : node;
+      // Only a silent stream justifies a handshake with another node.
+      const to = nodes.standby.isAt(other) || nodes.stream.heardAt < began + HEDGE_DELAY / 2 ? other : node;
+      if (isDone || !isTrusted || (to === node && working !== node) || !this.tryNow()) return first;
+      const isKnownSlow = this.useless > 1;
+      return Promise.race([copy(to, working), isKnownSlow ? first : copyAgain(working)]);
     });
     const answer = await Promise.race([first, second]);
     isDone = true;
@@ -58,5 +87,14 @@ export class Hedge {
     // If the copy's outcome is unknown, the next attempt decides.
     if (this.copy?.id === id) this.copy = null;
     return succeeded(copied) || !copied.status || copied.status === 504 ? copied : answer;
+  }
+
+  /** Returns whether the pause after the last useless copy is over, and if so begins the next one. */
+  tryNow() {
+    const now = Date.now();
+    if (now < this.allowedAt) return false;
+    if (now > this.allowedAt + LONGEST_HEDGE_PAUSE) this.useless = 0;
+    this.allowedAt = now + Math.min(LONGEST_HEDGE_PAUSE, FIRST_HEDGE_PAUSE * 2 ** this.useless++);
+    return true;
   }
 }

@@ -6,21 +6,14 @@ import { Probes } from './probes.js';
 import { Queue } from './queue.js';
 import { Retry, pause, retryAfter, timeoutAfter } from './retry.js';
 import { Standby } from './standby.js';
+import { CHANGE_TIMEOUT, FAILING, PATIENCE, READY_TIMEOUT, REQUEST_TIMEOUT } from './timings.js';
 
 export { pause };
 
 const LONGEST_UNWATCHED = 3000;
 
-/**
- * A node answers a change within 6 seconds. If one name leads to several servers, a probe may reach another one than a
- * request on an old connection.
- */
-const LONGEST_CHANGE = 8000;
-const LONGEST_READ = 20_000;
-
-/** A node whose stream works is left after this many failed requests in a row, if they span this time. */
+/** A node whose stream works is left only after this many failed requests in a row. */
 const MAX_FAILURES = 3;
-const MAX_FAILING = 15_000;
 
 /**
  * @typedef {object} Answer
@@ -32,7 +25,7 @@ const MAX_FAILING = 15_000;
  */
 
 /**
- * @typedef {{token?: string, body?: any, content?: Blob, longest?: number, key?: string, node?: string, lasting?: boolean, after?: number, lane?: import('./queue.js').Lane}} Options
+ * @typedef {{token?: string, body?: any, content?: Blob, longest?: number, key?: string, node?: string, lasting?: boolean, after?: number, lane?: import('./queue.js').Lane, signal?: AbortSignal}} Options
  *     after: the node must know at least this position in the log; content: instead of a JSON body; longest: how long it may take; key: makes a repeated request take effect once;
  *     lasting: it goes on when the page closes
  */
@@ -51,6 +44,7 @@ export class Nodes {
   /** When the current node's requests have failed since its last success. @type {number[]} */ failedAt = [];
   /** The nodes that the page has left, the latest first. @type {string[]} */ left = [];
   /** @type {Map<string, Queue>} */ queues = new Map();
+  /** The requests under way. @type {Set<{node: string, stop: () => void}>} */ watched = new Set();
   /** @type {(recovered: boolean) => void} */ wake = () => {};
   recovery = new Promise((resolve) => (this.wake = resolve));
 
@@ -59,7 +53,7 @@ export class Nodes {
    * @param {string[]} known  nodes from an earlier visit
    * @param {number} [longest]  how long a change may take
    */
-  constructor(origin, known, longest = LONGEST_CHANGE) {
+  constructor(origin, known, longest = CHANGE_TIMEOUT) {
     this.longest = longest;
     this.origin = origin;
     this.all = [origin];
@@ -105,6 +99,13 @@ export class Nodes {
     this.recovery = new Promise((resolve) => (this.wake = resolve));
   }
 
+  /** Repeats the requests under way, because their connections may be dead. @param {string} at */
+  abandon(at) {
+    this.standby.reset();
+    this.recovered();
+    for (const { node, stop } of this.watched) if (node === at) stop();
+  }
+
   /** @param {string} node */
   trusts(node) {
     return node === this.stream.node && Date.now() < this.stream.trustedUntil;
@@ -138,9 +139,9 @@ export class Nodes {
    * @param {() => boolean} [isNeeded] asked before moving
    * @param {number} [failures] of earlier searches
    */
-  async moveToReady(isNeeded = () => true, failures = 0) {
+  async moveToReady(isNeeded = () => true, failures = 0, candidates = this.all) {
     const stale = this.current;
-    const answers = this.all.filter((node) => node !== stale || this.all.length === 1).map((node) => this.ifReady(node, failures));
+    const answers = candidates.filter((node) => node !== stale || this.all.length === 1).map((node) => this.ifReady(node, failures));
     const ready = await Promise.any(answers).catch(() => null);
     if (!ready || this.current !== stale || !isNeeded()) return;
     this.current = ready;
@@ -149,7 +150,7 @@ export class Nodes {
 
   /** Returns the node if it is ready, and rejects otherwise. @param {string} node */
   async ifReady(node, failures = 0) {
-    const signal = AbortSignal.timeout(timeoutAfter(failures, LONGEST_UNWATCHED + 4 * this.probes.latency));
+    const signal = AbortSignal.timeout(timeoutAfter(failures, READY_TIMEOUT + 4 * this.probes.latency));
     const { ok } = await fetch(`${node}/ready`, { signal, cache: 'no-store' });
     return ok ? node : Promise.reject(node);
   }
@@ -173,9 +174,9 @@ export class Nodes {
   }
 
   /** @param {string} node */
-  async hangs(node) {
+  async hangs(node, candidates = this.all) {
     // After a failover, the stream's node may be the only one left to compare with.
-    const others = this.all.filter((other) => other !== node && (this.standby.suspects.has(node) || !this.trusts(other)));
+    const others = candidates.filter((other) => other !== node && (this.standby.suspects.has(node) || !this.trusts(other)));
     // The stream may deliver while the probes are under way.
     return !this.trusts(node) && (await this.probes.hangs(node, others)) && !this.trusts(node);
   }
@@ -200,7 +201,10 @@ export class Nodes {
       }, millis);
     };
     if (probed) checkAfter(this.probes.suspiciousAfter());
+    const entry = { node, stop };
+    this.watched.add(entry);
     const end = () => {
+      this.watched.delete(entry);
       ended = true;
       clearTimeout(timer);
     };
@@ -208,9 +212,9 @@ export class Nodes {
   }
 
   /** Checks the current node, for example because nothing has come from it for a while. */
-  async check() {
+  async check(candidates = this.all) {
     const node = this.current;
-    if (await this.hangs(node)) this.moveOn(node);
+    if (await this.hangs(node, candidates)) this.moveOn(node);
   }
 
   /**
@@ -220,12 +224,15 @@ export class Nodes {
    * @returns {Promise<Answer>}
    */
   attempt(method, path, options = {}) {
-    const { node: first = this.current, content, lane = content ? 'bulk' : 'normal', lasting, longest = LONGEST_READ } = options;
+    const { node: first = this.current, content, lane = content ? 'bulk' : 'normal', lasting, longest = REQUEST_TIMEOUT } = options;
     const [began, from] = [Date.now(), this.current];
-    const send = (/** @type {string} */ node, isNeeded = () => true) => this.queueOf(node).run(lane, this.probes.suspiciousAfter(), async () => {
-      const isObsolete = !isNeeded() || Date.now() - began > longest || (node === from && node !== this.current);
-      return isObsolete ? { status: 0, data: null, wait: 0, node } : this.noted(await this.request(method, path, { ...options, node }, node === first));
-    });
+    const send = (/** @type {string} */ node, isNeeded = () => true, /** @type {Options} */ more = {}) =>
+      this.queueOf(node).run(more.lane ?? lane, this.probes.suspiciousAfter(), async () => {
+        const isObsolete = !isNeeded() || Date.now() - began > longest || (node === from && node !== this.current);
+        if (isObsolete) return { status: 0, data: null, wait: 0, node };
+        const answer = await this.request(method, path, { ...options, ...more, node }, node === first);
+        return more.signal?.aborted ? answer : this.noted(answer);
+      });
     // A page that is closing can't wait.
     if (lasting && globalThis.document?.hidden) return this.request(method, path, options);
     return lane === 'message' ? this.hedge.send(JSON.stringify([path, options.key, options.body]), first, send) : send(first);
@@ -238,21 +245,22 @@ export class Nodes {
     if (node !== this.current) return answer;
     if (!isPassing(answer) && this.stream.hasLeader) this.settledAt = 0;
     this.failedAt = (!status || status >= 500) && this.stream.hasLeader && this.all.length > 1 ? [...this.failedAt, Date.now()] : [];
-    const keepsFailing = this.failedAt.length >= MAX_FAILURES && Date.now() - this.failedAt[0] >= MAX_FAILING;
+    const keepsFailing = this.failedAt.length >= MAX_FAILURES && Date.now() - this.failedAt[0] >= FAILING;
     if (this.trusts(node) ? keepsFailing : !status) this.moveOn(node);
     return answer;
   }
 
   /** @param {string} method @param {string} path @param {Options} options @returns {Promise<Answer>} */
-  async request(method, path, { token, body, content, longest, key, node = this.current, lasting = false, after = 0 }, probed = true) {
+  async request(method, path, { token, body, content, longest, key, node = this.current, lasting = false, after = 0, signal: cancelled }, probed = true) {
     /** @type {Record<string, string>} */ const headers = {};
     if (token) headers.Authorization = `Bearer ${token}`;
     if (key) headers['Idempotency-Key'] = key;
     if (after) headers['X-DChat-Min-Index'] = String(after);
     if (method !== 'GET') headers.Prefer = 'dchat-not-leader=forward';
     const { signal, stop, end } = this.watch(node, probed);
+    cancelled?.addEventListener('abort', stop);
     // A new connection and a preflight request take round trips of their own.
-    const timeout = (longest ?? timeoutAfter(this.timeouts, method === 'GET' ? LONGEST_READ : this.longest)) + 4 * this.probes.latency;
+    const timeout = (longest ?? timeoutAfter(this.timeouts, method === 'GET' ? REQUEST_TIMEOUT : this.longest)) + 4 * this.probes.latency;
     const limit = setTimeout(() => {
       this.timeouts++;
       stop();
@@ -294,7 +302,7 @@ export class Nodes {
    * @param {Options & {patience?: number}} [options]
    * @returns {Promise<Answer>} the last answer if patience runs out
    */
-  async ask(method, path, { patience = 8000, ...options } = {}) {
+  async ask(method, path, { patience = PATIENCE, ...options } = {}) {
     const began = Date.now();
     const retry = new Retry(this, this.failures);
     for (let isFirst = true; ; isFirst = false) {

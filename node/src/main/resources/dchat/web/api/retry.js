@@ -1,23 +1,23 @@
 // @ts-check
 /** The rule for all retries: pauses and timeouts grow until a success, and `Retry-After` is honoured. */
 
-const MAX_PAUSE = 4000;
+import { FIRST_PAUSE, LONGEST_PAUSE, LONGEST_RETRY_AFTER, LONGEST_TIMEOUT } from './timings.js';
+
 /** A browser's connections to one address. */
-const POOL_SIZE = 6;
-export const MAX_TIMEOUT = 30_000;
+export const POOL_SIZE = 6;
 
 /** @param {number} millis */
 export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
 
 /** Returns a pause with jitter, because pages fail together. @param {number} failures before the latest one */
-export const backoff = (failures, first = 100, max = MAX_PAUSE) =>
+export const backoff = (failures, first = FIRST_PAUSE, max = LONGEST_PAUSE) =>
   Math.min(max, first * 1.4 ** failures) * (0.5 + Math.random() / 2);
 
 /** Returns the pause before a background request starts over, after it has failed on all nodes. */
-export const longBackoff = (failures = 0) => backoff(failures, 5000, MAX_TIMEOUT);
+export const longBackoff = (failures = 0) => backoff(failures, 5000, LONGEST_TIMEOUT);
 
 /** @param {number} timeouts how many there were in a row @param {number} first */
-export const timeoutAfter = (timeouts, first) => Math.min(MAX_TIMEOUT, first * 2 ** timeouts);
+export const timeoutAfter = (timeouts, first) => Math.min(LONGEST_TIMEOUT, first * 2 ** timeouts);
 
 /** @param {Response} response */
 export const retryAfter = ({ headers }) => Number(headers.get('Retry-After')) * 1000 || 0;
@@ -47,7 +47,9 @@ export class Retry {
     const order = this.nodes.all.map((_, more) => this.nodes.after(this.start, this.steps + more));
     const [node] = order.sort((a, b) => this.blockedFor(a) - this.blockedFor(b));
     // Don't queue behind a message's copy, because its node may be frozen.
-    return node !== this.start && this.nodes.queueOf(node).isFull('message') ? this.start : node;
+    return node !== this.start && this.nodes.queueOf(node).count((lane) => lane === 'message' || lane === 'copy')
+      ? this.start
+      : node;
   }
 
   /** Notes a failure, and returns the pause. @param {import('./nodes.js').Answer} answer */
@@ -55,7 +57,8 @@ export class Retry {
     const { all } = this.nodes;
     // An election is over sooner than the header can express. Rate limits hold on every node.
     if (wait > 1000 || data?.code !== 'no-quorum')
-      for (const one of status === 429 ? all : [node]) this.notBefore.set(one, Date.now() + wait);
+      for (const one of status === 429 ? all : [node])
+        this.notBefore.set(one, Date.now() + Math.min(LONGEST_RETRY_AFTER, wait));
     this.steps++;
     return ++this.failures < all.length ? 20 : backoff(this.failures - all.length - 1);
   }

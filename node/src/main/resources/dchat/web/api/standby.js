@@ -4,14 +4,10 @@
  * A page can't hold a connection itself, but browsers reuse the one from their last request.
  */
 
-/** Nodes before 0.8.0 close a connection after 60 idle seconds. */
-const REFRESH = 45_000;
-const EXPIRY = 58_000;
-const TIMEOUT = 30_000;
+import { LONGEST_TIMEOUT, STANDBY_DELAY, STANDBY_REFRESH, STANDBY_WINDOW } from './timings.js';
 
-/** Pages that have moved together spread their next handshakes over this time, once the failover is over. */
-const SPREAD = 30_000;
-const MIN_DELAY = 5000;
+/** Nodes before 0.8.0 close a connection after 60 idle seconds. */
+const EXPIRY = 58_000;
 
 /** A crowd's handshakes would fill one reconnect spread. They aren't urgent, and mostly go to a node that has just started. */
 const CROWD_SPREADS = 20;
@@ -32,7 +28,8 @@ export class Standby {
 
   reset() {
     this.node = '';
-    this.dueAt = Date.now() + MIN_DELAY + Math.random() * Math.max(SPREAD, CROWD_SPREADS * this.nodes.spread);
+    this.dueAt =
+      Date.now() + STANDBY_DELAY + Math.random() * Math.max(STANDBY_WINDOW, CROWD_SPREADS * this.nodes.spread);
   }
 
   /** Returns whether this node is the standby, and its connection should still be open. @param {string} node */
@@ -51,11 +48,11 @@ export class Standby {
     if (this.leads && this.id !== link.leader) this.reset();
     this.leads = Boolean(this.node) && this.id === link.leader;
     if (Date.now() < this.dueAt || (document.hidden && matchMedia('(pointer: coarse)').matches)) return;
-    this.dueAt = Date.now() + REFRESH;
-    const others = this.candidates(link.urls);
+    this.dueAt = Date.now() + STANDBY_REFRESH;
+    const others = this.candidates(link.urls).filter((url) => this.nodes.probes.healthOf(url).id !== link.node);
     const node = others.includes(this.node) ? this.node : others[Math.floor(Math.random() * others.length)];
     if (!node) return;
-    const signal = AbortSignal.timeout(TIMEOUT);
+    const signal = AbortSignal.timeout(LONGEST_TIMEOUT);
     const response = await fetch(node + path(), { method: 'OPTIONS', credentials: 'omit', signal }).catch(() => null);
     const id = response?.headers.get('X-DChat-Node');
     // The chat's common name and a node's own may lead to the same server.

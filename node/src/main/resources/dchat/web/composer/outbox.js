@@ -228,8 +228,10 @@ export class Outbox {
 }
 
 /** @param {import('../api/client.js').Outcome} answer */
-const waitWords = (answer) =>
-  `${answer.code === 'slow-mode' ? 'Slow mode' : 'Too many messages'}: this is sent in ${Math.ceil(answer.wait / 1000)} s.`;
+function waitWords({ status, code, wait, data }) {
+  if (status === 429) return `${code === 'slow-mode' ? 'Slow mode' : 'Too many messages'}: this is sent in ${Math.ceil(wait / 1000)} s.`;
+  return `${data?.detail ?? 'The chat is unavailable.'} This message is sent as soon as possible.`;
+}
 
 /** @param {Outgoing} line @param {import('../api/client.js').Outcome} answer @returns {Partial<Outgoing>} */
 function refusal({ chat, text, replyTo }, answer) {

@@ -37,6 +37,7 @@ function outgoing(line, model, actions) {
   const uploading = Boolean(line.files && !refused && line.state !== 'sent' && line.state !== 'asking' && (line.progress ?? 0) < 1);
   const behind = mine && line.state === 'waiting' && !line.skipsUploads && aheadOf(model.outbox, line).some(({ files }) => files);
   const idle = line.state === 'waiting' && !line.tried && (behind || model.link.phase !== 'live');
+  const isHeld = line.state === 'sending' && Boolean(line.reason);
   return h('article', { key: line.id, class: `line outgoing ${refused ? 'rejected' : line.state}` },
     h('div', { class: 'head' },
       h('span', { class: 'who' }, faceOf(model, line.user, !line.who.startsWith('~'), actions), nameTag(model, line.user, !line.who.startsWith('~'))),
@@ -52,7 +53,7 @@ function outgoing(line, model, actions) {
         free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && h('button', { onClick: () => actions.asFile(line) }, 'Send as a file'),
         free && refused && button('rewrite', 'Edit'),
         free && refused && !line.tooLong && button('retry', mine ? 'Try again' : `Send as ${me?.name}`),
-        uploading ? button('cancel-upload', 'Cancel') : (refused || idle) && button('drop', 'Discard'))));
+        uploading ? button('cancel-upload', 'Cancel') : (refused || idle || isHeld) && button('drop', 'Discard'))));
 }
 
 /** @param {import('../state/model.js').Model} model @param {Key} chat */

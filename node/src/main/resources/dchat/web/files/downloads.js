@@ -20,7 +20,7 @@ import { contentOf, previewKey, remember, remembered } from './files.js';
 import { inert } from './formats.js';
 import { MAX_AUTOMATIC_BYTES } from './previews.js';
 
-/** Browsers open six connections to one address, and the others are needed to see whether the node still answers. */
+/** As many as a node's queue runs at once. The others wait here, where the nearest goes first. */
 const MAX_RUNNING = 3;
 const MAX_BACKOFF = 30_000;
 
