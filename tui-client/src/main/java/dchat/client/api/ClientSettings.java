@@ -1,5 +1,6 @@
 package dchat.client.api;
 
+import dchat.client.api.transport.Pauses;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -54,8 +55,8 @@ public record ClientSettings(
         Duration.ofSeconds(encrypted ? 3 : 1),
         Duration.ofSeconds(encrypted ? 4 : 2),
         5,
-        Duration.ofMillis(50),
-        Duration.ofMillis(500),
+        Pauses.ATTEMPTS.first(),
+        Pauses.ATTEMPTS.longest(),
         trust,
         adminToken);
   }

@@ -18,7 +18,9 @@ import dchat.client.api.messages.CommandRequest;
 import dchat.client.api.messages.Library;
 import dchat.client.api.transport.Addresses;
 import dchat.client.api.transport.AdminTokens;
+import dchat.client.api.transport.AnyNode;
 import dchat.client.api.transport.ChatIds;
+import dchat.client.api.transport.Connections;
 import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Home;
@@ -57,6 +59,7 @@ public final class ClusterClient implements AutoCloseable {
   private final ClientSettings settings;
   private final Addresses addresses;
   private final Routes routes;
+  private final Connections connections;
   private final AdminTokens adminTokens;
   private final AtomicReference<Optional<Session>> session =
       new AtomicReference<>(Optional.empty());
@@ -66,39 +69,38 @@ public final class ClusterClient implements AutoCloseable {
   private final AtomicLong seen = new AtomicLong();
   private final AtomicLong written = new AtomicLong();
   private volatile boolean unencryptedPasswords;
-  private Optional<HttpClient> http = Optional.empty();
   private volatile Optional<Home> home = Optional.empty();
 
   public ClusterClient(ClientSettings settings) {
     this.settings = settings;
     this.addresses = new Addresses(settings.seeds(), settings.publicAddress());
     this.routes = new Routes(settings);
+    this.connections = new Connections(settings, routes);
     this.chats = new ChatIds(this::http, settings.attemptTimeout());
     this.adminTokens = new AdminTokens(settings.adminToken());
     this.states = new StateRequest(this);
   }
 
-  /** Created on first use, because it takes a while and the first screen doesn't need it. */
-  public synchronized HttpClient http() {
-    if (http.isEmpty()) {
-      HttpClient.Builder builder =
-          HttpClient.newBuilder()
-              .version(HttpClient.Version.HTTP_1_1)
-              .followRedirects(HttpClient.Redirect.NEVER)
-              .proxy(routes)
-              .connectTimeout(home.isPresent() ? Home.TIMEOUT : settings.connectTimeout());
-      settings.trust().ifPresent(builder::sslContext);
-      http = Optional.of(builder.build());
-    }
-    return http.get();
+  public HttpClient http() {
+    return connections.pool();
+  }
+
+  public Connections connections() {
+    return connections;
+  }
+
+  /** Stops using the open connections, because they may be dead. */
+  public void renewConnections() {
+    connections.renew();
+    addresses.forgetConnections();
+    home.ifPresent(Home::connectionsLost);
   }
 
   /** Makes this a terminal's client, whose requests follow its only event stream. */
-  public synchronized void followStream() {
+  public void followStream() {
     home = Optional.of(new Home(addresses));
-    // The connect timeout of an HTTP client can't be changed.
-    http.ifPresent(HttpClient::shutdown);
-    http = Optional.empty();
+    // A busy node queues new connections like requests.
+    connections.connectWithin(Timings.REQUEST_TIMEOUT);
   }
 
   public Optional<Home> home() {
@@ -306,7 +308,7 @@ public final class ClusterClient implements AutoCloseable {
 
   public Outcome<Reply> deliver(Request request, Duration budget, Consumer<Progress> progress) {
     try {
-      return new Delivery(this, request, budget, progress).toLeader();
+      return new Delivery(this, request, budget, progress).run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Outcome.Unknown<>("interrupted");
@@ -316,7 +318,7 @@ public final class ClusterClient implements AutoCloseable {
   /** Sends a request that changes nothing to the first node that answers. */
   public Outcome<Reply> askAnyNode(Request request) {
     try {
-      return new Delivery(this, request, Home.TIMEOUT, progress -> {}).toAnyNode();
+      return AnyNode.ask(this, request);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Outcome.Unavailable<>("interrupted");
@@ -373,7 +375,7 @@ public final class ClusterClient implements AutoCloseable {
   /** Asks only the stream's node, unless it is busy. Keeps a connection to the standby open. */
   public Survey surveyHome() {
     List<URI> own = home.filter(h -> !h.isBusy()).flatMap(Home::node).stream().toList();
-    Survey survey = survey(own, Home.TIMEOUT);
+    Survey survey = survey(own, Timings.REQUEST_TIMEOUT);
     survey.best().ifPresent(reply -> home.get().checkStandby(survey, states));
     return survey;
   }
@@ -468,8 +470,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
-    http.ifPresent(HttpClient::shutdownNow);
+  public void close() {
+    connections.close();
     routes.close();
   }
 

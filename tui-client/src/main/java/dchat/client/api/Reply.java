@@ -2,6 +2,7 @@ package dchat.client.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.transport.Binding;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -9,11 +10,12 @@ import java.util.OptionalLong;
  *
  * @param replayed whether a change was committed before, so that the node only repeated its answer
  * @param applied the answer reflects at least this log index; empty if the node didn't report it
+ * @param node the id of the node that has answered, if it has named itself
  */
-public record Reply(JsonNode body, boolean replayed, OptionalLong applied) {
+public record Reply(JsonNode body, boolean replayed, OptionalLong applied, Optional<String> node) {
   /** Creates an answer without a log position. */
   public Reply(JsonNode body, boolean replayed) {
-    this(body, replayed, OptionalLong.empty());
+    this(body, replayed, OptionalLong.empty(), Optional.empty());
   }
 
   /** Converts the body to a record whose components are its fields. */

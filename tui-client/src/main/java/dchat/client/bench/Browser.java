@@ -1,6 +1,7 @@
 package dchat.client.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.client.api.Timings;
 import dchat.client.bench.Connection.Response;
 import java.io.IOException;
 import java.util.List;
@@ -28,11 +29,7 @@ final class Browser implements AutoCloseable {
 
   private record Request(String call, String headers, String body, boolean isMessage) {}
 
-  private static final long CHANGE_TIMEOUT = 8_000;
-  private static final long READ_TIMEOUT = 20_000;
-  private static final long PATIENCE = 8_000;
-  private static final long HEDGE_DELAY = 700;
-  private static final long HEDGE_COOLDOWN = 15_000;
+  private static final long HEDGE_DELAY = Timings.HEDGE_DELAY.toMillis();
   private static final Set<Integer> PASSING = Set.of(0, 302, 408, 429);
 
   private final Route route;
@@ -40,6 +37,7 @@ final class Browser implements AutoCloseable {
   private final Measurements measurements;
   private volatile String headers = "";
   private volatile long hedgeAt;
+  private volatile long hedgePause;
 
   Browser(Route route, Measurements measurements) {
     this.route = route;
@@ -72,12 +70,15 @@ final class Browser implements AutoCloseable {
     // A page never gives up on a message.
     boolean isMessage = kind == Kind.WRITE;
     return measure(
-        kind, dueNanos, request(call, body, isMessage), isMessage ? Long.MAX_VALUE : PATIENCE);
+        kind,
+        dueNanos,
+        request(call, body, isMessage),
+        isMessage ? Long.MAX_VALUE : PageTimings.PATIENCE);
   }
 
   /** Sends the request that precedes a mention. Its message fails if the run ends meanwhile. */
   void checkAudience(String call, String body) throws InterruptedException {
-    measure(Kind.OTHER, System.nanoTime(), request(call, body, true), PATIENCE);
+    measure(Kind.OTHER, System.nanoTime(), request(call, body, true), PageTimings.PATIENCE);
   }
 
   private Optional<Answer> measure(Kind kind, long dueNanos, Request request, long patience)
@@ -119,7 +120,7 @@ final class Browser implements AutoCloseable {
    * @throws IOException if a node refuses the request, or none answers in time
    */
   Answer ask(String call, String body) throws IOException, InterruptedException {
-    return ask(request(call, body, false), Retry.MAX_TIMEOUT);
+    return ask(request(call, body, false), PageTimings.LONGEST_TIMEOUT);
   }
 
   private Request request(String call, String body, boolean isMessage) {
@@ -166,7 +167,7 @@ final class Browser implements AutoCloseable {
     if (!done.await(HEDGE_DELAY, TimeUnit.MILLISECONDS) && System.currentTimeMillis() >= hedgeAt) {
       int other = route.others(node).getFirst();
       if (route.isStandby(other) || route.silence() > HEDGE_DELAY / 2) {
-        hedgeAt = System.currentTimeMillis() + HEDGE_COOLDOWN;
+        postponeHedges();
         Load.start(
             Thread::startVirtualThread,
             () -> {
@@ -179,9 +180,24 @@ final class Browser implements AutoCloseable {
     return result.join();
   }
 
+  /** The pause doubles, unless the last copy was faster or long ago. */
+  private void postponeHedges() {
+    long now = System.currentTimeMillis();
+    long longest = Timings.LONGEST_HEDGE_PAUSE.toMillis();
+    hedgePause =
+        now > hedgeAt + longest
+            ? Timings.FIRST_HEDGE_PAUSE.toMillis()
+            : Math.min(longest, 2 * hedgePause);
+    hedgeAt = now + hedgePause;
+  }
+
   private Response send(int node, Request request, Retry retry, BooleanSupplier isNeeded)
       throws InterruptedException {
-    long timeout = retry.timeout(request.call().startsWith("GET") ? READ_TIMEOUT : CHANGE_TIMEOUT);
+    long timeout =
+        retry.timeout(
+            request.call().startsWith("GET")
+                ? Timings.REQUEST_TIMEOUT.toMillis()
+                : PageTimings.CHANGE_TIMEOUT);
     boolean wasCurrent = node == route.current();
     Supplier<Response> send =
         () ->

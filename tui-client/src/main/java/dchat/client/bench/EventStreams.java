@@ -1,5 +1,6 @@
 package dchat.client.bench;
 
+import dchat.client.api.Timings;
 import dchat.client.bench.Connection.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,9 +49,8 @@ final class EventStreams implements AutoCloseable {
   /** Only for the first connections. After a failure, streams come back like browsers. */
   private static final int OPENING_AT_ONCE = 64;
 
-  private static final long WATCH_MILLIS = 500;
-  private static final long OPEN_TIMEOUT = 10_000;
-  private static final long LASTING_MILLIS = 5_000;
+  private static final long WATCH_MILLIS = Timings.WATCH_EVERY.toMillis();
+  private static final long LASTING_MILLIS = Timings.STABLE_STREAM.toMillis();
   private static final int BUFFER_BYTES = 64 * 1024;
   private static final String ID = "id: ";
   private static final String CHAT = "event: chat\n";
@@ -168,7 +168,9 @@ final class EventStreams implements AutoCloseable {
           route.dropStandby();
         }
         Pool.Exchange exchange =
-            route.pool(node).exchange(call, headers, "", isStandby, retry.timeout(OPEN_TIMEOUT));
+            route
+                .pool(node)
+                .exchange(call, headers, "", isStandby, retry.timeout(PageTimings.OPEN_TIMEOUT));
         if (exchange.stream().isPresent()) {
           begin(exchange.stream().get(), exchange.response());
           return;

@@ -1,5 +1,6 @@
 package dchat.client.bench;
 
+import dchat.client.api.Timings;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -7,7 +8,7 @@ import java.util.function.Supplier;
 
 /** Limits the parallel requests to a slow node, like {@code queue.js}. Thread-safe. */
 final class Lanes {
-  private static final long LATE_MILLIS = 400;
+  private static final long LATE_MILLIS = Timings.LATE_REQUEST.toMillis();
 
   private final Semaphore messages = new Semaphore(1, true);
   private final Semaphore others = new Semaphore(2, true);

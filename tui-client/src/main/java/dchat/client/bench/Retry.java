@@ -1,5 +1,6 @@
 package dchat.client.bench;
 
+import dchat.client.api.Timings;
 import dchat.client.bench.Connection.Response;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,8 +12,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Chooses the node and the time for each attempt at one request, like {@code retry.js}. */
 final class Retry {
-  static final long MAX_TIMEOUT = 30_000;
-  private static final long MAX_PAUSE = 4_000;
   private static final int POOL_SIZE = 6;
 
   private final Route route;
@@ -48,7 +47,7 @@ final class Retry {
   }
 
   static long timeoutAfter(int timeouts, long first) {
-    return (long) Math.min(MAX_TIMEOUT, first * Math.pow(2, timeouts));
+    return (long) Math.min(PageTimings.LONGEST_TIMEOUT, first * Math.pow(2, timeouts));
   }
 
   int node() {
@@ -65,7 +64,8 @@ final class Retry {
   /** Notes a failure, and returns the pause. */
   long failed(int node, Response response) {
     String header = response.header("retry-after");
-    long wait = header.matches("\\d+") ? 1000 * Long.parseLong(header) : 0;
+    long wish = header.matches("\\d{1,9}") ? 1000 * Long.parseLong(header) : 0;
+    long wait = Math.min(wish, Timings.LONGEST_RETRY_AFTER.toMillis());
     if (response.status() == 429) {
       Arrays.fill(notBefore, System.currentTimeMillis() + wait);
     } else if (wait > 1000 || !response.code().equals("no-quorum")) {
@@ -73,7 +73,9 @@ final class Retry {
     }
     timeouts += response.reason().equals(Connection.TIMED_OUT) ? 1 : 0;
     steps++;
-    return ++failures < route.size() ? 20 : backoff(failures - route.size() - 1, 100, MAX_PAUSE);
+    return ++failures < route.size()
+        ? 20
+        : backoff(failures - route.size() - 1, PageTimings.FIRST_PAUSE, PageTimings.LONGEST_PAUSE);
   }
 
   /** Returns what is left of a node's {@code Retry-After}. */

@@ -1,6 +1,8 @@
 package dchat.client.bench;
 
+import dchat.client.api.Timings;
 import dchat.client.api.events.ReconnectPause;
+import dchat.client.api.events.SilenceLimit;
 import dchat.client.bench.Connection.Response;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,25 +27,19 @@ final class Route {
   /** The one reason for a hang-up that isn't the page's decision. */
   static final String NETWORK_CHANGED = "network changed";
 
-  private static final long QUIET = 2_600;
-  private static final long SILENCE = 6_500;
-  private static final long TOLERANT_FOR = 30_000;
-  private static final long LEADERLESS = 600;
-  private static final long LATEST_TURN = 11_000;
-  private static final long SETTLING = 5_000;
-  private static final long STANDBY_REFRESH = 45_000;
+  private static final long QUIET = Timings.QUIET.toMillis();
+  private static final long DEAD_STREAM = Timings.DEAD_STREAM.toMillis();
+  private static final long PROBE_TIMEOUT = Timings.REQUEST_TIMEOUT.toMillis();
   private static final int STANDBY_SPREADS = 20;
   private static final long VERSION_INTERVAL = 60_000;
   private static final long VERSION_TIMEOUT = 5_000;
-  private static final long READY_TIMEOUT = 3_000;
-  private static final long PROBE_TIMEOUT = 20_000;
-  private static final long PROBE_HEAD_START = 300;
   private static final long NEVER = Long.MAX_VALUE;
   private static final int NONE = -1;
 
   private final List<Pool> pools;
   private final int origin;
   private final Set<Integer> suspects = ConcurrentHashMap.newKeySet();
+  private final SilenceLimit silence = new SilenceLimit();
   private final List<Integer> left = new ArrayList<>();
   private volatile CountDownLatch recovery = new CountDownLatch(1);
   private volatile int current;
@@ -59,7 +55,6 @@ final class Route {
   private long versionDueAt;
   private long cutOffAt = NEVER;
   private volatile long checkAt;
-  private long lateAt;
   private long answeredAt;
   private Optional<String> whyLeft = Optional.empty();
   private long settledAt;
@@ -85,8 +80,10 @@ final class Route {
   }
 
   private long soon() {
-    long window = Math.max(30_000, STANDBY_SPREADS * spread);
-    return System.currentTimeMillis() + 5_000 + ThreadLocalRandom.current().nextLong(window);
+    long window = Math.max(PageTimings.STANDBY_WINDOW, STANDBY_SPREADS * spread);
+    return System.currentTimeMillis()
+        + PageTimings.STANDBY_DELAY
+        + ThreadLocalRandom.current().nextLong(window);
   }
 
   int size() {
@@ -110,7 +107,7 @@ final class Route {
   }
 
   boolean isOffline() {
-    return silence() > 2 * SILENCE;
+    return silence() > DEAD_STREAM;
   }
 
   synchronized long stagger() {
@@ -155,7 +152,7 @@ final class Route {
     heard();
     hangUp = Optional.of(close);
     whyLeft = Optional.empty();
-    settledAt = settledAt == NEVER ? heardAt + SETTLING + 4 * stagger() : settledAt;
+    settledAt = settledAt == NEVER ? heardAt + PageTimings.SETTLING + 4 * stagger() : settledAt;
   }
 
   /** Returns why the page has closed its stream, if it has. */
@@ -169,14 +166,13 @@ final class Route {
   }
 
   synchronized void heard() {
-    long now = System.currentTimeMillis();
-    lateAt = now - heardAt > QUIET ? now : lateAt;
-    heardAt = now;
+    heardAt = System.currentTimeMillis();
   }
 
   /** Takes a {@code cluster} event, whose leader is empty during an election. */
   synchronized void learn(String named, boolean isBehind, long spreadMillis) {
     turn = ReconnectPause.draw(spreadMillis, ThreadLocalRandom.current()).toMillis();
+    silence.heartbeat(heardAt);
     spread = spreadMillis > 0 ? spreadMillis : spread;
     backwards = turn > 0 && Math.random() < 0.5;
     if (leader.isEmpty() && !named.isEmpty()) {
@@ -206,7 +202,7 @@ final class Route {
       return 0;
     }
     long now = System.currentTimeMillis();
-    long until = Math.min(Math.min(now, cutOffAt) + turn, heardAt + LATEST_TURN);
+    long until = Math.min(Math.min(now, cutOffAt), heardAt + QUIET) + turn;
     turn = 0;
     return Math.max(0, until - now);
   }
@@ -214,7 +210,7 @@ final class Route {
   /** Waits for the page's turn, but returns to the lost node as soon as that reports ready. */
   void awaitTurn(long millis, int lost) throws InterruptedException {
     var ready = new Semaphore(0);
-    probe(lost, "/ready", READY_TIMEOUT).thenAccept(ok -> ready.release(ok ? 1 : 0));
+    probe(lost, "/ready", PageTimings.READY_TIMEOUT).thenAccept(ok -> ready.release(ok ? 1 : 0));
     if (ready.tryAcquire(millis, TimeUnit.MILLISECONDS)) {
       current = lost;
       suspects.remove(lost);
@@ -228,27 +224,30 @@ final class Route {
     }
     int node = current;
     long heard = heardAt;
-    if (now - heard > 2 * SILENCE) {
+    if (now - heard > DEAD_STREAM) {
       hangUp("node silent");
-    } else if (now >= checkAt && now - heard > (now - lateAt < TOLERANT_FOR ? SILENCE : QUIET)) {
+    } else if (now >= checkAt && now - heard > silence.millis() + (standby == NONE ? turn : 0)) {
+      boolean isEarly = now - heard < silence.millis() + turn;
+      List<Integer> candidates = isEarly ? List.of(standby) : others(node);
       checkAt = NEVER;
       var own = probe(node, "/health", PROBE_TIMEOUT);
       own.copy()
-          .completeOnTimeout(false, PROBE_HEAD_START, TimeUnit.MILLISECONDS)
+          .completeOnTimeout(false, PageTimings.PROBE_HEAD_START, TimeUnit.MILLISECONDS)
           .thenAccept(
               ok ->
                   search(
-                      ok ? List.of() : others(node),
+                      ok ? List.of() : candidates,
                       to -> probe(to, "/health", PROBE_TIMEOUT),
                       QUIET,
                       () -> heardAt == heard && answeredAt < now && !own.getNow(false)));
-    } else if (now >= checkAt && now - cutOffAt > LEADERLESS + turn) {
+    } else if (now >= checkAt && now - cutOffAt > Timings.LEADERLESS.toMillis() + turn) {
       checkAt = NEVER;
-      long timeout = Retry.timeoutAfter(searches, READY_TIMEOUT);
+      long timeout = Retry.timeoutAfter(searches, PageTimings.READY_TIMEOUT);
       search(
           others(node),
           to -> probe(to, "/ready", timeout),
-          Retry.backoff(searches++, 200, SILENCE),
+          Retry.backoff(
+              searches++, PageTimings.FIRST_SEARCH_PAUSE, PageTimings.LONGEST_SEARCH_PAUSE),
           () -> cutOffAt != NEVER);
     }
     if (!leader.isEmpty()) {
@@ -295,11 +294,14 @@ final class Route {
     }
     standbyLeads = standby != NONE && standbyId.equalsIgnoreCase(leader);
     if (now >= standbyDueAt) {
-      standbyDueAt = now + STANDBY_REFRESH;
+      standbyDueAt = now + PageTimings.STANDBY_REFRESH;
       int any = ThreadLocalRandom.current().nextInt(size() - 1);
       int node = standby == NONE ? others(current).get(any) : standby;
       Thread.startVirtualThread(
-          () -> offered(node, pool(node).ask("OPTIONS " + Pool.EVENTS, "", "", Retry.MAX_TIMEOUT)));
+          () ->
+              offered(
+                  node,
+                  pool(node).ask("OPTIONS " + Pool.EVENTS, "", "", PageTimings.LONGEST_TIMEOUT)));
     }
   }
 

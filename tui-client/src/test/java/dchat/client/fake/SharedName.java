@@ -5,11 +5,14 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -21,12 +24,14 @@ public final class SharedName implements AutoCloseable {
   private final ServerSocket server;
   private final List<Integer> machines;
   private final AtomicReference<Cut> cut = new AtomicReference<>();
+  private final List<String> redirects = new CopyOnWriteArrayList<>();
+  private final AtomicInteger network = new AtomicInteger();
 
   private record Cut(
       long bytes, CompletableFuture<Void> resumed, CompletableFuture<Void> reached) {}
 
   public SharedName(int port, List<Integer> machines) throws IOException {
-    this.machines = List.copyOf(machines);
+    this.machines = machines;
     server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
     threads.execute(this::accept);
   }
@@ -39,6 +44,16 @@ public final class SharedName implements AutoCloseable {
     var reached = new CompletableFuture<Void>();
     cut.set(new Cut(bytes, resumed, reached));
     return reached;
+  }
+
+  /** Lets the open connections swallow all further bytes, as after a change of network. */
+  public void dropSilently() {
+    network.incrementAndGet();
+  }
+
+  /** Returns the beginning of each unencrypted response with status 302. */
+  public List<String> redirects() {
+    return List.copyOf(redirects);
   }
 
   public int port() {
@@ -85,7 +100,15 @@ public final class SharedName implements AutoCloseable {
         to) {
       byte[] buffer = new byte[16_384];
       long copied = 0;
+      int opened = network.get();
       for (int n = 0; n >= 0; n = from.getInputStream().read(buffer)) {
+        if (opened != network.get()) {
+          continue;
+        }
+        String text = new String(buffer, 0, n, StandardCharsets.ISO_8859_1);
+        if (text.startsWith("HTTP/1.1 302")) {
+          redirects.add(text);
+        }
         to.getOutputStream().write(buffer, 0, n);
         copied += n;
         Cut due = cut.get();

@@ -115,6 +115,18 @@ class FailoverOutcomesTest {
     }
 
     assertThat(table(outcomes)).isEqualTo(Files.readString(GOLDEN));
+    outcomes.forEach(
+        (row, outcome) -> checkTargets(row, outcome, outcomes.get(new Row(Fault.NONE, row.route))));
+  }
+
+  /** These hold whatever the golden file says. */
+  private static void checkTargets(Row row, Outcome outcome, Outcome usual) {
+    if (row.fault.name().startsWith("SLOW")) {
+      assertThat(outcome.requests).as("%s", row).isLessThanOrEqualTo(usual.requests * 3 / 2);
+    } else if (!row.equals(new Row(Fault.FROZEN, Route.BLIND_BALANCER))) {
+      assertThat(outcome.stored).as("%s", row).isLessThanOrEqualTo(3_000);
+      assertThat(outcome.stream).as("%s", row).isLessThanOrEqualTo(6_000);
+    }
   }
 
   private void trace(String[] run) {
@@ -244,7 +256,8 @@ class FailoverOutcomesTest {
     }
     assertThat(List.copyOf(cluster.stored)).isEqualTo(written.subList(0, cluster.stored.size()));
     stored = waiting.isEmpty() ? stored : NEVER;
-    return new Outcome(stored, stream, before(end, cluster.requests), before(end, cluster.accepted));
+    return new Outcome(
+        stored, stream, before(end, cluster.requests), before(end, cluster.accepted));
   }
 
   private static int before(long end, List<VirtualCluster.Load> loads) {
@@ -273,6 +286,8 @@ class FailoverOutcomesTest {
   }
 
   private static String seconds(long millis) {
-    return millis == NEVER ? "stuck" : String.format(Locale.ROOT, "%.1f s", Math.ceilDiv(millis, 100) / 10.0);
+    return millis == NEVER
+        ? "stuck"
+        : String.format(Locale.ROOT, "%.1f s", Math.ceilDiv(millis, 100) / 10.0);
   }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -58,6 +59,15 @@ public final class JdkStubs {
           return true;
         };
     return within(unit.toMillis(time), acquire, () -> false);
+  }
+
+  public static boolean await(CountDownLatch latch, long time, TimeUnit unit) throws Exception {
+    Callable<Boolean> open =
+        () -> {
+          latch.await();
+          return true;
+        };
+    return within(unit.toMillis(time), open, () -> false);
   }
 
   public static Object poll(BlockingQueue<?> queue, long time, TimeUnit unit) throws Exception {

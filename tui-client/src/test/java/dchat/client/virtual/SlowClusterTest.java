@@ -138,29 +138,6 @@ class SlowClusterTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "DEAD, 0, 700, 600",
-    "DEAD, 1, 100, 300",
-    "STOPPING, 1, 100, 300",
-    "FROZEN, 0, 900, 3500",
-    "FROZEN, 1, 900, 3500",
-    "CUT_OFF, 0, 800, 1600",
-    "CUT_OFF, 1, 200, 1600"
-  })
-  void one_failed_node_is_replaced_quickly(State fault, int leader, long toStore, long toRead) {
-    for (int seed = 0; seed < 6; seed++) {
-      restart(seed);
-      cluster.leader = Optional.of(node(leader));
-      openTerminal(seed % 2 == 0 ? COMMON_NAME : FIRST_NODE, seed < 3 ? 1_000 : 60_000);
-      node(0).become(fault);
-      long stored = millisToStore("hello");
-      long read = stored + cluster.millisUntil(this::hasMoved);
-      assertThat(stored).isLessThanOrEqualTo(toStore);
-      assertThat(read).isLessThanOrEqualTo(Math.max(stored, toRead));
-    }
-  }
-
-  @ParameterizedTest
   @EnumSource(names = {"DEAD", "FROZEN", "CUT_OFF"})
   void a_command_without_a_stream_fails_over_quickly(State fault) {
     var all = cluster.nodes.stream().map(node -> URI.create(node.url())).toList();
@@ -294,14 +271,20 @@ class SlowClusterTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"FROZEN", "CUT_OFF"})
-  void an_idle_terminal_leaves_a_failed_node_and_stays_with_the_next(State fault) {
+  @Test
+  void a_heartbeat_is_enough_to_leave_a_node_that_is_catching_up() {
     openTerminal(FIRST_NODE);
-    node(0).become(fault);
-    assertThat(cluster.millisUntil(this::hasMoved)).isLessThan(3_500);
-    cluster.time.pass(30_000);
-    assertThat(requests("/v1/events")).hasSize(1);
+    node(0).isCatchingUp = true;
+    node(0).heartbeat();
+    assertThat(cluster.millisUntil(this::hasMoved)).isLessThan(1_200);
+  }
+
+  @Test
+  void the_longest_heartbeat_interval_causes_only_a_few_reconnects() {
+    openTerminal(FIRST_NODE);
+    cluster.nodes.forEach(node -> node.heartbeatMillis = 10_000);
+    cluster.time.pass(300_000);
+    assertThat(requests("/v1/events")).hasSizeLessThanOrEqualTo(4);
   }
 
   @Test

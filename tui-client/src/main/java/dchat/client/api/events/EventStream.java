@@ -3,12 +3,14 @@ package dchat.client.api.events;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
+import dchat.client.api.Timings;
 import dchat.client.api.transport.Addresses;
 import dchat.client.api.transport.Backoff;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Home;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.LongAnswer;
+import dchat.client.api.transport.Pauses;
 import dchat.client.api.transport.Routes;
 import dchat.client.api.transport.StreamBody;
 import java.io.EOFException;
@@ -61,10 +63,10 @@ public final class EventStream implements AutoCloseable {
     public static Settings standard() {
       return new Settings(
           Duration.ofSeconds(3),
-          Duration.ofSeconds(15),
-          Duration.ofSeconds(5),
-          Duration.ofMillis(200),
-          Duration.ofSeconds(8));
+          Timings.DEAD_STREAM,
+          Timings.STABLE_STREAM,
+          Pauses.RECONNECTS.first(),
+          Pauses.RECONNECTS.longest());
     }
   }
 
@@ -79,6 +81,7 @@ public final class EventStream implements AutoCloseable {
   private final EventDecoder decoder;
   private final Consumer<StreamEvent> listener;
   private final Backoff backoff;
+  private final SilenceLimit silence = new SilenceLimit();
   private final Thread thread;
   private final Semaphore wakeUps = new Semaphore(0);
   private final AtomicReference<Optional<StreamBody>> open =
@@ -197,7 +200,9 @@ public final class EventStream implements AutoCloseable {
           round.addAll(addresses.after(node));
         }
         failures.add(new StreamEvent.Failure(node, reason));
-        cluster.routes().doubt(node);
+        if (!wanted.get().equals(Optional.of(node))) {
+          cluster.routes().doubt(node);
+        }
         if (liveSince.isPresent() && wakeUps.availablePermits() == 0) {
           reorder(round, node);
           if (++briefStreams > MAX_BRIEF_STREAMS && !round.isEmpty()) {
@@ -284,7 +289,7 @@ public final class EventStream implements AutoCloseable {
         cluster.home().ifPresent(home -> home.streamOpened(cluster.routes().placeOf(node)));
         listener.accept(new StreamEvent.Live(node, opened.isComplete()));
       }
-      try (StreamWatch watch = new StreamWatch(cluster, node, this::reconnect)) {
+      try (StreamWatch watch = new StreamWatch(cluster, node, silence, this::reconnect)) {
         String name = reader.map(Session::name).orElse("");
         SseParser parser =
             new SseParser(
@@ -301,6 +306,7 @@ public final class EventStream implements AutoCloseable {
     } catch (IOException e) {
       if (e instanceof HttpTimeoutException) {
         timeoutFactors.put(node, Math.min(2 * timeoutFactor(node), MAX_TIMEOUT_FACTOR));
+        cluster.renewConnections();
       }
       if (liveSince.isPresent() && !(e instanceof EOFException || startsOver || changesScope)) {
         cluster.home().ifPresent(Home::streamBroke);
@@ -400,7 +406,8 @@ public final class EventStream implements AutoCloseable {
     }
     long spread = data.path("reconnectSpreadMillis").asLong();
     turn = ReconnectPause.draw(spread, ThreadLocalRandom.current());
-    watch.letsOthersGoFirst(turn);
-    watch.hasLeader(Json.heartbeat(data).leader().isPresent());
+    Optional<String> leader = Json.heartbeat(data).leader();
+    watch.heartbeat(leader.isPresent() && !data.has("behind"), turn);
+    cluster.home().ifPresent(home -> home.heartbeat(leader, spread > 0));
   }
 }

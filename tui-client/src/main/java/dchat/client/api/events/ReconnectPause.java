@@ -1,16 +1,11 @@
 package dchat.client.api.events;
 
+import dchat.client.api.Timings;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /** How long one of a node's many clients lets the others go first when that node fails. */
 public final class ReconnectPause {
-
-  /** A crowd leaves this time to the election, and to those who connect to send a message. */
-  private static final long HEAD_START_MILLIS = 500;
-
-  private static final long LONGEST_SPREAD_MILLIS = 8_000;
-
   private ReconnectPause() {}
 
   /**
@@ -19,7 +14,7 @@ public final class ReconnectPause {
    * @param spreadMillis the node's {@code reconnectSpreadMillis}, or 0 if it has sent none
    */
   public static Duration draw(long spreadMillis, RandomGenerator random) {
-    long spread = Math.min(spreadMillis, LONGEST_SPREAD_MILLIS);
-    return Duration.ofMillis(spread > 0 ? HEAD_START_MILLIS + random.nextLong(spread) : 0);
+    long spread = Math.min(spreadMillis, Timings.LONGEST_SPREAD.toMillis());
+    return spread > 0 ? Timings.HEAD_START.plusMillis(random.nextLong(spread)) : Duration.ZERO;
   }
 }

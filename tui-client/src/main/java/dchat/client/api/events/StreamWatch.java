@@ -1,8 +1,10 @@
 package dchat.client.api.events;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.Timings;
 import dchat.client.api.transport.Backoff;
 import dchat.client.api.transport.Home;
+import dchat.client.api.transport.Pauses;
 import dchat.client.api.transport.Routes;
 import java.net.URI;
 import java.time.Duration;
@@ -11,35 +13,31 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Watches one connection of an {@link EventStream}, and moves the stream if its node falls silent,
- * loses its leader or keeps failing requests while another one works. The stream's thread reports
- * to it.
+ * Watches one connection of an {@link EventStream}. It replaces a silent stream as soon as a new
+ * connection works, and leaves a node that has no leader, lags or keeps failing requests if another
+ * one is ready. The stream's thread reports to it.
  */
 final class StreamWatch implements AutoCloseable {
-  /** Nodes send something every two seconds. Older ones don't, and pass the check. */
-  private static final Duration QUIET = Duration.ofMillis(2_600);
-
-  /** An election is over sooner. */
-  private static final Duration LEADERLESS = Duration.ofMillis(600);
-
-  private static final Duration LOOK_EVERY = Duration.ofMillis(250);
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
-
   private final ClusterClient cluster;
   private final URI node;
   private final Routes.Place place;
-  private final Backoff checks = new Backoff(LOOK_EVERY, LONGEST_PAUSE);
+  private final SilenceLimit limit;
+  private final Backoff searches = Pauses.SEARCHES.backoff();
   private final Thread thread;
   private volatile boolean isWaiting;
   private volatile long heardNanos = System.nanoTime();
-  private volatile long ledNanos;
-  private volatile boolean hasLeader = true;
+  private volatile long readyNanos;
+  private volatile boolean isReady = true;
   private volatile Duration turn = Duration.ZERO;
   private volatile boolean closed;
 
-  StreamWatch(ClusterClient cluster, URI node, Consumer<URI> move) {
+  /** When the last search began that no node has answered. */
+  private long unansweredNanos = heardNanos;
+
+  StreamWatch(ClusterClient cluster, URI node, SilenceLimit limit, Consumer<URI> move) {
     this.cluster = cluster;
     this.node = node;
+    this.limit = limit;
     place = cluster.routes().placeOf(node);
     thread = Thread.ofVirtual().name("events-watch").start(() -> run(move));
   }
@@ -48,43 +46,46 @@ final class StreamWatch implements AutoCloseable {
   void isWaiting(boolean now) {
     heardNanos = System.nanoTime();
     isWaiting = now;
+    cluster.home().ifPresent(Home::heard);
   }
 
-  void hasLeader(boolean now) {
-    if (hasLeader && !now) {
-      ledNanos = System.nanoTime();
-      checks.reset();
+  /**
+   * @param isNowReady whether the node has a leader and isn't catching up
+   * @param pause all clients of a node notice its trouble at once, so each bears it a bit longer
+   */
+  void heartbeat(boolean isNowReady, Duration pause) {
+    limit.heartbeat(System.nanoTime() / 1_000_000);
+    if (isReady && !isNowReady) {
+      readyNanos = System.nanoTime();
+      searches.reset();
     }
-    hasLeader = now;
-    cluster.home().ifPresent(home -> home.hasLeader(now));
-  }
-
-  /** All clients of a node notice its trouble at the same moment, so each bears it a bit longer. */
-  void letsOthersGoFirst(Duration pause) {
+    isReady = isNowReady;
     turn = pause;
   }
 
-  private Duration trouble() {
-    if (!isWaiting) {
-      return Duration.ZERO;
-    }
-    Duration quiet = Duration.ofNanos(System.nanoTime() - heardNanos).minus(QUIET);
-    Duration leaderless = Duration.ofNanos(System.nanoTime() - ledNanos).minus(LEADERLESS);
-    return (hasLeader ? quiet : leaderless).minus(turn);
+  private boolean hasWaited(long sinceNanos, Duration time) {
+    return isWaiting && System.nanoTime() - sinceNanos > time.toNanos();
   }
 
-  private boolean shouldLeave() {
-    return trouble().isPositive() || cluster.home().filter(Home::keepsFailing).isPresent();
+  private boolean isSilent() {
+    return hasWaited(heardNanos, turn.plusMillis(limit.millis()));
+  }
+
+  private boolean isUseless() {
+    return !isReady && hasWaited(readyNanos, turn.plus(Timings.LEADERLESS))
+        || cluster.home().filter(Home::keepsFailing).isPresent();
   }
 
   private void run(Consumer<URI> move) {
     try {
       while (!closed) {
-        Thread.sleep(LOOK_EVERY);
-        if (shouldLeave()) {
-          Optional<URI> better = better();
-          if (better.isPresent() && shouldLeave() && !closed) {
-            move.accept(better.get());
+        Thread.sleep(Timings.WATCH_EVERY);
+        boolean wasSilent = isSilent();
+        if ((wasSilent || isUseless()) && searches.tryNow()) {
+          List<URI> all = cluster.addresses().after(node);
+          Optional<URI> next = wasSilent ? working(all) : ready(all);
+          if (next.isPresent() && (wasSilent ? isSilent() : isUseless()) && !closed) {
+            move.accept(next.get());
             return;
           }
         }
@@ -94,30 +95,48 @@ final class StreamWatch implements AutoCloseable {
     }
   }
 
+  /** If no node has answered, the network is down or all are slow, so one probe is enough. */
+  private Optional<URI> working(List<URI> nodes) throws InterruptedException {
+    long began = System.nanoTime();
+    boolean isRepeated = unansweredNanos - heardNanos > 0;
+    Optional<URI> working =
+        isRepeated ? cluster.routes().working(place) : cluster.routes().working(place, nodes);
+    unansweredNanos = working.isEmpty() ? began : unansweredNanos;
+    if (working.map(cluster.routes()::placeOf).equals(Optional.of(place))) {
+      // The slower the node has answered, the likelier it is that its heartbeat is only late.
+      Thread.sleep(Duration.ofNanos(2 * (System.nanoTime() - began)));
+    }
+    return working;
+  }
+
   /**
    * During an election, all clients ask at once, so they use the connections that they have. The
    * node's own URL comes last: a load balancer, or another address of its name, may lead elsewhere.
    */
-  private Optional<URI> better() throws InterruptedException {
-    List<URI> others = cluster.addresses().after(node);
-    if (hasLeader && trouble().isPositive()) {
-      return cluster.routes().betterThan(place, others);
-    }
-    if (!checks.tryNow()) {
-      return Optional.empty();
-    }
-    Optional<URI> ready = others.stream().filter(cluster::isReady).findFirst();
-    if (hasLeader) {
-      checks.postpone(LONGEST_PAUSE);
+  private Optional<URI> ready(List<URI> nodes) {
+    Optional<URI> ready = nodes.stream().filter(cluster::isReady).findFirst();
+    if (isReady) {
+      // Only its requests fail, and any node that is as busy would be no better.
+      searches.postpone(Pauses.SEARCHES.longest());
     } else if (ready.isEmpty()) {
       cluster.routes().doubt(node);
+      // A balancer of TCP connections keeps the open ones at their node.
+      boolean isOnlyWay = cluster.home().filter(Home::hasReachedStandby).isEmpty();
+      if (isOnlyWay && cluster.routes().isReadyOnNewConnection(place)) {
+        cluster.renewConnections();
+        return Optional.of(node);
+      }
     }
     return ready;
   }
 
+  /** What has silenced the stream, such as a change of network, has hit the other connections. */
   @Override
   public void close() {
     closed = true;
     thread.interrupt();
+    if (hasWaited(heardNanos, Timings.QUIET)) {
+      cluster.renewConnections();
+    }
   }
 }

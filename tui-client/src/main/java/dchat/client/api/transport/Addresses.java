@@ -192,6 +192,10 @@ public final class Addresses {
     reachedNanos.put(origin(node), System.nanoTime());
   }
 
+  public void forgetConnections() {
+    reachedNanos.clear();
+  }
+
   /** Returns whether a node has answered so recently that its connection should still be open. */
   public boolean isConnected(URI node) {
     Long reached = reachedNanos.get(origin(node));

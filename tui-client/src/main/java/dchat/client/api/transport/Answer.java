@@ -173,7 +173,11 @@ sealed interface Answer {
             .filter(index -> index.matches("\\d{1,18}"))
             .mapToLong(Long::parseLong)
             .findFirst();
-    return new Reply(body, isReplayed(response), applied);
+    return new Reply(
+        body,
+        isReplayed(response),
+        applied,
+        response.headers().firstValue("X-DChat-Node").map(Sanitizer::line));
   }
 
   private static boolean isReplayed(HttpResponse<String> response) {

@@ -1,5 +1,6 @@
 package dchat.client.api.transport;
 
+import dchat.client.api.Timings;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -9,8 +10,6 @@ import java.util.concurrent.ThreadLocalRandom;
  * lost the same node don't reconnect at the same moment. Thread-safe.
  */
 public final class Backoff {
-  private static final Duration LONGEST_WISH = Duration.ofSeconds(30);
-
   private final Duration first;
   private final Duration longest;
   private Duration next;
@@ -33,6 +32,11 @@ public final class Backoff {
   /** Begins the next pause without blocking. */
   public synchronized void postpone(Duration atLeast) {
     dueNanos = System.nanoTime() + atLeast.plus(next()).toNanos();
+  }
+
+  /** Returns whether more than one pause has begun since the last reset. */
+  synchronized boolean isRepeating() {
+    return next.compareTo(first.multipliedBy(2)) > 0;
   }
 
   public synchronized boolean isDue() {
@@ -65,7 +69,7 @@ public final class Backoff {
     if (!seconds.matches("\\d{1,6}")) {
       return Duration.ZERO;
     }
-    Duration wish = Duration.ofSeconds(Long.parseLong(seconds));
-    return wish.compareTo(LONGEST_WISH) < 0 ? wish : LONGEST_WISH;
+    return Durations.shorter(
+        Duration.ofSeconds(Long.parseLong(seconds)), Timings.LONGEST_RETRY_AFTER);
   }
 }

@@ -1,31 +1,26 @@
 package dchat.client.api.transport;
 
+import dchat.client.api.Timings;
 import dchat.client.api.cluster.StateRequest;
 import dchat.client.api.cluster.Survey;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * The node that serves the terminal's event stream, and a standby. The stream shows whether that
- * node is alive, so requests go there and wait, however slow it is. Thread-safe.
+ * What the terminal's event stream tells its requests: its node, a standby, and the leader. The
+ * stream shows whether its node is alive, so requests wait there, however slow it is. Thread-safe.
  */
 public final class Home {
-  /** The timeout of requests and new connections. A busy node queues both. */
-  public static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-  private static final Duration LEAVE_AFTER = Duration.ofSeconds(20);
-
-  final RequestQueue queue = new RequestQueue();
-
   /** Makes second copies of messages rare while they don't help. */
-  final Backoff hedges = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+  final Backoff hedges = Pauses.HEDGES.backoff();
 
+  private final RequestQueue queue = new RequestQueue();
   private final Addresses addresses;
 
   /** Separate for messages and other requests, because a node may fail only one kind. */
@@ -38,7 +33,11 @@ public final class Home {
   private volatile boolean hasReachedStandby;
   private volatile boolean isOpen;
   private volatile boolean isBroken;
-  private volatile boolean hasLeader;
+  private volatile boolean areConnectionsLost;
+  private volatile Optional<String> leader = Optional.empty();
+  private volatile Leadership leadership = new Leadership();
+  private volatile boolean isCrowded;
+  private volatile long heardNanos;
   private volatile boolean keepsFailing;
 
   public Home(Addresses addresses) {
@@ -52,7 +51,10 @@ public final class Home {
     isBroken = false;
     failingSinceNanos.clear();
     keepsFailing = false;
-    left.ifPresent(last -> queue.abort(last.node()));
+    queue.abort(
+        node -> areConnectionsLost || left.filter(at -> at.node().equals(node)).isPresent());
+    areConnectionsLost = false;
+    endLeadership();
   }
 
   /** Pending requests may be on dead connections too, even if the same URL works again. */
@@ -60,16 +62,53 @@ public final class Home {
     isBroken = true;
   }
 
-  public void streamEnded() {
-    isOpen = false;
-    hasLeader = false;
+  /** Lets the next stream abort the requests under way, because their connections may be dead. */
+  public void connectionsLost() {
+    areConnectionsLost = true;
   }
 
-  public void hasLeader(boolean now) {
-    if (now && !hasLeader) {
-      queue.resume();
+  public void streamEnded() {
+    isOpen = false;
+    leader = Optional.empty();
+    endLeadership();
+  }
+
+  public void heard() {
+    heardNanos = System.nanoTime();
+  }
+
+  /**
+   * @param hasCrowd whether the node has so many streams that it asks them to spread reconnects
+   */
+  public void heartbeat(Optional<String> named, boolean hasCrowd) {
+    isCrowded = hasCrowd;
+    if (!named.equals(leader)) {
+      leader = named;
+      named.ifPresent(any -> queue.resume());
+      endLeadership();
     }
-    hasLeader = now;
+  }
+
+  private void endLeadership() {
+    Leadership last = leadership;
+    leadership = new Leadership();
+    last.end();
+  }
+
+  Leadership leadership() {
+    return leadership;
+  }
+
+  boolean isCrowded() {
+    return isCrowded;
+  }
+
+  boolean isSilentSince(long nanos) {
+    return heardNanos - nanos <= 0;
+  }
+
+  boolean isAt(URI node) {
+    return node().equals(Optional.of(node));
   }
 
   /** Returns the stream's node, or empty while there is no stream. */
@@ -98,14 +137,17 @@ public final class Home {
       return;
     }
     RandomGenerator random = ThreadLocalRandom.current();
-    int at = standby.map(others::indexOf).orElse(-1);
+    // If messages go to the leader, these checks keep their connection open.
+    Optional<URI> direct =
+        leadership.url().filter(url -> others.contains(url) && !leadership.isOutOfReach());
+    int at = direct.or(() -> standby).map(others::indexOf).orElse(-1);
     URI next = others.get(at < 0 ? random.nextInt(others.size()) : at);
     standby = Optional.of(next);
     // Terminals that have moved together must not all connect now.
     if (addresses.isConnected(next) || at >= 0 && random.nextBoolean()) {
       isChecking = true;
       states
-          .ask(next, TIMEOUT)
+          .ask(next, Timings.REQUEST_TIMEOUT)
           .thenAccept(
               answer -> {
                 misses = answer.best().isPresent() ? 0 : misses + 1;
@@ -123,7 +165,7 @@ public final class Home {
 
   /** Returns whether to skip requests that nobody waits for. */
   public boolean isBusy() {
-    return !hasLeader || queue.isLate();
+    return leader.isEmpty() || queue.isLate();
   }
 
   /** Returns whether the node should be left although its stream works. */
@@ -131,12 +173,27 @@ public final class Home {
     return keepsFailing;
   }
 
-  void answered(Request request, Answer answer) {
+  /** Queues an attempt, and counts it if the stream's node fails it. */
+  CompletableFuture<Answer> submit(
+      RequestQueue.Lane lane, Request request, RequestQueue.Attempt attempt) {
+    return queue.submit(
+        lane,
+        request,
+        () -> {
+          Answer answer = attempt.run();
+          if (isAt(lane.node())) {
+            answered(request, answer);
+          }
+          return answer;
+        });
+  }
+
+  private void answered(Request request, Answer answer) {
     boolean kind = request.is(Request.Trait.MESSAGE);
     long now = System.nanoTime();
     if (answer.isNodeFailure()) {
       long since = failingSinceNanos.computeIfAbsent(kind, key -> now);
-      keepsFailing |= now - since >= LEAVE_AFTER.toNanos();
+      keepsFailing |= now - since >= Timings.FAILING.toNanos();
     } else if (failingSinceNanos.remove(kind) != null) {
       keepsFailing = false;
     }

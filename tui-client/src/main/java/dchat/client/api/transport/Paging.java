@@ -47,7 +47,9 @@ public final class Paging {
       BinaryOperator<ObjectNode> join) {
     List<ObjectNode> pages = new ArrayList<>();
     Outcome<Reply> outcome = get.apply(path);
-    while (outcome instanceof Outcome.Done(Reply(ObjectNode page, boolean replayed, var applied))) {
+    while (outcome
+        instanceof
+        Outcome.Done(Reply(ObjectNode page, boolean replayed, var applied, var answeredBy))) {
       pages.add(page);
       Optional<String> cursor = rest.apply(page);
       if (cursor.isEmpty()) {

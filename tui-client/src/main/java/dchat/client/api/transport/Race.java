@@ -3,6 +3,7 @@ package dchat.client.api.transport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -31,10 +32,11 @@ final class Race {
 
   /**
    * Returns the first candidate, unless another one is in a better state, or answers much sooner.
+   * Returns empty if none answers.
    *
    * @param probe must complete normally, within its own timeout
    */
-  static <T> T winner(List<T> candidates, Function<T, CompletableFuture<State>> probe)
+  static <T> Optional<T> winner(List<T> candidates, Function<T, CompletableFuture<State>> probe)
       throws InterruptedException {
     T incumbent = candidates.getFirst();
     long began = System.nanoTime();
@@ -63,6 +65,6 @@ final class Race {
         break;
       }
     }
-    return best.getKey();
+    return best.getValue() == State.SILENT ? Optional.empty() : Optional.of(best.getKey());
   }
 }

@@ -103,6 +103,11 @@ public final class Request {
     return traits.contains(trait);
   }
 
+  /** Returns whether it is short, and may be abandoned and repeated at any time. */
+  boolean isOrdinary() {
+    return !is(Trait.ONCE) && patience.isEmpty();
+  }
+
   boolean expects(JsonNode answer) {
     return expected.test(answer);
   }

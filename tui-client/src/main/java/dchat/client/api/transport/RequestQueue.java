@@ -1,12 +1,17 @@
 package dchat.client.api.transport;
 
+import dchat.client.api.Timings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
 
 /**
  * Limits the terminal's load on each node. Attempts wait for a connection instead of opening one.
@@ -14,11 +19,6 @@ import java.util.concurrent.Semaphore;
  * retry as often as they like. Thread-safe.
  */
 final class RequestQueue {
-  /** A healthy node answers sooner. */
-  static final Duration LATE = Duration.ofMillis(700);
-
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
-
   /** Sends a request to one node. */
   interface Attempt {
     Answer run() throws InterruptedException;
@@ -27,12 +27,12 @@ final class RequestQueue {
   /** Messages have their own connection, so that nothing else can delay them. */
   record Lane(URI node, boolean isForMessages) {}
 
-  private record Pending(URI node, long sinceNanos) {}
+  private record Pending(Thread thread, URI node, long sinceNanos) {}
 
   private record Failure(Answer answer, Backoff backoff) {}
 
   private final Map<Lane, Semaphore> lanes = new ConcurrentHashMap<>();
-  private final Map<Thread, Pending> pending = new ConcurrentHashMap<>();
+  private final Queue<Pending> pending = new ConcurrentLinkedQueue<>();
   private final Map<List<?>, Failure> failures = new ConcurrentHashMap<>();
 
   /**
@@ -45,10 +45,22 @@ final class RequestQueue {
     return result;
   }
 
+  /** Waits for a queued attempt, and withdraws it if the thread is interrupted. */
+  static Answer await(CompletableFuture<Answer> answer) throws InterruptedException {
+    try {
+      return answer.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(e.getCause());
+    } finally {
+      answer.cancel(false);
+    }
+  }
+
   private void run(Lane lane, Request request, Attempt attempt, CompletableFuture<Answer> result) {
     Semaphore connections =
         lanes.computeIfAbsent(lane, key -> new Semaphore(key.isForMessages ? 1 : 2, true));
-    pending.put(Thread.currentThread(), new Pending(lane.node, System.nanoTime()));
+    var own = new Pending(Thread.currentThread(), lane.node, System.nanoTime());
+    pending.add(own);
     try {
       connections.acquire();
       try {
@@ -63,7 +75,7 @@ final class RequestQueue {
     } catch (RuntimeException e) {
       result.completeExceptionally(e);
     } finally {
-      pending.remove(Thread.currentThread());
+      pending.remove(own);
     }
   }
 
@@ -81,8 +93,8 @@ final class RequestQueue {
     // One room's slow mode must not delay messages to the others.
     boolean isLimited = answer instanceof Answer.Busy && !lane.isForMessages;
     if (answer.isNodeFailure() || answer instanceof Answer.Electing || isLimited) {
-      Duration first = Duration.ofMillis(lane.isForMessages ? 20 : 1_000);
-      Backoff backoff = last == null ? new Backoff(first, LONGEST_PAUSE) : last.backoff;
+      Pauses pauses = lane.isForMessages ? Pauses.MESSAGES : Pauses.OTHER_REQUESTS;
+      Backoff backoff = last == null ? pauses.backoff() : last.backoff;
       backoff.postpone(answer instanceof Answer.Busy busy ? busy.pause() : Duration.ZERO);
       failures.put(key, new Failure(answer, backoff));
     } else {
@@ -93,7 +105,7 @@ final class RequestQueue {
 
   boolean isLate() {
     long now = System.nanoTime();
-    return pending.values().stream().anyMatch(one -> now - one.sinceNanos > LATE.toNanos());
+    return pending.stream().anyMatch(one -> now - one.sinceNanos > Timings.LATE_REQUEST.toNanos());
   }
 
   /** Ends the pauses after an election or an outage, except those that a node has asked for. */
@@ -101,10 +113,8 @@ final class RequestQueue {
     failures.values().removeIf(failure -> !(failure.answer instanceof Answer.Busy));
   }
 
-  /** Aborts all attempts at a node, so that they continue elsewhere. */
-  void abort(URI node) {
-    pending.entrySet().stream()
-        .filter(entry -> entry.getValue().node.equals(node))
-        .forEach(entry -> entry.getKey().interrupt());
+  /** Aborts all attempts at these nodes, so that they continue elsewhere. */
+  void abort(Predicate<URI> nodes) {
+    pending.stream().filter(one -> nodes.test(one.node)).forEach(one -> one.thread.interrupt());
   }
 }

@@ -52,9 +52,9 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   private final Map<InetSocketAddress, Relay> relays = new ConcurrentHashMap<>();
 
   // Each probe costs a handshake, which would delay a busy node or an election further.
-  private final Backoff choices = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(20));
-  private final Backoff refusals = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(2));
-  private final Backoff races = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(40));
+  private final Backoff choices = Pauses.ADDRESSES.backoff();
+  private final Backoff refusals = Pauses.REFUSED_ADDRESSES.backoff();
+  private final Backoff races = Pauses.RACES.backoff();
 
   /** Creates the routes to the configured nodes. Looks nothing up yet. */
   public Routes(ClientSettings settings) {
@@ -154,7 +154,7 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   private void choose(URI node) {
     try {
       Place usual = placeOf(node);
-      if (race(usual, List.of()).isEmpty()) {
+      if (otherThan(usual, List.of()).isEmpty()) {
         usual.address().ifPresent(address -> chosen.putIfAbsent(node, address));
       }
     } catch (InterruptedException e) {
@@ -170,29 +170,57 @@ public final class Routes extends ProxySelector implements AutoCloseable {
    *     leads to another server
    */
   public Optional<URI> betterThan(Place late, List<URI> others) throws InterruptedException {
-    return races.tryNow() ? race(late, others) : Optional.empty();
+    return races.tryNow() ? otherThan(late, others) : Optional.empty();
   }
 
-  private Optional<URI> race(Place late, List<URI> others) throws InterruptedException {
+  /**
+   * Returns where a new connection works, which may be the silent place itself, or empty if none
+   * does. Blocks.
+   */
+  public Optional<URI> working(Place silent, List<URI> others) throws InterruptedException {
+    return race(rivals(silent, others)).map(Place::node);
+  }
+
+  /** The same, for one place alone. */
+  public Optional<URI> working(Place silent) throws InterruptedException {
+    return race(List.of(silent)).map(Place::node);
+  }
+
+  /** Blocks. Behind the user's proxy, the answer is always no. */
+  public boolean isReadyOnNewConnection(Place place) {
+    return PROXY.serverFor(place.node()).isEmpty() && probe(place) == State.READY;
+  }
+
+  private Optional<URI> otherThan(Place late, List<URI> others) throws InterruptedException {
+    List<Place> all = rivals(late, others);
+    return all.size() == 1
+        ? Optional.empty()
+        : race(all).filter(best -> !best.equals(late)).map(Place::node);
+  }
+
+  /** Returns a place, the other addresses of its name, and the other nodes. */
+  private List<Place> rivals(Place first, List<URI> others) {
     Stream<Place> sameName =
-        alternatives(late.node()).stream().map(one -> new Place(late.node(), Optional.of(one)));
-    List<Place> all =
-        Stream.of(Stream.of(late), sameName, others.stream().map(this::placeOf))
-            .flatMap(Function.identity())
-            .distinct()
-            .toList();
+        alternatives(first.node()).stream().map(one -> new Place(first.node(), Optional.of(one)));
+    return Stream.of(Stream.of(first), sameName, others.stream().map(this::placeOf))
+        .flatMap(Function.identity())
+        .distinct()
+        .toList();
+  }
+
+  private Optional<Place> race(List<Place> all) throws InterruptedException {
+    Place first = all.getFirst();
     // Probes would bypass the proxy.
-    Place best =
-        all.size() == 1 || PROXY.serverFor(late.node()).isPresent()
-            ? late
+    Optional<Place> best =
+        PROXY.serverFor(first.node()).isPresent()
+            ? Optional.of(first)
             : Race.winner(
                 all,
                 one -> CompletableFuture.supplyAsync(() -> probe(one), Thread::startVirtualThread));
-    if (best.equals(late)) {
-      return Optional.empty();
-    }
-    best.address().ifPresent(address -> chosen.put(best.node(), address));
-    return Optional.of(best.node());
+    best.filter(place -> !place.equals(first))
+        .ifPresent(
+            place -> place.address().ifPresent(address -> chosen.put(place.node(), address)));
+    return best;
   }
 
   private Optional<InetAddress> current(URI node, List<InetAddress> all) {

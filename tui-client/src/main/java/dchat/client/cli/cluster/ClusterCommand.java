@@ -111,7 +111,7 @@ public final class ClusterCommand implements Runnable {
       Call<Reply> call =
           survey.hasAnswered(best) ? ClusterCalls.status() : ClusterCalls.statusWithOthers();
       return switch (client.call(call, PATIENCE, progress -> {})) {
-        case Outcome.Done(Reply(JsonNode own, boolean replayed, var applied)) -> {
+        case Outcome.Done(Reply(JsonNode own, boolean replayed, var applied, var answeredBy)) -> {
           JsonNode body =
               own.path("others")
                   .valueStream()

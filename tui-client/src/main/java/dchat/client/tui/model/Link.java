@@ -35,14 +35,16 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
    * @param leaderlessSince when it lost its leader
    * @param caughtUpAt events up to this index had happened before the connection began; {@link
    *     #UNKNOWN} until the node has reported it
+   * @param sentTo the node that took the last message, unless the leader has changed since
    */
   record Server(
       Optional<StreamEvent.Heartbeat> heartbeat,
       Instant heardAt,
       Optional<Instant> leaderlessSince,
-      long caughtUpAt) {
+      long caughtUpAt,
+      Optional<String> sentTo) {
     Server with(Optional<StreamEvent.Heartbeat> beat, Optional<Instant> leaderless) {
-      return new Server(beat, heardAt, leaderless, caughtUpAt);
+      return new Server(beat, heardAt, leaderless, caughtUpAt, sentTo);
     }
   }
 
@@ -66,6 +68,9 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
     OFFLINE
   }
 
+  /** The pause before any failed request is made again. The transport has its own backoff. */
+  public static final Duration RETRY = Duration.ofSeconds(1);
+
   /** How long an election may take before the reader gets a notice. */
   public static final Duration LONG_ELECTION = Duration.ofSeconds(3);
 
@@ -88,7 +93,7 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
   private static final Duration QUORUM_IN_DOUBT = Duration.ofSeconds(2);
 
   static Link connecting(Instant now) {
-    Server none = new Server(Optional.empty(), now, Optional.empty(), UNKNOWN);
+    Server none = new Server(Optional.empty(), now, Optional.empty(), UNKNOWN, Optional.empty());
     return new Link(new Phase(Stage.CONNECTING, now, List.of(), now), none, Optional.empty(), now);
   }
 
@@ -173,6 +178,17 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
     return heartbeat().flatMap(StreamEvent.Heartbeat::leader);
   }
 
+  /** Returns the node that forwarded the last message, or empty if the leader got it directly. */
+  public Optional<String> forwarder() {
+    return server.sentTo.filter(node -> leader().filter(other -> !other.equals(node)).isPresent());
+  }
+
+  public Link sentTo(Optional<String> node) {
+    Server next =
+        new Server(heartbeat(), server.heardAt, server.leaderlessSince, server.caughtUpAt, node);
+    return new Link(phase, next, survey, lastPoll);
+  }
+
   /** Returns how long the serving node's last answer took. */
   public Optional<Duration> roundTrip() {
     return survey.stream()
@@ -252,7 +268,7 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
 
   /** Connected to a node, which now gets time to report its state. */
   public Link live(Instant now) {
-    Server next = new Server(heartbeat(), now, Optional.empty(), UNKNOWN);
+    Server next = new Server(heartbeat(), now, Optional.empty(), UNKNOWN, Optional.empty());
     return new Link(new Phase(Stage.LIVE, now, List.of(), now), next, survey, Instant.EPOCH);
   }
 
@@ -271,7 +287,8 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
             : server.leaderlessSince.or(() -> Optional.of(now));
     Instant poll = leaderless.isEmpty() && isQuorumInDoubt(now) ? Instant.EPOCH : lastPoll;
     long caughtUpAt = server.caughtUpAt == UNKNOWN ? beat.appliedIndex() : server.caughtUpAt;
-    Server next = new Server(Optional.of(beat), now, leaderless, caughtUpAt);
+    Optional<String> sentTo = server.sentTo.filter(any -> beat.leader().equals(leader()));
+    Server next = new Server(Optional.of(beat), now, leaderless, caughtUpAt, sentTo);
     return new Link(phase, next, survey, poll);
   }
 

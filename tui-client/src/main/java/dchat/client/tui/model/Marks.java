@@ -39,9 +39,6 @@ public record Marks(
   /** The pause between two moves while the reader stays in the same place. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /** The pause after a failed move. */
-  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
-
   /**
    * Messages that arrive in the open conversation share a marker. Otherwise each message would
    * cause as many requests as it has readers.
@@ -166,7 +163,7 @@ public record Marks(
     Place sent = marker.place();
     Map<Place, Instant> retryAt = new HashMap<>(marks.retryAt);
     retryAt.values().removeIf(model.now()::isAfter);
-    Instant later = model.now().plus(PAUSE_AFTER_FAILURE);
+    Instant later = model.now().plus(Link.RETRY);
     boolean isAnswered = outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected;
     if (!isAnswered) {
       unsent(model).forEach(other -> retryAt.put(other.place(), later));

@@ -13,6 +13,7 @@ import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.EventChanges;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.PlaceState;
@@ -33,8 +34,6 @@ import java.util.Optional;
 final class Badges {
   /** The pause between two requests. */
   private static final Duration PAUSE = Duration.ofMillis(500);
-
-  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(3);
 
   private static final MessageDetails ADDED =
       new MessageDetails(
@@ -141,7 +140,7 @@ final class Badges {
       return Step.of(model);
     }
     if (answer.filter(Unread::hasLevels).isEmpty()) {
-      return Step.of(refresh(model, true, false, model.now().plus(PAUSE_AFTER_FAILURE)));
+      return Step.of(refresh(model, true, false, model.now().plus(Link.RETRY)));
     }
     long cursor = answer.get().cursor();
     if (later.stream()

@@ -16,6 +16,7 @@ import dchat.client.tui.model.Drafts;
 import dchat.client.tui.model.EventChanges;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
@@ -25,7 +26,6 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -34,9 +34,6 @@ import java.util.stream.Stream;
 
 /** Moves typed messages through the outbox to the cluster and into the timeline. */
 public final class Outgoing {
-  /** The pause between two attempts while there is no leader. */
-  private static final Duration PAUSE = Duration.ofMillis(500);
-
   private static final String ROOM_EXISTS = "room-exists";
   private static final String UNKNOWN_MESSAGE = "unknown-message";
 
@@ -141,7 +138,13 @@ public final class Outgoing {
         .collect(Collectors.joining(" or "));
   }
 
-  static Step onAnswer(Model model, Msg.Answered answered) {
+  static Step onAnswer(Model before, Msg.Answered answered) {
+    Model model =
+        answered
+            .outcome()
+            .answer()
+            .map(reply -> before.link(before.link().sentTo(reply.node())))
+            .orElse(before);
     Optional<Pending> pending = model.outbox().find(answered.id());
     if (pending.isEmpty()) {
       // The event arrived before the answer, the reader has dropped the message, or has left.
@@ -156,9 +159,9 @@ public final class Outgoing {
       case Outcome.Rejected(String code, String detail) ->
           rejected(model, pending.get(), code, detail).then(Outgoing::pump);
       case Outcome.Unknown(String detail) ->
-          pump(back(model, command, p -> p.unknown(detail, model.now().plus(PAUSE))));
+          pump(back(model, command, p -> p.unknown(detail, model.now().plus(Link.RETRY))));
       case Outcome.Unavailable(String detail) ->
-          pump(back(model, command, p -> p.delayed(detail, model.now().plus(PAUSE))));
+          pump(back(model, command, p -> p.delayed(detail, model.now().plus(Link.RETRY))));
     };
   }
 
@@ -336,7 +339,7 @@ public final class Outgoing {
         model,
         say,
         p ->
-            now.map(name -> p.to(name).delayed("", model.now().plus(PAUSE)))
+            now.map(name -> p.to(name).delayed("", model.now().plus(Link.RETRY)))
                 .orElseGet(() -> p.rejected(say.conversation().label() + " was closed meanwhile")));
   }
 

@@ -6,6 +6,7 @@ import dchat.client.api.messages.Library;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Quotes;
 import dchat.client.tui.model.Quotes.Quote;
@@ -22,7 +23,6 @@ final class QuoteLookup {
   /** The stream reports neither expiry nor edits in rooms that the reader hasn't joined. */
   private static final Duration REFRESH = Duration.ofMinutes(1);
 
-  private static final Duration RETRY = Duration.ofSeconds(5);
   private static final int MAX_PER_SCREEN = 20;
 
   private QuoteLookup() {}
@@ -69,7 +69,7 @@ final class QuoteLookup {
         found.isPresent()
                 || outcome instanceof Outcome.Rejected && !outcome.isRejected(Library.FOREIGN_LINK)
             ? new Quote(found, model.now().plus(REFRESH), false, found.isEmpty())
-            : new Quote(old.original(), model.now().plus(RETRY), false, old.isRefused());
+            : new Quote(old.original(), model.now().plus(Link.RETRY), false, old.isRefused());
     for (ChatEvent event : later.get()) {
       quote = quote.after(event);
     }

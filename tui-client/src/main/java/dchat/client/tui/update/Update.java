@@ -50,9 +50,6 @@ import java.util.stream.Stream;
  * ids are passed in.
  */
 public final class Update {
-  private static final Duration RETRY = Duration.ofSeconds(1);
-  private static final Duration LIST_RETRY = Duration.ofSeconds(3);
-
   private final Keys keys;
   private final Timeline timeline;
   private final ReadingPosition position;
@@ -185,10 +182,9 @@ public final class Update {
         && model.identity().locked().equals(Optional.of(Identity.Why.GUEST_BANNED))) {
       step = step.then(m -> Step.of(m, new Cmd.Reconnect(Optional.empty())));
     }
-    if (model.link().isConnected() && isDue(model, now, RETRY)) {
-      step = step.then(RoomLookup::retry).then(People::retry);
+    if (model.link().isConnected() && isDue(model, now, Link.RETRY)) {
+      step = step.then(RoomLookup::retry).then(People::retry).then(Lists::retry);
       step = model.ui().role().hasFailed() ? step.then(Update::readRole) : step;
-      step = isDue(model, now, LIST_RETRY) ? step.then(Lists::retry) : step;
     }
     Optional<Cmd> poll = later.link().duePoll(now, later.pane().mode() instanceof Mode.ClusterView);
     if (poll.isEmpty()) {

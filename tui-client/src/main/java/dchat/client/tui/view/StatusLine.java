@@ -98,12 +98,13 @@ public final class StatusLine {
 
   private static String served(Link link, String star) {
     String leader = link.leader().map(l -> l + star).orElse("?");
-    return link.node().orElse("?") + ">" + leader;
+    String via = link.forwarder().map(node -> " via " + node).orElse("");
+    return link.node().orElse("?") + ">" + leader + via;
   }
 
   /** Shortens a line of {@link #words} where there is little room. */
   static String withoutNodes(String words) {
-    return words.replaceFirst("\\S+>\\S+ ", "");
+    return words.replaceFirst("\\S+>\\S+ (via \\S+ )?", "");
   }
 
   private static String term(Link link) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which server a client chooses, and from which addresses. */
 class RaceTest {
+  private static final int NONE = -1;
   private static final CompletableFuture<State> FROZEN = new CompletableFuture<>();
   private static final CompletableFuture<State> DEAD = completedFuture(State.SILENT);
   private static final CompletableFuture<State> CUT_OFF = completedFuture(State.NOT_READY);
@@ -22,7 +23,7 @@ class RaceTest {
   void the_present_server_stays_unless_another_is_better() throws InterruptedException {
     assertThat(winner(List.of(READY, READY, FROZEN))).isZero();
     assertThat(winner(List.of(CUT_OFF, CUT_OFF, DEAD))).as("during an election").isZero();
-    assertThat(winner(List.of(DEAD, DEAD, DEAD))).as("without a network").isZero();
+    assertThat(winner(List.of(DEAD, DEAD, DEAD))).as("without a network").isEqualTo(NONE);
   }
 
   @Test
@@ -54,6 +55,7 @@ class RaceTest {
   }
 
   private static int winner(List<CompletableFuture<State>> probes) throws InterruptedException {
-    return Race.winner(IntStream.range(0, probes.size()).boxed().toList(), probes::get);
+    return Race.winner(IntStream.range(0, probes.size()).boxed().toList(), probes::get)
+        .orElse(NONE);
   }
 }

@@ -1,0 +1,46 @@
+package dchat.client.api.transport;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.Timings;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Sends a request that changes nothing and needs no leader. */
+public final class AnyNode {
+  private AnyNode() {}
+
+  /** Asks each node once, until one has a definite answer. Never pauses. */
+  public static Outcome<Reply> ask(ClusterClient cluster, Request request)
+      throws InterruptedException {
+    Routing routing = Routing.of(cluster, request, new Sender(cluster, request, request.chat()));
+    Deque<URI> round = new ArrayDeque<>(routing.readers());
+    long began = System.nanoTime();
+    String reason = "the node is busy";
+    while (!round.isEmpty()) {
+      URI node = round.remove();
+      Duration left = Timings.REQUEST_TIMEOUT.minusNanos(System.nanoTime() - began);
+      switch (routing.ask(node, left)) {
+        case Answer.Certain(Outcome<Reply> outcome) -> {
+          return outcome;
+        }
+        case Answer.AdminTokenRequired required -> {
+          return required.refusal();
+        }
+        case Answer.Busy busy when busy.status() < 500 -> {
+          return new Outcome.Rejected<>("http-" + busy.status(), busy.detail());
+        }
+        case Answer.Busy busy -> reason = busy.detail();
+        case Answer.Redirect redirect -> reason = Failures.show(node) + " redirects";
+        case Answer.Electing() -> reason = Setbacks.NO_LEADER;
+        case Answer.NotThere(String why) -> reason = Failures.show(node) + " " + why;
+        case Answer.Unknown(String why) -> reason = Failures.show(node) + ": " + why;
+      }
+      routing.failed(node).ifPresent(round::addFirst);
+    }
+    return new Outcome.Unavailable<>(reason);
+  }
+}

@@ -1,0 +1,138 @@
+package dchat.client.api.transport;
+
+import dchat.client.api.ClientSettings;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.Timings;
+import dchat.client.api.transport.RequestQueue.Lane;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Sends copies of one late message, because a stream reveals a frozen node or a dead connection
+ * only after seconds. Copies have the message's id, and ask for forwarding, since the leader may be
+ * the node that hangs.
+ */
+final class Hedge {
+  /** Enough for the election that follows if the late node is a frozen leader. */
+  private static final int MAX_ATTEMPTS = 6;
+
+  private final ClusterClient cluster;
+  private final Home home;
+  private final Request request;
+  private final Sender sender;
+
+  /** Outlasts an attempt, whose late answer may be only a redirect. */
+  private final CompletableFuture<Answer> stored = new CompletableFuture<>();
+
+  private volatile boolean hasCopied;
+
+  Hedge(ClusterClient cluster, Home home, Request request, Sender sender) {
+    this.cluster = cluster;
+    this.home = home;
+    this.request = request;
+    this.sender = sender;
+  }
+
+  boolean hasCopied() {
+    return hasCopied;
+  }
+
+  Optional<Answer> success() {
+    return stored.isDone() ? Optional.of(stored.join()) : Optional.empty();
+  }
+
+  /** Returns an attempt's answer, or a copy's success. */
+  Answer race(URI node, Leadership leadership, CompletableFuture<Answer> attempt)
+      throws InterruptedException {
+    boolean isHome = home.isAt(node);
+    stored.thenAccept(
+        copy -> {
+          if (!attempt.isDone()) {
+            home.hedges.reset();
+            if (!isHome && leadership.isAt(node)) {
+              leadership.cannotReach();
+            }
+            attempt.complete(copy);
+          }
+        });
+    // An election is no reason to copy a message that the stream's own node is handling.
+    Leadership watched = isHome ? new Leadership() : leadership;
+    Thread copies = Thread.startVirtualThread(() -> copyWhenLate(node, watched, attempt));
+    try {
+      return RequestQueue.await(attempt);
+    } finally {
+      copies.interrupt();
+    }
+  }
+
+  private void copyWhenLate(URI late, Leadership watched, CompletableFuture<Answer> attempt) {
+    long began = System.nanoTime();
+    try {
+      boolean isDeposed = watched.awaitEnd(Timings.HEDGE_DELAY);
+      while (!isDeposed && !home.hedges.tryNow()) {
+        isDeposed = watched.awaitEnd(cluster.settings().firstPause());
+      }
+      hasCopied = true;
+      // If the last copy didn't help either, the cluster is slow.
+      if (!home.hedges.isRepeating()) {
+        Thread.startVirtualThread(() -> bypassDeadConnections(began, attempt));
+      }
+      copy(late, attempt);
+    } catch (InterruptedException e) {
+      // The attempt has ended.
+    }
+  }
+
+  /** Sends a copy to the stream's node, or to the standby if that is the late one. */
+  private void copy(URI late, CompletableFuture<Answer> attempt) throws InterruptedException {
+    ClientSettings settings = cluster.settings();
+    var backoff = new Backoff(settings.firstPause(), settings.longestPause());
+    URI other = home.node().filter(own -> !own.equals(late)).orElse(home.standbyFor(late));
+    for (int i = 0; i < MAX_ATTEMPTS && !attempt.isDone(); i++) {
+      URI node = other;
+      boolean isOther = !node.equals(late);
+      Duration timeout =
+          isOther && !cluster.addresses().isConnected(node)
+              ? sender.timeout(node)
+              : Timings.REQUEST_TIMEOUT;
+      Answer answer =
+          RequestQueue.await(
+              home.submit(
+                  new Lane(node, isOther), request, () -> noted(sender.send(node, timeout, true))));
+      if (isOther && answer instanceof Answer.NotThere) {
+        // Behind a load balancer, the members' own URLs may be unreachable.
+        other = late;
+      } else if (!(answer instanceof Answer.Electing || answer instanceof Answer.Unknown)) {
+        return;
+      }
+      Thread.sleep(backoff.next());
+    }
+  }
+
+  /** If the copy is late too, the network may have changed, or a balancer may have failed it. */
+  private void bypassDeadConnections(long beganNanos, CompletableFuture<Answer> attempt) {
+    try {
+      Thread.sleep(Timings.LATE_REQUEST);
+      Optional<URI> node = home.node();
+      boolean mayHelp =
+          node.filter(own -> home.isSilentSince(beganNanos) || home.standbyFor(own).equals(own))
+              .isPresent();
+      if (mayHelp && !attempt.isDone()) {
+        noted(sender.forwardOnNewConnection(node.get(), Timings.REQUEST_TIMEOUT));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private Answer noted(Answer copy) {
+    if (copy instanceof Answer.Certain(Outcome.Done<Reply> done)) {
+      stored.complete(copy);
+    }
+    return copy;
+  }
+}
