@@ -15,10 +15,13 @@ public record ReconnectSpread(boolean encrypted, int processors) {
   /** Fewer streams reconnect at once. */
   public static final int CROWD = 50;
 
-  /** The CPU time for resuming a stream, on a node whose code isn't compiled yet. */
-  private static final Duration PLAIN = Duration.ofMillis(4);
+  /**
+   * Less than resuming a stream costs a node that has just started, because two nodes share the
+   * crowd, and they pace their handshakes.
+   */
+  private static final Duration PLAIN = Duration.ofMillis(2);
 
-  private static final Duration ENCRYPTED = Duration.ofMillis(16);
+  private static final Duration ENCRYPTED = Duration.ofMillis(6);
 
   /** The browser reports an outage after 13 s without events. */
   private static final Duration LONGEST = Duration.ofSeconds(8);

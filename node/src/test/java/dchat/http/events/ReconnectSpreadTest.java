@@ -13,9 +13,9 @@ class ReconnectSpreadTest {
 
   @Test
   void a_crowd_takes_longer_with_tls_and_on_a_small_machine() {
-    assertThat(new ReconnectSpread(false, 2).millis(500)).isEqualTo(1000);
-    assertThat(new ReconnectSpread(true, 2).millis(500)).isEqualTo(4000);
-    assertThat(new ReconnectSpread(true, 8).millis(500)).isEqualTo(1000);
+    assertThat(new ReconnectSpread(false, 2).millis(500)).isEqualTo(500);
+    assertThat(new ReconnectSpread(true, 2).millis(500)).isEqualTo(1500);
+    assertThat(new ReconnectSpread(true, 8).millis(500)).isEqualTo(375);
   }
 
   @Test
