@@ -51,6 +51,12 @@ test('a long wait is explained by its real reason', async () => {
   assert.deepEqual(reasons, ['Slow mode: this is sent in 60 s.', `The disk is full. ${soon}`, `The chat is unavailable. ${soon}`]);
 });
 
+test('a message that may be stored stays in doubt during a long wait, so it can’t be discarded', async () => {
+  const answers = (count) => (count === 1 ? problem(504, 'outcome-unknown') : problem(429, 'slow-mode', 60_000));
+  const { page } = await deliver(after(firstModel(kept), sent('a')), answers, (now) => now.outbox[0].reason);
+  assert.deepEqual([page.outbox[0].state, page.outbox[0].reason], ['unknown', 'Slow mode: this is sent in 60 s.']);
+});
+
 test('a text keeps the id of the room in which it was begun, and stays with its writer if that is refused', async () => {
   const room = (conversationId) => ['room_add', { index: conversationId, id: 'c', room: 'pricing', conversationId }];
   const begun = after(opened({}, room(3)), typed('secret', '#pricing'));

@@ -43,6 +43,7 @@ export class Connection {
     this.heardAt = Date.now();
     this.askAgainAt = 0;
     this.checkedAt = 0;
+    this.askedStandbyAt = 0;
     this.leftAt = 0;
     this.silence = new SilenceLimit();
     /** Since when the node has had no leader, or has been catching up. */
@@ -254,9 +255,10 @@ export class Connection {
     const isSilent = () => this.receivedAt === receivedAt && nodes.current === current;
     // A crowd notices the silence at the same moment. Until its turn, a page uses only the connections that it has.
     const isEarly = Date.now() - receivedAt < this.silence.millis() + this.wait && this.wait > 0;
-    if (isEarly && (!standby.isAt(standby.node) || this.checkedAt > receivedAt)) return;
+    if (isEarly && (!standby.isAt(standby.node) || this.askedStandbyAt > receivedAt)) return;
     const candidates = isEarly ? [standby.node] : nodes.all;
-    this.checkedAt = isEarly ? receivedAt + 1 : Date.now();
+    if (isEarly) this.askedStandbyAt = Date.now();
+    else this.checkedAt = Date.now();
     nodes.check(candidates).then(() => {
       // A probe of the common name may reach another server than the stream does.
       const isMisled = nodes.named && current === nodes.origin && nodes.probes.healthOf(current).id !== nodes.stream.id;

@@ -25,7 +25,12 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
   for (let tries = 0; retry.failures < maxFailures() && !cancelled.aborted; tries++) {
     const node = retry.node();
     let wait = 0;
+    const from = nodes.current;
     const free = await nodes.queueOf(node).reserve('download');
+    if (node === from && node !== nodes.current) {
+      free();
+      continue;
+    }
     const { signal, stop, end } = nodes.watch(node);
     cancelled.addEventListener('abort', stop);
     let stalled = setTimeout(stop, STALL_TIMEOUT);

@@ -251,7 +251,7 @@ export class Nodes {
   }
 
   /** @param {string} method @param {string} path @param {Options} options @returns {Promise<Answer>} */
-  async request(method, path, { token, body, content, longest, key, node = this.current, lasting = false, after = 0, signal: cancelled }, probed = true) {
+  async request(method, path, { token, body, content, lane, longest, key, node = this.current, lasting = false, after = 0, signal: cancelled }, probed = true) {
     /** @type {Record<string, string>} */ const headers = {};
     if (token) headers.Authorization = `Bearer ${token}`;
     if (key) headers['Idempotency-Key'] = key;
@@ -279,7 +279,7 @@ export class Nodes {
         cache: method === 'GET' ? 'no-store' : 'default',
         credentials: 'omit',
       });
-      this.probes.answered(node, Date.now() - began);
+      this.probes.answered(node, Date.now() - began, Boolean(content) || lane === 'search');
       if (response.ok && Date.now() - began < this.longest) this.timeouts = 0;
       // This 401 says nothing about the session.
       if (isProxyLogin(response)) return { status: 502, data: { detail: PROXY_LOGIN }, wait: 0, node };

@@ -49,11 +49,11 @@ export class Probes {
   }
 
   /** Notes an answer. It may have taken long for other reasons, so it can only lower the latency. @param {string} node @param {number} millis */
-  answered(node, millis) {
+  answered(node, millis, mayTakeLong = false) {
     const latency = Math.min(this.healthOf(node).latency ?? 0, millis);
     Object.assign(this.healthOf(node), {
       latency,
-      wasLate: millis > this.suspiciousAfter(),
+      wasLate: !mayTakeLong && millis > this.suspiciousAfter(),
       answeredAt: Date.now(),
       failures: 0,
       timeouts: 0,

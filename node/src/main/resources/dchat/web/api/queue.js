@@ -27,11 +27,6 @@ export class Queue {
     return [...this.running].some(({ lateAt }) => Date.now() > lateAt);
   }
 
-  /** @param {Lane} lane */
-  isFull(lane) {
-    return this.count((other) => other === lane) >= LIMITS[lane];
-  }
-
   /** @param {(lane: Lane) => boolean} matches */
   count(matches) {
     return [...this.running].filter(({ lane }) => matches(lane)).length;
@@ -41,7 +36,7 @@ export class Queue {
   hasRoom(lane) {
     if (isShared(lane) && this.count(isShared) >= MAX_SHARED) return false;
     if (isTransfer(lane) && this.count(isTransfer) >= MAX_TRANSFERS) return false;
-    return !this.isFull(lane) || !(isSlow(lane) || this.wasLate || this.isLate());
+    return this.count((other) => other === lane) < LIMITS[lane] || !(isSlow(lane) || this.wasLate || this.isLate());
   }
 
   /** Waits for room, and returns the function that frees it. @param {Lane} lane @returns {Promise<() => void>} */

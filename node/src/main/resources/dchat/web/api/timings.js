@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * The failover times, in milliseconds. The terminal shares the first group, and the benchmark imitates both. Tests hold
- * all three to examples/timings.json, and develop/failover.md has the rules.
+ * all three to examples/timings.json, and `dchat manual develop/failover` has the rules.
  */
 
 /** On a fast connection, a healthy node answers sooner. */

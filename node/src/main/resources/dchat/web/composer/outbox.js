@@ -194,12 +194,15 @@ export class Outbox {
     }
     if (line.files?.length && !(await this.sendFiles(line, line.files, report))) return;
     let { conversationId } = line;
+    /** @type {Outgoing['state']} */ let state = 'sending';
     for (const retry = new Retry(this.nodes); ;) {
       const { me, outbox } = this.model();
       // The stream may deliver the message before its answer arrives, and the reader may discard it.
       const present = outbox.find((waiting) => waiting.id === line.id);
       if (!present) return;
       if (!me || line.who !== whoOf(me) || me.ended) return report({ state: 'waiting' });
+      // While an attempt is under way, the message can't be discarded.
+      if (present.reason) report({ reason: '' });
       const answer = await sendOnce(this.nodes, requestFor({ ...line, chat: present.chat, conversationId }), { token: me.token, key: line.kind && line.id, node: retry.node(), lane: 'message' });
       if (answer.ok || line.kind === 'delete' && answer.code === 'unknown-message') {
         if (line.files) this.files.forget(line.files);
@@ -220,8 +223,8 @@ export class Outbox {
       // The stream has brought a new name while the old one was on its way.
       if (!answer.passing && this.model().outbox.some(({ id, chat }) => id === line.id && chat !== present.chat)) continue;
       if (!answer.passing) return report({ ...refusal(line, answer), ...(line.files && { uploaded: false }) });
-      if (answer.status === 0 || answer.status === 504) report({ state: 'unknown' });
-      else if (answer.wait > WORTH_TELLING) report({ state: 'sending', reason: waitWords(answer) });
+      if (answer.status === 0 || answer.status === 504) report({ state: (state = 'unknown') });
+      else if (answer.wait > WORTH_TELLING) report({ state, reason: waitWords(answer) });
       await retry.wait(retry.failed(answer));
     }
   }

@@ -4,7 +4,8 @@ import java.time.Duration;
 
 /**
  * The failover times that the terminal shares with the browser client's {@code timings.js}. Tests
- * hold both to {@code examples/timings.json}, and {@code develop/failover.md} has the rules.
+ * hold both to {@code examples/timings.json}, and {@code dchat manual develop/failover} has the
+ * rules.
  */
 public final class Timings {
   /** A healthy node answers sooner. */

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the terminal chat sends its messages if node0 has its stream and node1 leads. */
 @Tag("gate")
@@ -109,27 +108,54 @@ class RedirectsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void a_frozen_leader_holds_a_redirected_message_no_longer_than_a_forwarded_one(boolean knowsIt) {
+  @CsvSource({"true, 500", "false, 500", "true, 2000", "false, 2000", "true, 6000"})
+  void a_frozen_leader_holds_a_redirected_message_no_longer_than_a_forwarded_one(
+      boolean knowsIt, long election) {
     long forwarded = 0;
     long redirected = 0;
     for (int seed = 0; seed < 10; seed++) {
-      forwarded = Math.max(forwarded, millisAtFrozenLeader(seed, true, knowsIt));
-      redirected = Math.max(redirected, millisAtFrozenLeader(seed, false, knowsIt));
+      forwarded = Math.max(forwarded, millisAtFrozenLeader(seed, true, knowsIt, election));
+      redirected = Math.max(redirected, millisAtFrozenLeader(seed, false, knowsIt, election));
     }
-    assertThat(redirected).isBetween(VirtualCluster.ELECTION_MILLIS, forwarded);
+    assertThat(redirected).isBetween(election, forwarded);
   }
 
-  private long millisAtFrozenLeader(int seed, boolean forwards, boolean knowsIt) {
+  private long millisAtFrozenLeader(int seed, boolean forwards, boolean knowsIt, long election) {
     cluster.close();
     cluster = new VirtualCluster(seed);
     cluster.forwards = forwards;
+    cluster.electionMillis = election;
     open();
     if (knowsIt) {
       say("one");
     }
     node(1).become(State.FROZEN);
     return say("two");
+  }
+
+  @Test
+  void a_refused_copy_ends_the_wait_for_a_leader_that_is_out_of_reach() {
+    cluster.hasPrivateUrls = true;
+    cluster.nowhere.state = State.FROZEN;
+    open();
+    cluster.client.type(VirtualCluster.TOO_SOON + "\n");
+    cluster.time.pass(1_000);
+
+    assertThat(cluster.requests).filteredOn(load -> load.target().equals("node0 /chat")).hasSize(3);
+  }
+
+  @Test
+  void a_request_that_hangs_at_the_old_leader_holds_up_no_typing_notice() {
+    open();
+    say("one");
+    node(1).become(State.FROZEN);
+    say("two");
+    cluster.time.pass(4_000);
+    cluster.requests.clear();
+    cluster.client.type("three");
+    cluster.time.pass(1_000);
+
+    assertThat(cluster.requests).anyMatch(load -> load.target().endsWith("/typing"));
   }
 
   private void open() {

@@ -272,6 +272,20 @@ class SlowClusterTest {
   }
 
   @Test
+  void a_long_search_for_a_leader_does_not_delay_leaving_a_frozen_node() {
+    for (int seed = 0; seed < 6; seed++) {
+      restart(seed);
+      openTerminal(FIRST_NODE);
+      cluster.nodes.forEach(node -> node.become(State.CUT_OFF));
+      cluster.time.pass(60_000);
+      cluster.nodes.forEach(this::heal);
+      cluster.time.pass(1_000);
+      node(0).become(State.FROZEN);
+      assertThat(cluster.millisUntil(this::hasMoved)).isLessThan(3_500);
+    }
+  }
+
+  @Test
   void a_heartbeat_is_enough_to_leave_a_node_that_is_catching_up() {
     openTerminal(FIRST_NODE);
     node(0).isCatchingUp = true;

@@ -63,6 +63,7 @@ public final class VirtualCluster implements AutoCloseable {
 
   final Client client;
   Optional<VirtualNode> leader = Optional.of(nodes.getFirst());
+  long electionMillis = ELECTION_MILLIS;
   long spreadMillis;
   boolean hasPrivateUrls;
 
@@ -139,7 +140,7 @@ public final class VirtualCluster implements AutoCloseable {
   void elect() {
     time.after(ELECTION_MILLIS - 100, () -> lead(leader.filter(VirtualNode::votes)));
     time.after(
-        ELECTION_MILLIS,
+        electionMillis,
         () -> lead(leader.or(() -> nodes.stream().filter(VirtualNode::votes).findFirst())));
   }
 

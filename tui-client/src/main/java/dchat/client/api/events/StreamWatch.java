@@ -23,6 +23,7 @@ final class StreamWatch implements AutoCloseable {
   private final Routes.Place place;
   private final SilenceLimit limit;
   private final Backoff searches = Pauses.SEARCHES.backoff();
+  private final Backoff probes = Pauses.SEARCHES.backoff();
   private final Thread thread;
   private volatile boolean isWaiting;
   private volatile long heardNanos = System.nanoTime();
@@ -81,7 +82,7 @@ final class StreamWatch implements AutoCloseable {
       while (!closed) {
         Thread.sleep(Timings.WATCH_EVERY);
         boolean wasSilent = isSilent();
-        if ((wasSilent || isUseless()) && searches.tryNow()) {
+        if (wasSilent ? probes.tryNow() : isUseless() && searches.tryNow()) {
           List<URI> all = cluster.addresses().after(node);
           Optional<URI> next = wasSilent ? working(all) : ready(all);
           if (next.isPresent() && (wasSilent ? isSilent() : isUseless()) && !closed) {

@@ -16,14 +16,15 @@ public final class AnyNode {
   /** Asks each node once, until one has a definite answer. Never pauses. */
   public static Outcome<Reply> ask(ClusterClient cluster, Request request)
       throws InterruptedException {
-    Routing routing = Routing.of(cluster, request, new Sender(cluster, request, request.chat()));
+    var sender = new Sender(cluster, request, request.chat());
+    Routing routing = Routing.of(cluster, request, sender);
     Deque<URI> round = new ArrayDeque<>(routing.readers());
     long began = System.nanoTime();
     String reason = "the node is busy";
     while (!round.isEmpty()) {
       URI node = round.remove();
       Duration left = Timings.REQUEST_TIMEOUT.minusNanos(System.nanoTime() - began);
-      switch (routing.ask(node, left)) {
+      switch (routing.ask(node, Durations.longer(left, sender.timeout(node)))) {
         case Answer.Certain(Outcome<Reply> outcome) -> {
           return outcome;
         }

@@ -59,9 +59,21 @@ final class Hedge {
             attempt.complete(copy);
           }
         });
-    // An election is no reason to copy a message that the stream's own node is handling.
-    Leadership watched = isHome ? new Leadership() : leadership;
-    Thread copies = Thread.startVirtualThread(() -> copyWhenLate(node, watched, attempt));
+    Thread copies =
+        Thread.startVirtualThread(
+            () -> {
+              try {
+                // An election is no reason to copy what the stream's own node is handling.
+                awaitDelay(isHome ? new Leadership() : leadership, attempt);
+                if (isHome) {
+                  copyToStandby(node, attempt);
+                } else {
+                  copyToHome(attempt);
+                }
+              } catch (InterruptedException e) {
+                // The attempt has ended.
+              }
+            });
     try {
       return RequestQueue.await(attempt);
     } finally {
@@ -69,48 +81,55 @@ final class Hedge {
     }
   }
 
-  private void copyWhenLate(URI late, Leadership watched, CompletableFuture<Answer> attempt) {
+  /** Waits until the attempt is late and a copy is allowed, or until that leader is replaced. */
+  private void awaitDelay(Leadership watched, CompletableFuture<Answer> attempt)
+      throws InterruptedException {
     long began = System.nanoTime();
-    try {
-      boolean isDeposed = watched.awaitEnd(Timings.HEDGE_DELAY);
-      while (!isDeposed && !home.hedges.tryNow()) {
-        isDeposed = watched.awaitEnd(cluster.settings().firstPause());
-      }
-      hasCopied = true;
-      // If the last copy didn't help either, the cluster is slow.
-      if (!home.hedges.isRepeating()) {
-        Thread.startVirtualThread(() -> bypassDeadConnections(began, attempt));
-      }
-      copy(late, attempt);
-    } catch (InterruptedException e) {
-      // The attempt has ended.
+    boolean isDeposed = watched.awaitEnd(Timings.HEDGE_DELAY);
+    while (!isDeposed && !home.hedges.tryNow()) {
+      isDeposed = watched.awaitEnd(cluster.settings().firstPause());
+    }
+    hasCopied = true;
+    // If the last copy didn't help either, the cluster is slow.
+    if (!isDeposed && !home.hedges.isRepeating()) {
+      Thread.startVirtualThread(() -> bypassDeadConnections(began, attempt));
     }
   }
 
-  /** Sends a copy to the stream's node, or to the standby if that is the late one. */
-  private void copy(URI late, CompletableFuture<Answer> attempt) throws InterruptedException {
+  /** Whatever the stream's node answers, the delivery continues there instead of waiting. */
+  private void copyToHome(CompletableFuture<Answer> attempt) throws InterruptedException {
+    Optional<URI> own = home.node();
+    if (own.isPresent()) {
+      copy(new Lane(own.get(), true), Timings.REQUEST_TIMEOUT);
+    }
+    attempt.complete(new Answer.Unknown("hangs"));
+  }
+
+  private void copyToStandby(URI late, CompletableFuture<Answer> attempt)
+      throws InterruptedException {
     ClientSettings settings = cluster.settings();
     var backoff = new Backoff(settings.firstPause(), settings.longestPause());
-    URI other = home.node().filter(own -> !own.equals(late)).orElse(home.standbyFor(late));
+    URI standby = home.standbyFor(late);
     for (int i = 0; i < MAX_ATTEMPTS && !attempt.isDone(); i++) {
-      URI node = other;
-      boolean isOther = !node.equals(late);
+      boolean isOther = !standby.equals(late);
       Duration timeout =
-          isOther && !cluster.addresses().isConnected(node)
-              ? sender.timeout(node)
+          isOther && !cluster.addresses().isConnected(standby)
+              ? sender.timeout(standby)
               : Timings.REQUEST_TIMEOUT;
-      Answer answer =
-          RequestQueue.await(
-              home.submit(
-                  new Lane(node, isOther), request, () -> noted(sender.send(node, timeout, true))));
+      Answer answer = copy(new Lane(standby, isOther), timeout);
       if (isOther && answer instanceof Answer.NotThere) {
         // Behind a load balancer, the members' own URLs may be unreachable.
-        other = late;
+        standby = late;
       } else if (!(answer instanceof Answer.Electing || answer instanceof Answer.Unknown)) {
         return;
       }
       Thread.sleep(backoff.next());
     }
+  }
+
+  private Answer copy(Lane lane, Duration timeout) throws InterruptedException {
+    return RequestQueue.await(
+        home.submit(lane, request, () -> noted(sender.send(lane.node(), timeout, true))));
   }
 
   /** If the copy is late too, the network may have changed, or a balancer may have failed it. */

@@ -165,7 +165,7 @@ public final class Home {
 
   /** Returns whether to skip requests that nobody waits for. */
   public boolean isBusy() {
-    return leader.isEmpty() || queue.isLate();
+    return leader.isEmpty() || node().filter(queue::isLate).isPresent();
   }
 
   /** Returns whether the node should be left although its stream works. */

@@ -103,9 +103,11 @@ final class RequestQueue {
     return answer;
   }
 
-  boolean isLate() {
+  boolean isLate(URI node) {
     long now = System.nanoTime();
-    return pending.stream().anyMatch(one -> now - one.sinceNanos > Timings.LATE_REQUEST.toNanos());
+    return pending.stream()
+        .filter(one -> one.node.equals(node))
+        .anyMatch(one -> now - one.sinceNanos > Timings.LATE_REQUEST.toNanos());
   }
 
   /** Ends the pauses after an election or an outage, except those that a node has asked for. */

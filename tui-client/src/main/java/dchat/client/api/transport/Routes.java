@@ -178,7 +178,10 @@ public final class Routes extends ProxySelector implements AutoCloseable {
    * does. Blocks.
    */
   public Optional<URI> working(Place silent, List<URI> others) throws InterruptedException {
-    return race(rivals(silent, others)).map(Place::node);
+    // Nothing can be probed behind the user's proxy, and the next node is the safer guess.
+    return PROXY.serverFor(silent.node()).isPresent()
+        ? others.stream().findFirst()
+        : race(rivals(silent, others)).map(Place::node);
   }
 
   /** The same, for one place alone. */

@@ -78,8 +78,12 @@ final class Sender {
         : exchange(cluster.http(), node, timeout, forward, abandoned);
   }
 
-  /** Bypasses the pool, whose connections may be dead. The node must be known to serve the chat. */
+  /** Bypasses the pool, whose connections may be dead. */
   Answer forwardOnNewConnection(URI node, Duration timeout) throws InterruptedException {
+    Optional<String> obstacle = cluster.chats().obstacle(chat, node, timeout);
+    if (obstacle.isPresent()) {
+      return new Answer.NotThere(obstacle.get());
+    }
     HttpClient http = cluster.connections().separate();
     try {
       return exchange(http, node, timeout, true, new CompletableFuture<>());

@@ -105,10 +105,13 @@ final class ViaStream implements Routing {
         });
   }
 
-  /** After each election, redirects would make a whole crowd connect to the new leader. */
+  /**
+   * After each election, redirects would make a whole crowd connect to the new leader. A late
+   * message would only be redirected to the leader that hangs.
+   */
   @Override
   public boolean forwards() {
-    return leadership.isOutOfReach() || isMessage && home.isCrowded();
+    return leadership.isOutOfReach() || isMessage && home.isCrowded() || hedge.hasCopied();
   }
 
   @Override
@@ -129,11 +132,12 @@ final class ViaStream implements Routing {
 
   @Override
   public Optional<URI> failed(URI node) {
+    boolean wasOvertaken = leadership.isAt(node) && hedge.hasCopied();
     leadership.forget(node);
     if (home.node().isEmpty()) {
       cluster.routes().doubt(node);
     }
-    return Optional.empty();
+    return home.node().filter(own -> wasOvertaken && !own.equals(node));
   }
 
   /** Stays short, because the queue has a backoff for each node. */
