@@ -72,6 +72,13 @@ const FAULTS = {
     }
     fail(net, serving(net), { frozen: true });
   },
+  async 'frozen again at once'(net) {
+    fail(net, 0, { frozen: true });
+    await untilDelivery(net);
+    net.set(0, { leader: net.nodes[1].state.leader });
+    await untilDelivery(net);
+    fail(net, serving(net), { frozen: true });
+  },
   'cut off': (net) => fail(net, 0, { cutOff: true }),
   stopping(net) {
     net.setAll({ leader: 'n1' });

@@ -131,6 +131,8 @@ export class Connection {
       nodes.moveOn(node);
       nodes.standby.suspects.add(node);
       if (nodes.current !== node) nodes.queueOf(node).release();
+      // Without a crowd, the gap of a failover says nothing about the new node.
+      if (nodes.current !== node && !nodes.spread) this.silence = new SilenceLimit();
       if (this.wasOnline) this.expectStream();
       nodes.stream.hasLeader = false;
       nodes.queueOf(nodes.current).wasLate = true;
@@ -261,7 +263,8 @@ export class Connection {
     else this.checkedAt = Date.now();
     nodes.check(candidates).then(() => {
       // A probe of the common name may reach another server than the stream does.
-      const isMisled = nodes.named && current === nodes.origin && nodes.probes.healthOf(current).id !== nodes.stream.id;
+      const { id = nodes.stream.id } = nodes.probes.healthOf(current);
+      const isMisled = nodes.named && current === nodes.origin && id !== nodes.stream.id;
       if (isMisled && isSilent()) nodes.moveToReady(isSilent, 0, candidates);
     });
     const hasOwnStream = this.openedAt < Infinity && !this.tabs.follows;

@@ -194,6 +194,9 @@ final class Route {
       }
       current = others(node).stream().filter(i -> !left.contains(i)).findFirst().orElse(node);
     }
+    if (current != node && spread == 0) {
+      silence.reset();
+    }
     suspects.add(node);
     hangUp = Optional.empty();
     leader = "";

@@ -50,6 +50,7 @@ class FailoverOutcomesTest {
     KILLED,
     FROZEN,
     FROZEN_AGAIN_SOON,
+    FROZEN_AGAIN_AT_ONCE,
     CUT_OFF,
     STOPPING,
     LATE_HEARTBEATS,
@@ -189,6 +190,13 @@ class FailoverOutcomesTest {
           cluster.time.pass(2_000);
           awaitDelivery(cluster);
         }
+        serving(cluster).become(State.FROZEN);
+      }
+      case FROZEN_AGAIN_AT_ONCE -> {
+        own.become(State.FROZEN);
+        awaitDelivery(cluster);
+        own.become(State.UP);
+        awaitDelivery(cluster);
         serving(cluster).become(State.FROZEN);
       }
       case CUT_OFF -> own.become(State.CUT_OFF);

@@ -93,6 +93,7 @@ public final class EventStream implements AutoCloseable {
   private volatile boolean changesScope;
   private Optional<String> otherChat = Optional.empty();
   private Optional<Session> reader = Optional.empty();
+  private Optional<Routes.Place> place = Optional.empty();
 
   /** How long to let the current node's other clients go first if it fails. */
   private Duration turn = Duration.ZERO;
@@ -286,7 +287,7 @@ public final class EventStream implements AutoCloseable {
       opened.body().subscribe(body);
       if (liveSince.isEmpty()) {
         liveSince = OptionalLong.of(System.nanoTime());
-        cluster.home().ifPresent(home -> home.streamOpened(cluster.routes().placeOf(node)));
+        opened(cluster.routes().placeOf(node));
         listener.accept(new StreamEvent.Live(node, opened.isComplete()));
       }
       try (StreamWatch watch = new StreamWatch(cluster, node, silence, this::reconnect)) {
@@ -318,6 +319,14 @@ public final class EventStream implements AutoCloseable {
     } finally {
       open.set(Optional.empty());
     }
+  }
+
+  private void opened(Routes.Place next) {
+    if (!place.equals(Optional.of(next))) {
+      silence.reset();
+    }
+    place = Optional.of(next);
+    cluster.home().ifPresent(home -> home.streamOpened(next));
   }
 
   private int timeoutFactor(URI node) {

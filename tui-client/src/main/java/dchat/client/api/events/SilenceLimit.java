@@ -23,6 +23,12 @@ public final class SilenceLimit {
     lastAt = now;
   }
 
+  /** Forgets the gaps, which say nothing about another node. */
+  public synchronized void reset() {
+    Arrays.fill(limits, 0);
+    heartbeats = 0;
+  }
+
   public synchronized long millis() {
     return Arrays.stream(limits).reduce(Timings.QUIET.toMillis(), Math::max);
   }
