@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MEMBER, after, opened } from './sample.js';
-import { DemoWelcome, demoOf, runInDemo } from './page/demo.js';
+import { DemoWelcome, demoOf } from './page/demo.js';
+import { commandsFor, run } from './composer/slash.js';
+import { observe } from './cluster/observe.js';
 import { Watcher } from './cluster/watcher.js';
 import { draftOf } from './composer/writing.js';
 
@@ -11,6 +13,7 @@ test('messages, commands and a draft from before the account existed all arrive'
   const dispatch = (message) => (model = after(model, { pane: model.pane.id, ...message }));
   const actions = {
     dispatch,
+    set() {},
     current: () => '#general',
     demo: async (path) => requests.push(path) && { me: MEMBER },
     joinDemo: (me) => dispatch({ type: 'become', me, id: 'a' }),
@@ -30,9 +33,35 @@ test('messages, commands and a draft from before the account existed all arrive'
   assert.equal(draftOf(model, '#general').text, 'half a sen');
 });
 
-test('the demo takes only its own commands, and none in a real chat', () => {
-  assert.equal(runInDemo({ name: 'pause', what: '1h' }, { demo: { sample: true } }, {}), false);
-  assert.equal(runInDemo({ name: 'kill', what: 'leader' }, { demo: null }, {}), false);
+test('the demo’s commands are listed, open the picture, and explain what is missing', () => {
+  const model = { ...opened(), demo: { sample: true } };
+  const done = [];
+  const actions = { set: ({ panel }) => done.push(panel), demo: (path) => done.push(path) };
+
+  assert.ok(commandsFor(model).some(({ names }) => names.includes('cut')));
+  assert.equal(run({ name: 'cut', what: 'node0, node1' }, model, actions), '');
+  assert.equal(run({ name: 'heal', what: '' }, model, actions), '');
+  assert.match(run({ name: 'kill', what: '' }, model, actions), /missing: \/kill leader/);
+  assert.match(run({ name: 'kill', what: '../join?eve' }, model, actions), /Name a node/);
+  assert.deepEqual(done, ['cluster', 'cut/node0+node1', 'cluster', 'heal/']);
+});
+
+test('a real chat has none of the demo’s commands', () => {
+  assert.match(run({ name: 'cut', what: 'leader' }, opened(), {}), /no command/);
+});
+
+test('only the leader of the latest term is shown as leading', () => {
+  const members = ['a', 'b', 'c'].map((id) => ({ id, suffrage: 'voter' }));
+  const reply = (node, role, term) => ({ node, role, term, members, lastLogIndex: 5, commitIndex: 5 });
+  const replies = [reply('a', 'leader', 1), reply('b', 'leader', 2), reply('c', 'follower', 2)];
+
+  const { nodes, led } = observe({ nodes: [], story: [] }, replies, 0);
+
+  assert.deepEqual(
+    nodes.map(({ role }) => role),
+    ['outdated', 'leader', 'follower'],
+  );
+  assert.deepEqual(led, { id: 'b', term: 2 });
 });
 
 test('a link to a real chat cannot pass for the demo’s, which signs the user out', () => {

@@ -211,6 +211,16 @@ final class Follower extends Role {
       if (firstMissing <= replica.commitIndex()) {
         throw new ContradictionException(firstMissing, replica.commitIndex());
       }
+      long count = log.lastIndex() - firstMissing + 1;
+      // The demo reads this line.
+      replica
+          .logger()
+          .info(
+              "{} dropped {} uncommitted {} from index {}, where the leader's log differs",
+              replica.self(),
+              count,
+              count == 1 ? "entry" : "entries",
+              firstMissing);
       replica.persistent().truncateFrom(firstMissing);
     }
     replica.persistent().append(missing);

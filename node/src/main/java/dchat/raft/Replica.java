@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.slf4j.Logger;
 
 /**
  * What a replica keeps across changes of role (paper, figure 2: persistent and volatile state on
@@ -70,6 +71,10 @@ final class Replica {
 
   NodeId self() {
     return setup.self();
+  }
+
+  Logger logger() {
+    return context.getLog();
   }
 
   String cluster() {

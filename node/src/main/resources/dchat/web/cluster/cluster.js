@@ -13,16 +13,19 @@ const CELLS = 36;
 export function ClusterPage({ model, actions }) {
   const { watch, demo } = model;
   const states = Object.fromEntries((demo?.nodes ?? []).map((node) => [node.id, node.state]));
+  const cut = (demo?.nodes ?? []).filter((node) => node.cut).map((node) => node.id);
   const last = Math.max(0, ...watch.nodes.map((node) => node.last));
   const leader = watch.nodes.find((node) => node.role === 'leader');
   if (watch.nodes.length === 0) return h('div', { class: 'faint' }, 'Looking for the nodes …');
   const playable = Boolean(demo?.nodes.length);
   return h('div', { class: 'cluster' },
-    h(Picture, { watch, states }),
+    h(Picture, { watch, states, cut }),
     watch.slow && h('p', { class: 'faint' }, 'Your connection is slow, so changes appear late here.'),
     playable && h('p', { class: 'dare' },
       h('button', { class: 'main', disabled: !leader, onClick: () => actions.demo('kill/leader') },
         'Kill the leader'),
+      h('button', { disabled: !leader && !cut.length, onClick: () => actions.demo(cut.length ? 'heal/' : 'cut/leader') },
+        cut.length ? 'Heal the network' : 'Cut off the leader'),
       h('span', { 'aria-live': 'polite' }, demo?.notice || 'and keep typing. No message gets lost.')),
     h('table', { class: 'log' },
       h('caption', null, 'The newest entries on each node'),
@@ -31,7 +34,7 @@ export function ClusterPage({ model, actions }) {
           h('th', { scope: 'row' }, node.id),
           h('td', null, h(Tape, { node, last })),
           h('td', { class: 'count' }, progress(node, last)),
-          playable && h('td', { class: 'deeds' }, deeds(node.id, states[node.id], actions)))))),
+          playable && h('td', { class: 'deeds' }, deeds(node.id, states[node.id], cut.length > 0, actions)))))),
     h('h3', null, 'What happened'),
     watch.story.length === 0
       ? h('p', { class: 'faint' }, playable ? 'Nothing yet. Kill a node and see.' : `${inWords(watch.nodes)} Changes appear here.`)
@@ -57,11 +60,11 @@ function Tape({ node, last }) {
 }
 
 const DEEDS = {
-  running: [['pause', 'Pause'], ['kill', 'Kill']],
+  running: [['cut', 'Cut off'], ['pause', 'Pause'], ['kill', 'Kill']],
   paused: [['resume', 'Resume'], ['kill', 'Kill']],
   stopped: [['start', 'Start']],
 };
 
-const deeds = (id, state, actions) =>
+const deeds = (id, state, isCut, actions) =>
   (DEEDS[state] ?? []).map(([act, label]) =>
-    h('button', { key: act, 'aria-label': `${label} ${id}`, onClick: () => actions.demo(`${act}/${id}`) }, label));
+    h('button', { key: act, disabled: isCut && act === 'cut', 'aria-label': `${label} ${id}`, onClick: () => actions.demo(`${act}/${id}`) }, label));

@@ -8,7 +8,7 @@ import { timingOf } from './round-trips.js';
  * @prop {string} id
  * @prop {string} url
  * @prop {boolean} voter
- * @prop {'leader' | 'follower' | 'candidate' | 'gone' | 'unknown'} role
+ * @prop {'leader' | 'outdated' | 'follower' | 'candidate' | 'gone' | 'unknown'} role   outdated: the leader of an older term
  * @prop {number} term
  * @prop {number} last           index of its newest entry
  * @prop {number} commit
@@ -58,6 +58,7 @@ export function observe(before, replies, now) {
   const latest = [...answered.values()].sort((a, b) => b.term - a.term || b.commitIndex - a.commitIndex)[0];
   const members = latest?.members ?? before.nodes.map(({ id, url, voter }) => ({ id, http: url, suffrage: voter ? 'voter' : '' }));
   const nodes = members.map((member) => seen(member, answered.get(member.id), before));
+  for (const node of nodes) if (node.role === 'leader' && node.term < latest.term) node.role = 'outdated';
   const leader = nodes.find((node) => node.role === 'leader');
   // The answers aren't from the same moment, but a follower has its entries from the leader.
   if (leader) leader.last = Math.max(...nodes.filter(({ term }) => term === leader.term).map(({ last }) => last));
@@ -98,6 +99,7 @@ function compare(before, { nodes, leader, now }) {
       const behind = Math.max(...nodes.map((other) => other.last)) - node.last;
       add('join', `${node.id} is back${behind > 0 ? `, ${behind.toLocaleString('en')} ${behind === 1 ? 'entry' : 'entries'} behind` : ''}`);
     }
+    if (['leader', 'outdated'].includes(old?.role) && ['follower', 'candidate'].includes(node.role)) add('loss', `${node.id} stepped down`);
     if (node.role === 'candidate' && old?.role !== 'candidate') add('vote', `${node.id} asks for votes`);
   }
   if (leader && (leader.id !== before.led?.id || leader.term !== before.led?.term)) {

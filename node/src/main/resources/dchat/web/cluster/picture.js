@@ -39,10 +39,10 @@ function towards([x, y], [tx, ty]) {
 
 const isUnknown = ({ role }) => role === 'unknown';
 
-const LABELS = { leader: 'leads', follower: 'follows', candidate: 'asks for votes', gone: 'no answer', unknown: 'not known' };
+const LABELS = { leader: 'leads', outdated: 'outdated leader', follower: 'follows', candidate: 'asks for votes', gone: 'no answer', unknown: 'not known' };
 
-/** @param {{watch: import('./observe.js').Watch, states: Record<string, string>}} props */
-export function Picture({ watch, states }) {
+/** @param {{watch: import('./observe.js').Watch, states: Record<string, string>, cut: string[]}} props */
+export function Picture({ watch, states, cut }) {
   const { nodes } = watch;
   const places = nodes.map((node, index) => place(index, nodes.length));
   const leader = nodes.findIndex((node) => node.role === 'leader');
@@ -50,25 +50,25 @@ export function Picture({ watch, states }) {
   const commit = Math.max(0, ...nodes.map((node) => node.commit));
   const middle = CENTRE[1] + liftOf(nodes.length) * 1.4;
   const links = leader < 0 ? [] : nodes.flatMap((node, index) =>
-    index === leader ? [] : [{ node, path: link(places[leader], places[index]) }]);
+    index === leader ? [] : [{ node, lost: node.role === 'gone' || cut.includes(node.id) !== cut.includes(nodes[leader].id), path: link(places[leader], places[index]) }]);
   return h('svg', { class: 'picture', viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: 'img', 'aria-label': inWords(nodes) },
-    links.map(({ node, path }) => h('path', { key: 'link ' + node.id, d: path, class: `link ${node.role}` })),
-    links.filter(({ node }) => node.role !== 'gone').map(({ node, path }) =>
+    links.map(({ node, lost, path }) => h('path', { key: 'link ' + node.id, d: path, class: `link ${lost ? 'gone' : node.role}` })),
+    links.filter(({ lost }) => !lost).map(({ node, path }) =>
       h('circle', { key: `entry ${node.id} ${commit}`, r: 5, class: 'entry', style: { offsetPath: `path("${path}")` } })),
     h('g', { class: 'term' },
       h('text', { x: CENTRE[0], y: middle - 18 }, leader < 0 && !nodes.some(isUnknown) ? 'no leader in term' : 'term'),
       h('text', { x: CENTRE[0], y: middle + 26, class: 'number' }, term || '–')),
-    nodes.map((node, index) => disc(node, places[index], states[node.id])));
+    nodes.map((node, index) => disc(node, places[index], states[node.id], cut.includes(node.id))));
 }
 
-function disc(node, [x, y], state) {
+function disc(node, [x, y], state, isCut) {
   const label = state === 'paused' ? 'paused' : state === 'stopped' ? 'stopped' : LABELS[node.role];
-  return h('g', { key: node.id, class: `disc ${node.role}`, transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` },
+  return h('g', { key: node.id, class: `disc ${node.role}${isCut ? ' cut' : ''}`, transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` },
     node.role === 'leader' && h('circle', { r: RADIUS + 10, class: 'halo' }),
     node.role === 'candidate' && h('circle', { r: RADIUS, class: 'call' }),
     h('circle', { r: RADIUS }),
     h('text', { y: 5, class: 'id', textLength: node.id.length > 8 ? 66 : undefined }, node.id),
-    h('text', { y: RADIUS + 23, class: 'role' }, label));
+    h('text', { y: RADIUS + 23, class: 'role' }, isCut ? `cut off, ${label}` : label));
 }
 
 /** @param {import('./observe.js').Seen[]} nodes */

@@ -14,7 +14,7 @@ import { remind } from '../reminders/remind.js';
 import { LEADING_TIME, endFrom, questionAbout } from '../reminders/times.js';
 import { presentKey } from '../rooms/renaming.js';
 import { isLimited } from '../accounts/limited.js';
-import { runInDemo } from '../page/demo.js';
+import { demoCommands } from '../page/demo.js';
 
 /**
  * @typedef {import('../state/model.js').Model} Model
@@ -161,15 +161,14 @@ export const COMMANDS = [
 const NOT_FOR_LIMITED = ['rooms', 'create', 'rename', 'archive', 'unarchive', 'invite', 'uninvite', 'ban', 'unban', 'kick'];
 
 /** @param {Model} model */
-export const commandsFor = (model) => COMMANDS.filter(({ names }) => !(NOT_FOR_LIMITED.includes(names[0]) && isLimited(model)));
+export const commandsFor = (model) => [...demoCommands(model), ...COMMANDS].filter(({ names }) => !(NOT_FOR_LIMITED.includes(names[0]) && isLimited(model)));
 
 /** @param {Command} command */
 export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
 
 /** Runs a command. @param {{name: string, what: string}} typed @param {Model} model @param {any} actions @returns {string} why it can't be done */
 export function run({ name, what }, model, actions, pane = model.pane) {
-  if (runInDemo({ name, what }, model, actions)) return '';
-  const command = COMMANDS.find(({ names }) => names.includes(name));
+  const command = [...demoCommands(model), ...COMMANDS].find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as text, begin with two slashes.`;
   if (!commandsFor(model).includes(command)) return `Limited accounts can’t use /${name}.`;
   if (actions.thread && command.names[0] === 'leave' && !what) return 'Write /unfollow to leave this thread, or press Esc to close it.';

@@ -4,7 +4,7 @@
 import { nameWithAccount, statusTag } from '../accounts/faces.js';
 import { EVERYBODY } from './audience.js';
 import { groupsOf } from './names.js';
-import { COMMANDS } from './slash.js';
+import { commandsFor } from './slash.js';
 import { roomKey } from '../state/conversation.js';
 import { h } from '../preact.js';
 
@@ -32,7 +32,7 @@ export const choiceFor = (model, sign) => (value) => {
     const { private: closed, topic } = model.chats[roomKey(value)];
     return explained(value, roomKey(value), [closed && 'private', topic].filter(Boolean).join(', '));
   }
-  const { what = '', does } = COMMANDS.find(({ names }) => names.includes(value)) ?? {};
+  const { what = '', does } = commandsFor(model).find(({ names }) => names.includes(value)) ?? {};
   return explained(value, `/${value} ${what}`.trim(), does);
 };
 

@@ -1,9 +1,9 @@
 // @ts-check
-/** The demo's sample chat: choosing the owner's name, and the bar with the latest result and the next step. */
+/** The demo: its commands, choosing the owner's name, and the bar with the latest result and the next step. */
 
 import { Component, h } from '../preact.js';
 import { parse } from '../composer/writing.js';
-import { whoOf } from '../state/model.js';
+import { chatOf, whoOf } from '../state/model.js';
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any}} Props */
 
@@ -14,16 +14,44 @@ export function demoOf({ hostname, hash }) {
   return { url: `http://127.0.0.1:${port}`, token, nodes: [], sample: Boolean(owner), joining: Boolean(owner) };
 }
 
-/** Runs a command of the demo. Returns false for any other. @param {{name: string, what: string}} typed @param {Props['model']} model @param {any} actions */
-export function runInDemo({ name, what }, model, actions) {
-  if (!model.demo?.sample) return false;
-  if (name === 'demo')
-    actions.set({ notice: `To open this chat in a terminal: ${model.demo.guide?.terminal ?? 'dchat chat'}` });
-  else if (/^((kill|pause) leader|(kill|pause|start|resume) node\d)$/.test(`${name} ${what}`))
-    actions.demo(`${name}/${what}`);
-  else return false;
-  return true;
+/**
+ * Passes a command to the demo, and shows the picture of the cluster if there is room for it.
+ * @param {string} verb @param {string} nodes @param {Props['model']} model @param {Props['actions']} actions
+ */
+function experiment(verb, nodes, model, actions) {
+  const targets = nodes.split(/[\s,]+/).join('+');
+  if (!/^[a-z\d+]*$/i.test(targets)) return `Name a node, as in /${verb} node1.`;
+  if (!model.panelCovers) actions.set({ panel: 'cluster' });
+  actions.demo(`${verb}/${targets}`);
+  return '';
 }
+
+/** @param {string} verb @param {string} what @param {string} does @returns {import('../composer/slash.js').Command} */
+const command = (verb, what, does) => ({
+  names: [verb],
+  what,
+  does: `demo: ${does}`,
+  run: (nodes, model, actions) => experiment(verb, nodes, model, actions),
+});
+
+/** @type {import('../composer/slash.js').Command[]} */
+const COMMANDS = [
+  command('kill', 'leader|nodeN', 'kill a node, like a power failure'),
+  command('start', 'nodeN', 'start a node that was killed'),
+  command('cut', 'leader|nodeN …', 'cut nodes off from the others; they keep running'),
+  command('heal', '', 'reconnect the nodes that were cut off'),
+  command('pause', 'leader|nodeN', 'freeze a node'),
+  command('resume', 'nodeN', 'continue a paused node'),
+  {
+    names: ['demo'],
+    does: 'demo: show how to open this chat in a terminal',
+    run: (_, { demo }, actions) =>
+      void actions.set({ notice: `To open this chat in a terminal: ${demo?.guide?.terminal || 'dchat chat'}` }),
+  },
+];
+
+/** Returns none in a real chat. @param {Props['model']} model */
+export const demoCommands = ({ demo }) => (demo?.sample || demo?.nodes?.length ? COMMANDS : []);
 
 /** Asks for a name, then collects what the user types until the account exists. @extends {Component<Props, {}>} */
 export class DemoWelcome extends Component {
@@ -52,8 +80,12 @@ export class DemoWelcome extends Component {
     actions.joinDemo(answer.me);
     for (const line of this.lines.slice(1)) {
       const typed = parse(line);
-      if ('text' in typed) actions.send(actions.current(), typed.text, whoOf(answer.me));
-      else if (!runInDemo(typed, model, actions)) unsent.unshift(line);
+      if ('text' in typed) {
+        actions.send(actions.current(), typed.text, whoOf(answer.me));
+        continue;
+      }
+      const known = COMMANDS.find(({ names }) => names.includes(typed.name));
+      if (!known || known.run(typed.what, model, actions, chatOf(model, actions.current()))) unsent.unshift(line);
     }
     actions.dispatch({ type: 'draft', chat: actions.current(), text: unsent.filter(Boolean).join('\n') });
   }
@@ -78,6 +110,7 @@ export class DemoWelcome extends Component {
     return h(
       'footer',
       { class: 'composer' },
+      !name && h('h2', { class: 'invitation' }, 'Welcome to the DChat demo. What’s your name?'),
       waiting.map((text) => h('p', { class: 'faint' }, text)),
       h(
         'form',
@@ -91,32 +124,37 @@ export class DemoWelcome extends Component {
   }
 }
 
-/** @param {Props} props */
-export function DemoBar({ model: { demo, me }, actions }) {
-  if (!demo?.guide || !me) return null;
+/** @type {Record<string, string>} */
+const BUTTONS = { '/kill leader': 'Kill the leader', '/cut leader': 'Cut off the leader', '/heal': 'Heal the network' };
+
+/** Spans the page, so that no panel or thread covers it. @param {Props} props */
+export function DemoBar({ model, actions }) {
+  const { demo, me } = model;
+  if (!demo?.guide || (demo.sample && !me)) return null;
   const { report, hint } = demo.guide;
-  const shown = `${demo.notice} ${report} ${hint.command}`;
+  const shown = `${demo.notice} ${report} ${hint?.command}`;
   if (demo.hidden === shown) return null;
   const hide = () => actions.set({ demo: { ...demo, hidden: shown } });
-  const [verb, target] = hint.command.slice(1).split(' ');
-  function onClick() {
-    if (verb !== 'search') return actions.demo(`${verb}/${target}`);
-    hide();
+  function follow() {
+    const [verb, target = ''] = hint.command.slice(1).split(' ');
+    if (verb !== 'search') return experiment(verb, target, model, actions);
     actions.set({ panel: 'search' });
     actions.dispatch({ type: 'search', text: target });
   }
+  const label = hint && (BUTTONS[hint.command] ?? hint.command[1].toUpperCase() + hint.command.slice(2));
   return h(
     'section',
-    { class: 'newcomer', 'aria-label': 'Demo' },
+    { class: 'newcomer demo-bar', 'aria-label': 'Demo' },
     h('p', { role: 'status' }, h('b', null, demo.notice || report)),
-    // A command is still under way.
-    !demo.notice?.endsWith('...') &&
-      h(
-        'p',
-        null,
-        `${hint.text}:`,
-        h('button', { onClick }, `${verb[0].toUpperCase()}${verb.slice(1)} ${target.replace('leader', 'the leader')}`),
-        h('button', { class: 'quiet', onClick: hide }, 'Hide'),
-      ),
+    // There is no hint while a command runs.
+    hint
+      ? h(
+          'p',
+          null,
+          `${hint.text}:`,
+          h('button', { onClick: follow }, label),
+          h('button', { class: 'quiet', onClick: hide }, 'Hide'),
+        )
+      : h('p', { class: 'faint' }, 'Watching the nodes …'),
   );
 }

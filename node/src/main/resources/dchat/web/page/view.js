@@ -46,7 +46,7 @@ export function App({ model, actions }) {
     actions.set({ panel: null });
     returnFocus();
   };
-  return h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}` },
+  return [h(DemoBar, { model, actions }), h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}` },
     h(Sidebar, { model, actions }),
     h('div', { class: 'shade', onClick: () => actions.set({ drawer: false }) }),
     h('main', null,
@@ -58,7 +58,7 @@ export function App({ model, actions }) {
         h('h2', null, title),
         h('button', { class: 'quiet', 'aria-label': 'Close', onClick: () => actions.set({ panel: null }) }, '×')),
       h(Panel, { model, actions })),
-    model.dialog && h(Dialogs, { model, actions }));
+    model.dialog && h(Dialogs, { model, actions }))];
 }
 
 /** Always there, so that a thread leaves the page only after the timeline has noted its position. */
@@ -69,7 +69,6 @@ function Pane({ model, pane, actions }) {
   return h('div', { class: 'pane', 'data-pane': pane.id },
     h(Header, props),
     !pane.thread?.covers && !model.admin && h(Trouble, props),
-    h(DemoBar, props),
     h(Newcomer, props),
     !model.demo?.guide && h(NotificationOffer, props),
     h(Timeline, { ...props, key: pane.visit }),

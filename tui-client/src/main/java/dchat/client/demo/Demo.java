@@ -9,7 +9,6 @@ import dchat.client.tui.ChatSession;
 import dchat.client.tui.Programs;
 import dchat.client.tui.ScreenChat;
 import dchat.client.tui.files.SettingsFile;
-import dchat.client.tui.model.Msg;
 import dchat.client.tui.text.Theme;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,7 +37,7 @@ import picocli.CommandLine.Spec;
     name = "demo",
     description = {
       "Start a cluster on this machine and chat in it.",
-      "Try /kill leader and similar commands to see what happens when nodes fail.",
+      "Try /kill leader and /cut leader to see what happens when nodes fail.",
       "Without a terminal, runs the guided tour, like --script faults."
     },
     footer = {
@@ -48,7 +47,8 @@ import picocli.CommandLine.Spec;
       "  dchat demo --script faults --nodes 5",
       "",
       "While it runs, join the conversation with 'dchat chat' in another terminal.",
-      "Exit codes of a script: 0 every guarantee held, 1 a guarantee was broken."
+      "Exit codes of a script: 0 every guarantee held, 1 a guarantee was broken,",
+      "3 it couldn't finish, for example on an overloaded machine."
     })
 public final class Demo implements Callable<Integer> {
   private static final Duration BOTS_IDLE_AFTER = Duration.ofMinutes(2);
@@ -80,8 +80,8 @@ public final class Demo implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "Run a script instead of the chat. faults: a guided tour that kills nodes until there is"
-              + " no majority, restarts them, and checks every message on every node. Best with"
-              + " --nodes 5.")
+              + " no majority, restarts them, cuts the network, and checks every message on every"
+              + " node. Best with --nodes 5.")
   private Optional<Script> script = Optional.empty();
 
   @Option(
@@ -116,24 +116,28 @@ public final class Demo implements Callable<Integer> {
             "the default ports are in use; join from another terminal with: "
                 + cluster.howToJoin());
       }
+      Optional<DemoGuide> guide =
+          sample ? Optional.of(new DemoGuide(cluster, client, traffic)) : Optional.empty();
       long began = System.nanoTime();
       if (tour) {
         tourScreen(out, screen).title("DChat, a guided tour of what happens when machines die");
+        if (script.isEmpty()) {
+          out.println("The chat needs a terminal or --browser. This tour reads no input.");
+        }
         cluster.start();
       } else {
-        cluster.startMajorityFirst(client::isReady);
+        cluster.startMajorityFirst(
+            url -> client.isReady(url) && guide.filter(DemoGuide::isJoining).isEmpty());
       }
       // The terminal chat opens at once and connects as soon as a node answers.
       int enough = tour ? size : size / 2 + 1;
       if ((tour || browser) && !awaitReady(enough, cluster, client, out, screen)) {
-        return ExitCode.FAILED;
+        return tour ? ExitCode.UNKNOWN : ExitCode.FAILED;
       }
       if (tour) {
-        FaultTour played = new FaultTour(cluster, client, tourScreen(out, screen), began);
-        return played.play() ? ExitCode.OK : ExitCode.FAILED;
+        return new FaultTour(cluster, client, tourScreen(out, screen), began, StartWatch::new)
+            .play();
       }
-      Optional<DemoGuide> guide =
-          sample ? Optional.of(new DemoGuide(cluster, client, traffic)) : Optional.empty();
       URI page = sample ? control.ownersPage(cluster) : control.page(cluster);
       var commands = new DemoCommands(cluster, client, page, guide);
       onDeath = commands::onDeath;
@@ -188,13 +192,7 @@ public final class Demo implements Callable<Integer> {
     out.println("DChat is running: " + page);
     out.println("Press Ctrl-C to stop it.");
     out.flush();
-    commands.reportTo(
-        message -> {
-          if (message instanceof Msg.Told told) {
-            out.println(told.text());
-            out.flush();
-          }
-        });
+    commands.reportTo(text -> out.printf("%s%n", text).flush());
     Programs.open(toOpen.toString());
     new CountDownLatch(1).await();
   }

@@ -2,6 +2,7 @@ package dchat.client.demo;
 
 import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
@@ -107,7 +108,9 @@ final class DemoAccounts {
     require(call(client, PolicyCalls.change(Map.of("registration", "open"))));
     sample.post(client, bots, session.name(), cluster.data());
     require(call(client, AttentionCalls.setLevel(Traffic.ROOM, Level.NOTHING)));
-    traffic.start(List.copyOf(bots.values()));
+    // The first screen shows the end of the room.
+    Traffic.markRead(client, ConversationId.GENERAL, client.written());
+    traffic.start(List.copyOf(bots.values()), session);
   }
 
   private static Outcome<Session> addBot(ClusterClient client, String name) {

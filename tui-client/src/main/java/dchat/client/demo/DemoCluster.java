@@ -4,7 +4,7 @@ import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Trust;
 import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.cluster.StateRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -35,15 +37,23 @@ public final class DemoCluster implements AutoCloseable {
   private static final int BLOCK = 10;
   private static final int BLOCKS = 20;
 
-  /** Options for nodes that share one machine. */
+  /**
+   * Options for nodes that share one machine. The last two prevent the full collections that
+   * loading and compiling classes would cause, which can take longer than an election timeout.
+   */
   private static final List<String> SMALL_AND_QUICK =
-      List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+      List.of(
+          "-Xmx256m",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:MetaspaceSize=256m",
+          "-XX:ReservedCodeCacheSize=512m");
 
   private static final Duration QUESTION_PATIENCE = Duration.ofMillis(500);
-  private static final Duration MAJORITY_ALONE_FOR = Duration.ofSeconds(10);
+  private static final Duration MAJORITY_ALONE_FOR = Duration.ofSeconds(60);
 
   /** The other nodes aren't urgent, and each question takes CPU time from the starting ones. */
-  private static final long LOOK_EVERY_MILLIS = 1_000;
+  private static final long LOOK_EVERY_MILLIS = 500;
 
   private final List<DemoNode> nodes = new ArrayList<>();
   private final int httpPort;
@@ -54,7 +64,7 @@ public final class DemoCluster implements AutoCloseable {
   private Optional<SSLContext> trust = Optional.empty();
   private volatile Optional<Path> keyFolder = Optional.empty();
   private volatile boolean kept;
-  private volatile String notice = "";
+  private Optional<DemoNetwork> network = Optional.empty();
   private boolean ended;
 
   private DemoCluster(int httpPort, Path data, boolean temporary, Consumer<String> onDeath) {
@@ -70,7 +80,7 @@ public final class DemoCluster implements AutoCloseable {
    * @param firstBlock how many blocks of ten ports to skip, for clusters that start together
    * @param data where the nodes keep their data; empty for a folder that is deleted with the demo
    * @param control the address to which the browser's cluster page sends its commands; empty for no
-   *     buttons
+   *     buttons, and for a network that can't be cut
    * @param jvmOptions further options for the nodes
    * @param onDeath receives a message when a node ends unexpectedly
    * @throws IOException if there is no node to start, no free port, or no folder
@@ -88,7 +98,16 @@ public final class DemoCluster implements AutoCloseable {
     control.ifPresent(url -> options.add("-Ddchat.http.page-connects-to.0=" + url));
     Path jar = nodeJar(home());
     int offset = freeBlock(firstBlock, size);
-    return create(offset, data, onDeath).withNodes(size, jar, options);
+    DemoCluster cluster = create(offset, data, onDeath);
+    if (control.isPresent()) {
+      Map<String, List<Integer>> ports = new HashMap<>();
+      for (int i = 0; i < size; i++) {
+        ports.put(
+            "node" + i, List.of(FIRST_RAFT_PORT + offset + i, FIRST_PRESENCE_PORT + offset + i));
+      }
+      cluster.network = Optional.of(new DemoNetwork(ports));
+    }
+    return cluster.withNodes(size, jar, options);
   }
 
   /**
@@ -137,14 +156,20 @@ public final class DemoCluster implements AutoCloseable {
   }
 
   private DemoCluster withNodes(int size, Path jar, List<String> jvmOptions) throws IOException {
+    int offset = httpPort - FIRST_HTTP_PORT;
     for (int i = 0; i < size; i++) {
-      nodes.add(
+      List<String> options = new ArrayList<>(jvmOptions);
+      int bindPort = FIRST_RAFT_PORT + offset + i + DemoNetwork.BIND_OFFSET;
+      network.ifPresent(any -> options.add("-Ddchat.raft.bind-port=" + bindPort));
+      var node =
           new DemoNode(
               "node" + i,
               URI.create((trust.isPresent() ? "https" : "http") + "://127.0.0.1:" + (httpPort + i)),
-              command(jar, jvmOptions, i, size, httpPort - FIRST_HTTP_PORT, data),
+              command(jar, options, i, size, offset, data),
               data.resolve("node" + i + ".log"),
-              onDeath));
+              onDeath);
+      network.ifPresent(node::attach);
+      nodes.add(node);
     }
     return this;
   }
@@ -222,7 +247,12 @@ public final class DemoCluster implements AutoCloseable {
     for (int offset = start; offset < end; offset += BLOCK) {
       int moved = offset;
       boolean free =
-          Stream.of(FIRST_HTTP_PORT, FIRST_RAFT_PORT, FIRST_PRESENCE_PORT)
+          Stream.of(
+                  FIRST_HTTP_PORT,
+                  FIRST_RAFT_PORT,
+                  FIRST_PRESENCE_PORT,
+                  FIRST_RAFT_PORT + DemoNetwork.BIND_OFFSET,
+                  FIRST_PRESENCE_PORT + DemoNetwork.BIND_OFFSET)
               .flatMap(first -> IntStream.range(first, first + size).boxed())
               .allMatch(port -> isFree(port + moved));
       if (free) {
@@ -273,9 +303,9 @@ public final class DemoCluster implements AutoCloseable {
     return program() + " chat" + (hasUsualPorts() ? "" : " --node " + aliveUrl());
   }
 
-  /** Returns the URL of a node that hasn't been killed or paused, if there is one. */
+  /** Returns the URL of a node that hasn't been killed, paused or cut off, if there is one. */
   URI aliveUrl() {
-    return nodes.stream().filter(DemoNode::isAlive).findFirst().orElse(nodes.getFirst()).url();
+    return connected().stream().findFirst().flatMap(this::node).orElse(nodes.getFirst()).url();
   }
 
   /** Returns how people start {@code dchat} here: from the sources, or as an installed program. */
@@ -303,7 +333,7 @@ public final class DemoCluster implements AutoCloseable {
    * Starts as many nodes as the chat needs, and the others as soon as it works. On a machine with
    * few processors, people would otherwise wait half as long again.
    *
-   * @param isReady whether the node at that address serves clients
+   * @param isReady whether the node at that address serves clients, and has no urgent work left
    */
   void startMajorityFirst(Predicate<URI> isReady) throws IOException {
     List<DemoNode> majority = nodes.subList(0, nodes.size() / 2 + 1);
@@ -346,25 +376,40 @@ public final class DemoCluster implements AutoCloseable {
 
   /** Returns the cluster's state, from the latest leader that a running node knows. */
   public Optional<ClusterStatus> ledStatus(ClusterClient client) {
-    List<String> working =
-        nodes.stream().filter(n -> n.isRunning() && !n.isPaused()).map(DemoNode::id).toList();
-    return client.survey(QUESTION_PATIENCE).replies().stream()
-        .map(Survey.Reply::status)
+    List<ClusterStatus> states = states(client);
+    List<String> working = connected();
+    return states.stream()
         .filter(s -> working.contains(s.node()) && s.leader().filter(working::contains).isPresent())
         .max(Comparator.comparingLong(ClusterStatus::term));
+  }
+
+  /** Returns the state of each node that is running and answers. */
+  List<ClusterStatus> states(ClusterClient client) {
+    var request = new StateRequest(client);
+    var answers =
+        nodes.stream()
+            .filter(n -> n.isRunning() && !n.isPaused())
+            .map(node -> request.ask(node.url(), QUESTION_PATIENCE))
+            .toList();
+    return answers.stream().flatMap(answer -> answer.join().states()).toList();
   }
 
   List<String> alive() {
     return nodes.stream().filter(DemoNode::isAlive).map(DemoNode::id).toList();
   }
 
-  /** Returns why the latest kill or pause is waiting or was refused; otherwise an empty string. */
-  String notice() {
-    return notice;
+  /** Returns the nodes that are alive and not cut off. */
+  List<String> connected() {
+    return alive().stream().filter(id -> !cutOff().contains(id)).toList();
   }
 
-  void notice(String text) {
-    notice = text;
+  List<String> cutOff() {
+    return network.map(DemoNetwork::cutOff).orElse(List.of());
+  }
+
+  /** Cuts the network between this minority and the other nodes. An empty list heals it. */
+  void cut(List<String> minority) {
+    network.orElseThrow().cut(minority);
   }
 
   /** Returns the number of running nodes. */
@@ -373,7 +418,7 @@ public final class DemoCluster implements AutoCloseable {
   }
 
   boolean hasMajority() {
-    return working() > nodes.size() / 2;
+    return connected().size() > nodes.size() / 2;
   }
 
   @Override

@@ -21,17 +21,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Allows the browser's cluster page to kill, pause and start the nodes of a demo, and to sign in as
- * the owner of its sample chat. It accepts only connections from this machine, from pages of the
- * demo's nodes, with the token from the URL that the demo prints.
+ * Allows the browser's cluster page to cause and end a demo's failures, and to sign in as the owner
+ * of its sample chat. It accepts only connections from this machine, from pages of the demo's
+ * nodes, with the token from the URL that the demo prints.
  */
 public final class DemoControl implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int TOKEN_BYTES = 12;
-  private static final Pattern DEED = Pattern.compile("/(kill|pause|resume|start)/([A-Za-z0-9]+)");
+  private static final Pattern DEED =
+      Pattern.compile("/(kill|pause|resume|start|cut|heal)/([A-Za-z0-9+]*)");
 
   private final HttpServer server;
   private final String token;
+  private volatile boolean hasHadCommand;
 
   private DemoControl(HttpServer server, String token) {
     this.server = server;
@@ -108,21 +110,21 @@ public final class DemoControl implements AutoCloseable {
         // Don't wait for the command, because it waits for starting nodes and for a new leader.
         var command = new Cmd.Extra(deed.group(1), deed.group(2));
         Thread.startVirtualThread(() -> commands.run(command));
+        hasHadCommand = true;
       } else if (!method.equals("GET")) {
         exchange.sendResponseHeaders(404, -1);
         return;
       }
-      ObjectNode state = states(cluster);
+      ObjectNode state = states(cluster).put("notice", commands.board().notice());
       session.ifPresent(s -> state.putObject("me").put("name", s.name()).put("token", s.token()));
-      commands
-          .guide()
-          .ifPresent(
-              guide ->
-                  state
-                      .putObject("guide")
-                      .put("report", guide.report())
-                      .put("terminal", guide.howToJoin().orElse(""))
-                      .putPOJO("hint", guide.hint()));
+      // Without a sample chat, the page looks like any other until the first experiment.
+      if (commands.createsAccount() || hasHadCommand) {
+        state
+            .putObject("guide")
+            .put("report", commands.board().report())
+            .put("terminal", commands.guide().flatMap(DemoGuide::howToJoin).orElse(""))
+            .putPOJO("hint", commands.board().hint().orElse(null));
+      }
       byte[] body = JSON.writeValueAsBytes(state);
       headers.set("Content-Type", "application/json");
       exchange.sendResponseHeaders(200, body.length);
@@ -138,11 +140,12 @@ public final class DemoControl implements AutoCloseable {
   }
 
   private static ObjectNode states(DemoCluster cluster) {
-    ObjectNode body = JSON.createObjectNode().put("notice", cluster.notice());
+    ObjectNode body = JSON.createObjectNode();
     ArrayNode nodes = body.putArray("nodes");
     for (DemoNode node : cluster.nodes()) {
       String state = node.isPaused() ? "paused" : node.isRunning() ? "running" : "stopped";
-      nodes.addObject().put("id", node.id()).put("state", state);
+      boolean isCutOff = cluster.cutOff().contains(node.id());
+      nodes.addObject().put("id", node.id()).put("state", state).put("cut", isCutOff);
     }
     return body;
   }

@@ -4,26 +4,17 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
 import dchat.client.tui.model.Msg;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
-/** Leads through the sample chat: signs the owner in, reports on failures, and gives hints. */
+/** The sample chat: signs the owner in, and checks the messages of its bots after failures. */
 final class DemoGuide {
-  /** The next step, and the slash command that takes it. */
-  record Hint(String text, String command) {}
-
   private final DemoCluster cluster;
   private final ClusterClient client;
   private final Traffic traffic;
   private final DemoAccounts accounts;
-  private final Lock joining = new ReentrantLock(true);
-  private final AtomicInteger changes = new AtomicInteger();
-  private volatile boolean hasLostMajority;
-  private volatile String report = "";
+  private final ReentrantLock joining = new ReentrantLock(true);
 
   DemoGuide(DemoCluster cluster, ClusterClient client, Traffic traffic) {
     this.cluster = cluster;
@@ -54,6 +45,11 @@ final class DemoGuide {
     }
   }
 
+  /** Returns whether the sample chat is being set up. */
+  boolean isJoining() {
+    return joining.isLocked();
+  }
+
   void onInput() {
     traffic.onInput();
   }
@@ -66,63 +62,29 @@ final class DemoGuide {
   void beforeFailure() throws InterruptedException {
     joining.lockInterruptibly();
     joining.unlock();
-    traffic.startRound();
+    traffic.startRound(Optional.empty());
     traffic.awaitRound();
   }
 
-  /** Called as soon as a node has stopped or returned. Returns the number of that change. */
-  int onChange() {
-    hasLostMajority |= !cluster.hasMajority();
-    report = cluster.hasMajority() ? "" : "No majority: messages wait until a node is back.";
-    traffic.startRound();
-    return changes.incrementAndGet();
+  /** Makes every bot post at once, the first one through {@code via}. */
+  void postNow(Optional<DemoNode> via) {
+    traffic.startRound(via);
   }
 
-  /** Checks the messages and gives the next hint, unless a later change has taken over. */
-  void check(int change, long began, String event, Consumer<Msg> tell) throws InterruptedException {
-    if (cluster.hasMajority() && accounts.owner().isPresent()) {
-      Optional<String> problem =
-          traffic.awaitRound() ? traffic.refusal() : Optional.of("They got no answer.");
-      Msg.Told result =
-          problem.isPresent()
-              ? new Msg.Told(
-                  "Nothing was checked, because the bots can't post. " + problem.get(), false)
-              : new TrafficCheck(traffic.receipts()).run(cluster, client, began);
-      if (change == changes.get() || result.bad()) {
-        report = event + ". " + result.text();
-        tell.accept(result);
-      }
+  /**
+   * Checks the bots' messages after a change that began at that {@link System#nanoTime}. Returns
+   * nothing without a majority or without bots.
+   */
+  Optional<Msg.Told> check(long began) throws InterruptedException {
+    if (!cluster.hasMajority() || accounts.owner().isEmpty()) {
+      return Optional.empty();
     }
-    if (change == changes.get()) {
-      suggest(tell);
-    }
-  }
-
-  void suggest(Consumer<Msg> tell) {
-    Hint hint = hint();
-    tell.accept(new Msg.Told(hint.text() + ": " + hint.command(), false));
-  }
-
-  String report() {
-    return report;
-  }
-
-  Hint hint() {
-    List<String> alive = cluster.alive();
-    Optional<DemoNode> down =
-        cluster.nodes().stream().filter(n -> !alive.contains(n.id())).findFirst();
-    int spare = alive.size() - (cluster.nodes().size() / 2 + 1);
-    if (spare < 0) {
-      DemoNode node = down.orElseThrow();
-      return new Hint(
-          "Write a message, then bring a node back",
-          (node.isPaused() ? "/resume " : "/start ") + node.id());
-    }
-    if (hasLostMajority) {
-      return new Hint("Next, open the thread in #general, or try a search", "/search checkout");
-    }
-    return spare > 0
-        ? new Hint("Bots write in #traffic. Try a failover", "/kill leader")
-        : new Hint("Next, see what happens without a majority", "/kill " + alive.getLast());
+    Optional<String> problem =
+        traffic.awaitRound() ? traffic.refusal() : Optional.of("They got no answer.");
+    return Optional.of(
+        problem.isPresent()
+            ? new Msg.Told(
+                "Nothing was checked, because the bots can't post. " + problem.get(), false)
+            : new TrafficCheck(traffic.receipts()).run(cluster, client, began));
   }
 }

@@ -3,12 +3,15 @@ package dchat.client.demo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * One node process of a demo. It never outlives this program: a shell process kills the node when
@@ -16,6 +19,7 @@ import java.util.function.Consumer;
  */
 public final class DemoNode {
   private static final long STOP_SECONDS = 10;
+  private static final Pattern DROPPED = Pattern.compile(" dropped (\\d+) uncommitted entr");
 
   /**
    * Starts a guard process that reads a pipe from this program, then replaces itself by the node.
@@ -32,6 +36,7 @@ public final class DemoNode {
   private final List<String> command;
   private final Path log;
   private final Consumer<String> onDeath;
+  private Optional<DemoNetwork> network = Optional.empty();
   private Optional<Process> process = Optional.empty();
   private boolean paused;
   private boolean diedByItself;
@@ -48,6 +53,11 @@ public final class DemoNode {
     this.onDeath = onDeath;
   }
 
+  /** Makes the node reachable through this relay whenever it runs. */
+  synchronized void attach(DemoNetwork relay) {
+    network = Optional.of(relay);
+  }
+
   public String id() {
     return id;
   }
@@ -58,6 +68,15 @@ public final class DemoNode {
 
   public Path log() {
     return log;
+  }
+
+  /** Returns how many entries the node has removed from its log because they conflicted. */
+  long droppedEntries() throws IOException {
+    return DROPPED
+        .matcher(Files.readString(log, StandardCharsets.ISO_8859_1))
+        .results()
+        .mapToLong(found -> Long.parseLong(found.group(1)))
+        .sum();
   }
 
   public synchronized boolean isRunning() {
@@ -89,6 +108,9 @@ public final class DemoNode {
 
   public synchronized void start() throws IOException {
     isNew = false;
+    if (network.isPresent()) {
+      network.get().open(id);
+    }
     List<String> guarded = new ArrayList<>(List.of("sh", "-c", GUARDED, "node"));
     guarded.addAll(command);
     Process started =
@@ -179,6 +201,7 @@ public final class DemoNode {
 
   /** Forgets the process and ends its guard, because the process is about to end as expected. */
   private void forget() {
+    network.ifPresent(relay -> relay.close(id));
     process.ifPresent(DemoNode::dismissGuard);
     process = Optional.empty();
     paused = false;

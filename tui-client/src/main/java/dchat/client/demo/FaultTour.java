@@ -1,5 +1,6 @@
 package dchat.client.demo;
 
+import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
@@ -7,11 +8,12 @@ import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.TimeOrderedIds;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.demo.TourWaits.Failure;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -31,12 +33,12 @@ import java.util.function.Supplier;
 
 /**
  * The guided tour. Users register and chat while nodes are killed until there is no majority, and
- * then restarted. Afterwards it checks every acknowledged message on every node, and prints whether
- * each promise was kept.
+ * then restarted, and while the network is cut. Afterwards it checks every acknowledged message on
+ * every node, and prints whether each promise was kept.
  */
 final class FaultTour {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  /** A request that takes longer is repeated, as long as the nodes make progress. */
+  private static final Duration ATTEMPT = Duration.ofSeconds(30);
 
   /** How long to wait for a message without a majority. It must not be committed in this time. */
   private static final Duration NO_MAJORITY = Duration.ofSeconds(2);
@@ -44,24 +46,19 @@ final class FaultTour {
   /** Between a writer's messages, so that a small machine has time for elections and restarts. */
   private static final Duration PAUSE = Duration.ofMillis(20);
 
-  private static final long LOOK_EVERY_MILLIS = 50;
   private static final int WRITERS = 4;
   private static final ConversationId ROOM = ConversationId.GENERAL;
   private static final String PASSWORD = "a tour of faults";
 
-  /** A part of the tour. Returns the duration to show in the checklist. */
+  /**
+   * A part of the tour. Returns the duration to show in the checklist. An {@link IOException} means
+   * that it couldn't finish, which proves nothing about the promise.
+   */
   private interface Scene {
     Duration play() throws Failure, IOException, InterruptedException;
   }
 
   private record Chapter(String heading, String promise, Scene scene) {}
-
-  /** A promise was broken. The message says which. */
-  private static final class Failure extends Exception {
-    Failure(String message) {
-      super(message);
-    }
-  }
 
   private final DemoCluster cluster;
   private final ClusterClient client;
@@ -74,6 +71,7 @@ final class FaultTour {
   private final ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Future<Void>> writing = new ArrayList<>();
   private final long began;
+  private final TourWaits waits;
   private Optional<EventStream> stream = Optional.empty();
   private Optional<Command.Say> unheard = Optional.empty();
   private long firstIndex;
@@ -82,29 +80,41 @@ final class FaultTour {
   /**
    * Creates a tour. {@code began} is the {@link System#nanoTime} at which the nodes were started.
    */
-  FaultTour(DemoCluster cluster, ClusterClient client, TourScreen screen, long began) {
+  FaultTour(
+      DemoCluster cluster,
+      ClusterClient client,
+      TourScreen screen,
+      long began,
+      Supplier<StartWatch> watches) {
     this.cluster = cluster;
     this.client = client;
     this.screen = screen;
     this.began = began;
+    this.waits = new TourWaits(cluster, watches);
   }
 
-  /** Runs the tour. Returns whether every promise was kept. */
-  boolean play() throws InterruptedException {
+  /** Runs the tour, and returns its exit code. */
+  int play() throws InterruptedException {
     List<Chapter> chapters = chapters();
     List<Duration> took = new ArrayList<>();
+    int code = ExitCode.OK;
     try {
       for (Chapter chapter : chapters) {
         screen.chapter(chapter.heading());
         took.add(chapter.scene().play());
       }
-    } catch (Failure | IOException e) {
+    } catch (Failure e) {
       screen.failed(e.getMessage());
+      code = ExitCode.FAILED;
+    } catch (IOException e) {
+      screen.gaveUp(e.getMessage());
+      code = ExitCode.UNKNOWN;
     } finally {
       writers.shutdownNow();
       stream.ifPresent(EventStream::close);
     }
-    return conclude(chapters, took);
+    conclude(chapters, took, code);
+    return code;
   }
 
   private List<Chapter> chapters() {
@@ -145,14 +155,19 @@ final class FaultTour {
             "The dead nodes come back", "the dead nodes come back and catch up", this::restart));
     chapters.add(
         new Chapter(
+            "The network is cut: the leader is alone, but keeps running",
+            "a cut-off leader acknowledges nothing, and the majority goes on",
+            this::partition));
+    chapters.add(
+        new Chapter(
             "Every message is checked on every node",
             "every node has every message once, in order",
             this::audit));
     return chapters;
   }
 
-  private Duration start() throws Failure, InterruptedException {
-    ClusterStatus status = await("no leader", () -> cluster.ledStatus(client));
+  private Duration start() throws Failure, IOException, InterruptedException {
+    ClusterStatus status = waits.await("no leader", () -> cluster.ledStatus(client));
     firstIndex = status.commitIndex();
     screen.note("%s leads, term %d".formatted(status.leader().orElse("?"), status.term()));
     stream = Optional.of(client.events(OptionalLong.of(firstIndex), this::onEvent));
@@ -165,30 +180,32 @@ final class FaultTour {
     }
   }
 
-  private Duration register() throws Failure {
+  private Duration register() throws Failure, IOException, InterruptedException {
     long began = System.nanoTime();
+    Accounts accounts = client.accounts(ATTEMPT);
     for (String name : List.of("ann", "bob", "carol")) {
       screen.waiting(name + " registers");
-      Accounts accounts = client.accounts(PATIENCE);
-      Outcome<Reply> made = accounts.register(name, PASSWORD, ids.next());
-      Outcome<Session> signIn = accounts.signIn(name, PASSWORD, true, ids.next());
-      if (!(signIn instanceof Outcome.Done(Session session))) {
-        throw new Failure(name + " can't sign in: " + made + ", " + signIn);
-      }
-      sessions.put(name, session);
+      String registration = ids.next();
+      String signIn = ids.next();
+      waits.succeed(
+          name + " can't register", () -> accounts.register(name, PASSWORD, registration));
+      sessions.put(
+          name,
+          waits.succeed(
+              name + " can't sign in", () -> accounts.signIn(name, PASSWORD, true, signIn)));
     }
     Duration took = since(began);
     screen.note("ann, bob and carol have accounts on every node, their passwords only as hashes");
-    Outcome<Reply> stranger =
-        client.send(new Command.Say(ids.next(), "ann", ROOM, "I am ann"), PATIENCE, p -> {});
-    if (!(stranger instanceof Outcome.Rejected(String code, String detail))) {
-      throw new Failure("a stranger could post as ann: " + stranger);
+    var forged = new Command.Say(ids.next(), "ann", ROOM, "I am ann");
+    if (!(waits.decide("no answer to a stranger", () -> client.send(forged, ATTEMPT, p -> {}))
+        instanceof Outcome.Rejected(String code, String detail))) {
+      throw new Failure("a stranger could post as ann");
     }
     screen.note("a stranger who claims to be ann is refused: " + code);
     return took;
   }
 
-  private Duration talk() throws Failure, InterruptedException {
+  private Duration talk() throws Failure, IOException, InterruptedException {
     Duration first = say("ann", "hello everybody. Is this thing replicated?");
     for (int i = 1; i <= WRITERS; i++) {
       String name = "writer" + i;
@@ -200,7 +217,7 @@ final class FaultTour {
   }
 
   /** Posts a message, waits until it is committed, and posts the next one. */
-  private Void write(String name) throws Failure, InterruptedException {
+  private Void write(String name) throws Failure, IOException, InterruptedException {
     for (int n = 1; !over; n++) {
       commit(new Command.Say(ids.next(), name, ROOM, "line " + n + " of " + name));
       Thread.sleep(PAUSE);
@@ -209,7 +226,8 @@ final class FaultTour {
   }
 
   /** Kills the leader and returns the time until the next committed message. */
-  private Duration loseLeader(String question, String answer) throws Failure, InterruptedException {
+  private Duration loseLeader(String question, String answer)
+      throws Failure, IOException, InterruptedException {
     DemoNode leader = leader();
     long killed = System.nanoTime();
     kill(leader, ", the leader");
@@ -238,7 +256,7 @@ final class FaultTour {
         client.send(line, Optional.of(sessions.get("carol")), NO_MAJORITY, progress -> {});
     Duration took = since(began);
     if (outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected) {
-      throw new Failure("without a majority the answer was " + outcome);
+      throw new Failure("without a majority, the message was acknowledged or refused");
     }
     screen.unknown(line.user(), line.text());
     screen.note(
@@ -271,6 +289,44 @@ final class FaultTour {
     return since(began);
   }
 
+  private Duration partition() throws Failure, IOException, InterruptedException {
+    // A node's vote is certain to count only once it is ready.
+    waits.until("not all nodes are ready", () -> cluster.urls().stream().allMatch(client::isReady));
+    DemoNode leader = leader();
+    var line = new Command.Say(ids.next(), "ann", ROOM, "is anybody there, " + leader.id() + "?");
+    var run = new PartitionRun(cluster, client, List.of(leader.id()));
+    long began = System.nanoTime();
+    screen.note("cut off " + leader.id() + "; ann sends it a message");
+    Future<Outcome<Reply>> attempt = writers.submit(() -> sendOnlyTo(leader, line));
+    waits.until("no new leader", () -> run.hasSettled() || isAcknowledgedBy(leader, attempt));
+    waits.until("no outcome of ann's message", attempt::isDone);
+    if (isAcknowledgedBy(leader, attempt)) {
+      throw new Failure(leader.id() + " acknowledged a message while it was cut off");
+    }
+    screen.unknown(line.user(), line.text());
+    say("bob", "the rest of us are a majority");
+    Duration took = since(began);
+    screen.notes(run.describe());
+    run.heal();
+    waits.until(leader.id() + " hasn't rejoined", run::hasRejoined);
+    screen.notes(run.describeHealing(true));
+    send(line);
+    screen.note("ann's message was sent again with the same id");
+    return took;
+  }
+
+  private Outcome<Reply> sendOnlyTo(DemoNode node, Command.Say line) {
+    try (var alone = new ClusterClient(ClientSettings.of(List.of(node.url())))) {
+      return alone.send(line, Optional.of(sessions.get(line.user())), NO_MAJORITY, p -> {});
+    }
+  }
+
+  /** If the node had just lost its lead, it may redirect to one that rightly commits. */
+  private static boolean isAcknowledgedBy(DemoNode node, Future<Outcome<Reply>> attempt) {
+    return attempt.isDone()
+        && attempt.resultNow().answer().flatMap(Reply::node).equals(Optional.of(node.id()));
+  }
+
   private Duration audit() throws Failure, IOException, InterruptedException {
     long began = System.nanoTime();
     over = true;
@@ -278,11 +334,14 @@ final class FaultTour {
       try {
         writer.get();
       } catch (ExecutionException e) {
-        throw new Failure(e.getCause().getMessage());
+        if (e.getCause() instanceof Failure broken) {
+          throw broken;
+        }
+        throw new IOException(e.getCause().getMessage(), e);
       }
     }
     String common = "";
-    int size = 0;
+    long last = 0;
     for (DemoNode node : cluster.nodes()) {
       awaitCaughtUp(node);
       TourHistory history = history(node);
@@ -291,19 +350,15 @@ final class FaultTour {
         throw new Failure(node.id() + " has a different history from the previous nodes");
       }
       common = fingerprint;
-      size = history.size();
+      last = history.last();
     }
-    int all = size;
+    long end = last;
     screen.waiting("the event stream catches up");
-    await(
-        "the event stream lacks messages",
-        () -> Optional.of(streamed).filter(history -> history.size() >= all));
+    waits.until("the event stream hasn't caught up", () -> streamed.last() >= end);
     if (!check("stream", streamed, acknowledged).equals(common)) {
       throw new Failure("the event stream has a different history from the nodes");
     }
-    if (cluster.nodes().stream().anyMatch(DemoNode::hasDiedByItself)) {
-      throw new Failure("a node ended unexpectedly");
-    }
+    waits.requireNoCrash();
     return since(began);
   }
 
@@ -329,19 +384,23 @@ final class FaultTour {
     return fingerprint;
   }
 
-  private boolean conclude(List<Chapter> chapters, List<Duration> took) {
+  private void conclude(List<Chapter> chapters, List<Duration> took, int code) {
     screen.checklistHead();
     for (int i = 0; i < chapters.size(); i++) {
       String promise = chapters.get(i).promise();
       if (i < took.size()) {
         screen.passed(promise, took.get(i));
-      } else if (i == took.size()) {
+      } else if (i == took.size() && code == ExitCode.FAILED) {
         screen.notPassed(promise);
       } else {
         screen.notReached(promise);
       }
     }
-    boolean good = took.size() == chapters.size();
+    boolean good = code == ExitCode.OK;
+    String trouble =
+        code == ExitCode.FAILED
+            ? "a guarantee was broken"
+            : "the tour couldn't finish; the machine may be overloaded";
     if (!good) {
       cluster.keepData();
     }
@@ -355,28 +414,27 @@ final class FaultTour {
                 acknowledged.size(),
                 dead.size(),
                 TourScreen.seconds(since(began)))
-            : "a guarantee was broken; the nodes' logs are in " + cluster.data());
-    return good;
+            : trouble + ". The nodes' logs are in " + cluster.data());
   }
 
-  private Duration say(String user, String text) throws Failure, InterruptedException {
+  private Duration say(String user, String text) throws Failure, IOException, InterruptedException {
     long began = System.nanoTime();
     send(new Command.Say(ids.next(), user, ROOM, text));
     return since(began);
   }
 
-  private void send(Command.Say line) throws Failure, InterruptedException {
+  private void send(Command.Say line) throws Failure, IOException, InterruptedException {
     screen.pending(line.user(), line.text());
     screen.committed(commit(line), line.user(), line.text());
   }
 
   /** Returns the index of the committed message. */
-  private long commit(Command.Say line) throws Failure {
+  private long commit(Command.Say line) throws Failure, IOException, InterruptedException {
     Optional<Session> session = Optional.ofNullable(sessions.get(line.user()));
-    Outcome<Reply> outcome = client.send(line, session, PATIENCE, progress -> {});
-    if (!(outcome instanceof Outcome.Done(Reply committed))) {
-      throw new Failure("'" + line.text() + "' was not committed: " + outcome);
-    }
+    Reply committed =
+        waits.succeed(
+            "'" + line.text() + "' was not committed",
+            () -> client.send(line, session, ATTEMPT, progress -> {}));
     acknowledged.put(line.id(), committed.index());
     return committed.index();
   }
@@ -390,8 +448,8 @@ final class FaultTour {
   }
 
   /** Returns the leader, after waiting for an election if necessary. */
-  private DemoNode leader() throws Failure, InterruptedException {
-    return await(
+  private DemoNode leader() throws Failure, IOException, InterruptedException {
+    return waits.await(
         "no leader",
         () ->
             cluster
@@ -402,44 +460,23 @@ final class FaultTour {
   }
 
   /** Waits until a node has applied everything acknowledged so far. */
-  private void awaitCaughtUp(DemoNode node) throws Failure, InterruptedException {
+  private void awaitCaughtUp(DemoNode node) throws Failure, IOException, InterruptedException {
     long goal = acknowledged.values().stream().mapToLong(Long::longValue).max().orElse(0);
-    await(
+    waits.await(
         node.id() + " hasn't caught up",
         () ->
-            client.survey(LOOK).replies().stream()
-                .map(Survey.Reply::status)
+            cluster.states(client).stream()
                 .filter(status -> status.node().equals(node.id()) && status.appliedIndex() >= goal)
                 .findFirst());
   }
 
-  private static <T> T await(String otherwise, Supplier<Optional<T>> look)
-      throws Failure, InterruptedException {
-    long began = System.nanoTime();
-    while (since(began).compareTo(PATIENCE) < 0) {
-      Optional<T> found = look.get();
-      if (found.isPresent()) {
-        return found.get();
-      }
-      Thread.sleep(LOOK_EVERY_MILLIS);
-    }
-    throw new Failure(otherwise + " after " + PATIENCE.toSeconds() + " s");
-  }
-
-  private TourHistory history(DemoNode node) throws IOException, InterruptedException {
-    long began = System.nanoTime();
-    while (true) {
-      TourHistory history = new TourHistory();
-      Outcome<Long> outcome = client.messages(node.url(), firstIndex, history::add);
-      if (!(outcome instanceof Outcome.Failed<?> failed)) {
-        return history;
-      }
-      // On a busy machine, a node may miss the timeout of one request.
-      if (since(began).compareTo(PATIENCE) > 0) {
-        throw new IOException(failed.detail());
-      }
-      Thread.sleep(LOOK_EVERY_MILLIS);
-    }
+  private TourHistory history(DemoNode node) throws Failure, IOException, InterruptedException {
+    return waits.await(
+        node.id() + " hasn't returned its history",
+        () -> {
+          TourHistory history = new TourHistory();
+          return client.messages(node.url(), firstIndex, history::add).answer().map(any -> history);
+        });
   }
 
   private static Duration since(long began) {

@@ -6,12 +6,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Decides when the demo may kill or pause a node. A running process isn't enough for an election: a
- * node's vote is certain to count only after the cluster has recorded its disk, which is part of
- * {@code /ready}. If the leader dies before that, the others may never elect a new one.
+ * Decides when the demo may kill, pause or cut off a node. A running process isn't enough for an
+ * election: a node's vote is certain to count only after the cluster has recorded its disk, which
+ * is part of {@code /ready}. If the leader dies before that, the others may never elect a new one.
  *
  * @param size the number of nodes in the cluster
- * @param alive the nodes that are running and not paused, or about to be launched
+ * @param alive the nodes that are running and neither paused nor cut off, or about to be launched
  */
 record KillRule(
     int size, List<String> alive, Predicate<String> isReady, Supplier<Optional<String>> leader) {
@@ -33,11 +33,11 @@ record KillRule(
   Verdict judge(String target, List<String> aliveBefore) {
     Optional<String> gone = aliveBefore.stream().filter(id -> !alive.contains(id)).findFirst();
     if (gone.isPresent()) {
-      return new Refuse(gone.get() + " has stopped in the meantime");
+      return new Refuse(gone.get() + " has dropped out in the meantime");
     }
     int majority = size / 2 + 1;
     if (target.equals(LEADER) && alive.size() <= majority) {
-      return new Refuse("the chat would have no majority; start or resume a node first");
+      return new Refuse("the chat would have no majority; bring a node back first");
     }
     // Without a majority, no node becomes ready. The last nodes are launched last, so ask them
     // first.

@@ -25,6 +25,7 @@ import java.util.Optional;
 /** The rooms and messages in {@code sample.json}, which the demo posts through the HTTP API. */
 record SampleChat(List<String> bots, Map<String, String> topics, List<Message> messages) {
   /**
+   * @param room empty for a direct message to the owner
    * @param inThread whether it replies to the last message that isn't a reply itself
    * @param picture the name of a PNG resource, or an empty string
    * @param reactions an emoji for each bot that reacts
@@ -62,7 +63,10 @@ record SampleChat(List<String> bots, Map<String, String> topics, List<Message> m
     String root = "";
     for (Message message : messages) {
       Session author = authors.get(message.by());
-      var room = ConversationId.room(message.room());
+      ConversationId room =
+          message.room().isEmpty()
+              ? ConversationId.direct(owner)
+              : ConversationId.room(message.room());
       var say =
           new Command.Say(newId(), author.name(), room, message.text().replace("{owner}", owner));
       if (message.inThread()) {

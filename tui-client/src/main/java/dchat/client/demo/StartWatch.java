@@ -5,13 +5,25 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Waits for starting nodes. Slow nodes still use CPU time; hung ones don't. */
+/** Waits for nodes while they make progress. Slow nodes still use CPU time; hung ones don't. */
 final class StartWatch {
   static final Duration LIMIT = Link.LONG_START;
   private static final Duration STALL = Duration.ofMinutes(2);
 
+  private final Duration stall;
   private Duration progressAt = Duration.ZERO;
   private long cpuSeconds;
+
+  StartWatch() {
+    this(STALL);
+  }
+
+  /**
+   * @param stall how long the nodes may use no CPU time
+   */
+  StartWatch(Duration stall) {
+    this.stall = stall;
+  }
 
   /** Waits for a condition while the nodes make progress. Returns false if they stall. */
   static boolean await(DemoCluster cluster, BooleanSupplier isDone, Consumer<String> say)
@@ -38,6 +50,6 @@ final class StartWatch {
       cpuSeconds = cpuTime.toSeconds();
       progressAt = waited;
     }
-    return waited.minus(progressAt).compareTo(STALL) > 0 || waited.compareTo(LIMIT) > 0;
+    return waited.minus(progressAt).compareTo(stall) > 0 || waited.compareTo(LIMIT) > 0;
   }
 }

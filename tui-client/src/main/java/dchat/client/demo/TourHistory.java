@@ -41,6 +41,11 @@ final class TourHistory {
     digest.update((event + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Returns the index of the last event. */
+  synchronized long last() {
+    return last;
+  }
+
   /** Returns the number of events. */
   synchronized int size() {
     return places.size();

@@ -58,6 +58,13 @@ final class TourScreen {
     print(clear() + ink(Ink.CYAN, "    -- " + text) + "\n");
   }
 
+  /** Prints a note for each sentence. */
+  void notes(String sentences) {
+    for (String sentence : sentences.split("(?<=\\.) ")) {
+      note(sentence);
+    }
+  }
+
   /** Prints a line that the next output replaces. Only on a terminal. */
   void waiting(String text) {
     if (terminal) {
@@ -89,15 +96,19 @@ final class TourScreen {
   }
 
   void checklistHead() {
-    print("\n" + ink(Ink.BOLD, "    %-70s%8s".formatted("checklist", "took")) + "\n");
+    print("\n" + ink(Ink.BOLD, "    %-66s%9s".formatted("checklist", "took")) + "\n");
   }
 
   void passed(String what, Duration took) {
-    print(ink(Ink.GREEN, "ok  ") + "%-70s%8s%n".formatted(what, seconds(took)));
+    print(ink(Ink.GREEN, "ok  ") + "%-66s%9s%n".formatted(what, seconds(took)));
   }
 
   void notPassed(String what) {
     print(ink(Ink.RED, "NO  ") + what + "\n");
+  }
+
+  void gaveUp(String why) {
+    print(clear() + ink(Ink.BOLD, "    GAVE UP: " + why) + "\n");
   }
 
   void notReached(String what) {

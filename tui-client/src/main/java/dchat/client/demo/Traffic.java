@@ -11,12 +11,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Bots that post through different nodes while someone uses the demo. Thread-safe. */
 final class Traffic implements AutoCloseable {
   static final ConversationId ROOM = ConversationId.room("traffic");
   private static final Duration PACE = Duration.ofSeconds(1);
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
+  private static final int READ_EVERY = 3;
 
   /** A confirmed message. The times are from {@link System#nanoTime}. */
   record Receipt(String id, long index, long sentAt, long confirmedAt) {}
@@ -28,6 +30,7 @@ final class Traffic implements AutoCloseable {
   private final Map<Session, Integer> finishedRounds = new HashMap<>();
   private final Map<Session, String> refusals = new HashMap<>();
   private int round;
+  private Optional<DemoNode> detour = Optional.empty();
   private volatile long lastInput = System.nanoTime();
 
   Traffic(DemoCluster cluster, Duration idleAfter) {
@@ -35,11 +38,15 @@ final class Traffic implements AutoCloseable {
     this.idleAfter = idleAfter;
   }
 
-  synchronized void start(List<Session> bots) {
+  /**
+   * @param owner gets no backlog in the room, which would hide that the bots are still writing
+   */
+  synchronized void start(List<Session> bots, Session owner) {
     for (Session bot : bots) {
       DemoNode node = cluster.nodes().get(threads.size() % cluster.nodes().size());
+      Optional<Session> reader = Optional.of(owner).filter(any -> threads.isEmpty());
       finishedRounds.put(bot, -1);
-      threads.add(Thread.ofPlatform().daemon().start(() -> write(bot, node)));
+      threads.add(Thread.ofPlatform().daemon().start(() -> write(bot, node, reader)));
     }
   }
 
@@ -47,8 +54,9 @@ final class Traffic implements AutoCloseable {
     lastInput = System.nanoTime();
   }
 
-  /** Makes every bot post at once, even if it was idle. */
-  synchronized void startRound() {
+  /** Makes every bot post at once, even if it was idle. The first to do so uses {@code via}. */
+  synchronized void startRound(Optional<DemoNode> via) {
+    detour = via;
     onInput();
     round++;
     notifyAll();
@@ -75,8 +83,9 @@ final class Traffic implements AutoCloseable {
     return refusals.values().stream().findFirst();
   }
 
-  private void write(Session bot, DemoNode node) {
+  private void write(Session bot, DemoNode home, Optional<Session> reader) {
     try (var client = new ClusterClient(cluster.clientSettings())) {
+      client.use(reader);
       for (int number = 1; !Thread.currentThread().isInterrupted(); number++) {
         int current = awaitTurn(bot);
         String id = DemoAccounts.newId();
@@ -91,6 +100,7 @@ final class Traffic implements AutoCloseable {
                 Map.of("text", "Message " + number),
                 "",
                 false);
+        DemoNode node = takeDetour().orElse(home);
         if (node.isAlive()) {
           client.prefer(node.url());
         }
@@ -100,10 +110,23 @@ final class Traffic implements AutoCloseable {
             bot,
             current,
             outcome.map(reply -> new Receipt(id, reply.index(), sentAt, System.nanoTime())));
+        if (reader.isPresent() && number % READ_EVERY == 0) {
+          outcome.answer().ifPresent(reply -> markRead(client, ROOM, reply.index()));
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  static void markRead(ClusterClient client, ConversationId room, long index) {
+    client.library().markRead(room, OptionalLong.empty(), Optional.empty(), index);
+  }
+
+  private synchronized Optional<DemoNode> takeDetour() {
+    Optional<DemoNode> taken = detour;
+    detour = Optional.empty();
+    return taken;
   }
 
   private synchronized int awaitTurn(Session bot) throws InterruptedException {

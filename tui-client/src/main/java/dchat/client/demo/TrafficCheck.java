@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Compares the bots' confirmed messages with what each running node has stored. */
+/** Compares the bots' confirmed messages with what each connected node has stored. */
 record TrafficCheck(List<Traffic.Receipt> receipts) {
   private static final Duration CATCH_UP = Duration.ofSeconds(10);
 
   /** Reads the nodes, and reports on the failure that began at that {@link System#nanoTime}. */
   Msg.Told run(DemoCluster cluster, ClusterClient client, long began) throws InterruptedException {
     Map<String, Optional<List<ChatEvent>>> histories = new TreeMap<>();
-    for (String id : cluster.alive()) {
+    for (String id : cluster.connected()) {
       histories.put(id, history(client, cluster.node(id).orElseThrow()));
     }
     return report(histories, began);
@@ -72,7 +72,7 @@ record TrafficCheck(List<Traffic.Receipt> receipts) {
     String text =
         String.format(Locale.ROOT, "The bots' slowest message took %.2f s.", slowest / 1e9);
     if (!checked.isEmpty() && count > 0) {
-      String nodes = String.join(", ", checked).replaceFirst(", (\\w+)$", " and $1");
+      String nodes = Words.list(checked);
       text += " All " + count + " confirmed messages are on " + nodes + ", once and in order.";
     }
     String removed = count < receipts.size() ? " Deleted or private messages weren't checked." : "";

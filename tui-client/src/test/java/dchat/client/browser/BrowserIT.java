@@ -268,7 +268,7 @@ class BrowserIT {
     Page page = demo.browser.visit(demo.address());
     assertThat(page.locator(".picture .leader")).hasCount(1);
     String old = page.locator(".picture .leader .id").textContent();
-    page.getByText("Kill the leader").click();
+    page.locator(".dare").getByText("Kill the leader").click();
     assertThat(page.locator(".story .lead").first()).containsText("leads in term");
     assertThat(page.locator(".picture .leader .id")).not().hasText(old);
     page.getByLabel("Start " + old).click();
@@ -276,5 +276,26 @@ class BrowserIT {
     assertThat(page.locator(".story li"))
         .containsText(new String[] {old + " is back", "leads in term"});
     assertThat(page.url()).doesNotContain("demo=");
+  }
+
+  @Test
+  void anybody_can_cut_the_network_and_the_report_stays_in_view() {
+    Page page = demo.browser.visit(demo.address());
+    assertThat(page.locator(".picture .leader")).hasCount(1);
+    String old = page.locator(".picture .leader .id").textContent();
+
+    page.locator(".dare").getByText("Cut off the leader").click();
+
+    assertThat(page.locator(".picture .cut .id")).hasText(old);
+    assertThat(page.locator(".picture .leader:not(.cut)")).hasCount(1);
+    page.getByTitle("Search", new Page.GetByTitleOptions().setExact(true)).click();
+    Locator bar = page.getByLabel("Demo", new Page.GetByLabelOptions().setExact(true));
+    assertThat(bar).containsText(old + " was cut off and stepped down");
+    assertThat(bar).isInViewport();
+
+    bar.getByText("Heal the network").click();
+
+    assertThat(bar).containsText(old + ", the old leader, dropped");
+    assertThat(page.locator(".picture .follower")).hasCount(2);
   }
 }

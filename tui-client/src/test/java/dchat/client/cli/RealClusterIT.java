@@ -74,6 +74,9 @@ class RealClusterIT {
     }
     assertThat(Files.readString(output))
         .contains(", the leader; 2 of 3 nodes left")
+        .containsPattern("node. was cut off and stepped down after")
+        .contains("The minority committed nothing")
+        .containsPattern("node., the old leader, dropped [1-9][0-9]* uncommitted entr")
         .containsPattern("node0 +has all [0-9]+ messages, each once, in order")
         .containsPattern("stream +has all [0-9]+ messages, each once, in order")
         .contains("nothing lost, nothing duplicated");

@@ -105,8 +105,8 @@ class SampleChatIT {
   }
 
   private String check() throws InterruptedException {
-    guide.check(guide.onChange(), System.nanoTime(), "", told -> {});
-    return guide.report();
+    guide.postNow(Optional.empty());
+    return guide.check(System.nanoTime()).orElseThrow().text();
   }
 
   private <T> T call(Call<T> call) throws IOException {

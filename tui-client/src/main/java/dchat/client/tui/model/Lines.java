@@ -211,6 +211,11 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     };
   }
 
+  /** Removes the notes of this program, but not its warnings and errors. */
+  public Lines withoutNotes() {
+    return all(all.stream().filter(l -> !l.isLocal() || l.kind() != Line.Kind.NOTE).toList());
+  }
+
   Lines withoutHints() {
     return all.stream().anyMatch(Line::isHint)
         ? all(all.stream().filter(line -> !line.isHint()).toList())

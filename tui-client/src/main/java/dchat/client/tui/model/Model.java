@@ -18,8 +18,6 @@ import java.util.stream.Stream;
  * @param me the reader's name; empty until it is entered
  * @param identity whether the reader is signed in
  * @param marks movement of read markers
- * @param extras commands of the surrounding program, for example of a demo
- * @param loss what leaving deletes and how to keep it; empty if nothing
  * @param desks what other people have left here, by name
  * @param now this machine's clock at the last tick
  */
@@ -31,17 +29,22 @@ public record Model(
     Link link,
     Marks marks,
     Ui ui,
-    List<ExtraCommand> extras,
-    Optional<String> loss,
+    Hosting hosting,
     Map<String, Desk> desks,
     Instant now) {
 
   private static final int COLUMNS_FOR_TWO_PANES = 100;
 
   public Model {
-    extras = List.copyOf(extras);
     desks = Map.copyOf(desks);
   }
+
+  /**
+   * What the surrounding program adds, for example a demo.
+   *
+   * @param loss what leaving deletes and how to keep it; empty if nothing
+   */
+  public record Hosting(List<ExtraCommand> extras, Optional<String> loss, Board board) {}
 
   /** A slash command of the surrounding program. */
   public record ExtraCommand(String name, String usage, String help) {}
@@ -71,8 +74,7 @@ public record Model(
             Link.connecting(now),
             Marks.START,
             Ui.of(columns, rows, settings, now),
-            extras,
-            Optional.empty(),
+            new Hosting(List.copyOf(extras), Optional.empty(), Board.NONE),
             Map.of(),
             now);
     if (me.isPresent()) {
@@ -109,36 +111,36 @@ public record Model(
 
   /** Returns whether terms and log indexes are shown: to owners, and in the demo. */
   public boolean showsFigures() {
-    return !extras.isEmpty() || identity instanceof Identity.Member && ui.role().isOwner();
+    return !extras().isEmpty() || identity instanceof Identity.Member && ui.role().isOwner();
   }
 
   public Model me(String name) {
     return new Model(
-        Optional.of(name), identity, chat, outbox, link, marks, ui, extras, loss, desks, now);
+        Optional.of(name), identity, chat, outbox, link, marks, ui, hosting, desks, now);
   }
 
   public Model identity(Identity next) {
-    return new Model(me, next, chat, outbox, link, marks, ui, extras, loss, desks, now);
+    return new Model(me, next, chat, outbox, link, marks, ui, hosting, desks, now);
   }
 
   public Model chat(Chat next) {
-    return new Model(me, identity, next, outbox, link, marks, ui, extras, loss, desks, now);
+    return new Model(me, identity, next, outbox, link, marks, ui, hosting, desks, now);
   }
 
   public Model outbox(Outbox next) {
-    return new Model(me, identity, chat, next, link, marks, ui, extras, loss, desks, now);
+    return new Model(me, identity, chat, next, link, marks, ui, hosting, desks, now);
   }
 
   public Model link(Link next) {
-    return new Model(me, identity, chat, outbox, next, marks, ui, extras, loss, desks, now);
+    return new Model(me, identity, chat, outbox, next, marks, ui, hosting, desks, now);
   }
 
   public Model marks(Marks next) {
-    return new Model(me, identity, chat, outbox, link, next, ui, extras, loss, desks, now);
+    return new Model(me, identity, chat, outbox, link, next, ui, hosting, desks, now);
   }
 
   public Model ui(Ui next) {
-    return new Model(me, identity, chat, outbox, link, marks, next, extras, loss, desks, now);
+    return new Model(me, identity, chat, outbox, link, marks, next, hosting, desks, now);
   }
 
   /** Returns the pane that has the keyboard. */
@@ -193,16 +195,36 @@ public record Model(
     return chat(chat.change(conversation, change));
   }
 
+  public List<ExtraCommand> extras() {
+    return hosting.extras();
+  }
+
+  public Optional<String> loss() {
+    return hosting.loss();
+  }
+
   public Model loss(Optional<String> next) {
-    return new Model(me, identity, chat, outbox, link, marks, ui, extras, next, desks, now);
+    return hosting(new Hosting(extras(), next, board()));
+  }
+
+  public Board board() {
+    return hosting.board();
+  }
+
+  public Model board(Board next) {
+    return hosting(new Hosting(extras(), loss(), next));
+  }
+
+  private Model hosting(Hosting next) {
+    return new Model(me, identity, chat, outbox, link, marks, ui, next, desks, now);
   }
 
   public Model now(Instant time) {
-    return new Model(me, identity, chat, outbox, link, marks, ui, extras, loss, desks, time);
+    return new Model(me, identity, chat, outbox, link, marks, ui, hosting, desks, time);
   }
 
   private Model desks(Map<String, Desk> next) {
-    return new Model(me, identity, chat, outbox, link, marks, ui, extras, loss, next, now);
+    return new Model(me, identity, chat, outbox, link, marks, ui, hosting, next, now);
   }
 
   /**

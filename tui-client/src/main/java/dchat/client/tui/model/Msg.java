@@ -174,6 +174,9 @@ public sealed interface Msg {
   /** A notice of the surrounding program. */
   record Told(String text, boolean bad) implements Msg {}
 
+  /** The demo has news. */
+  record BoardChanged(Board board) implements Msg {}
+
   /** The terminal was closed. */
   record Closed() implements Msg {}
 }

@@ -20,6 +20,7 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.tui.view.InputLine;
+import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -152,7 +153,7 @@ public final class Keys {
       case F4 -> ReadCommands.next(model, picker);
       case F6 -> ThreadPanes.toggle(model, picker);
       case F7 -> Step.of(toggle(model, true, false));
-      case F8 -> Step.of(toggle(model, false, true));
+      case F8 -> Step.of(togglePeople(model));
       case ESCAPE ->
           Step.of(
               ThreadPanes.isClosedByEscape(model)
@@ -322,6 +323,13 @@ public final class Keys {
 
   static Model edited(Model model, Key key) {
     return edit(model, EditKeys.press(model.pane().editor(), key));
+  }
+
+  private static Model togglePeople(Model model) {
+    Model toggled = toggle(model, false, true);
+    return Layout.of(toggled).peopleWidth() == Layout.of(model).peopleWidth()
+        ? model.hint("there is no room for the list of people; /who shows them")
+        : toggled;
   }
 
   private static Model toggle(Model model, boolean rooms, boolean people) {

@@ -16,6 +16,7 @@ import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Lines;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
@@ -272,7 +273,12 @@ final class SigningIn {
     List<Cmd> commands =
         List.of(
             new Cmd.Use(name, Optional.of(session)), new Cmd.Remember(name), new Cmd.Recall(name));
-    return new Step(member.note("you are signed in as " + name), commands);
+    // The notes about the demo's start would stand between its sample messages.
+    return new Step(
+        model.identity() instanceof Identity.Joining
+            ? member.changeShown(room -> room.loaded(Lines::withoutNotes))
+            : member.note("you are signed in as " + name),
+        commands);
   }
 
   /**

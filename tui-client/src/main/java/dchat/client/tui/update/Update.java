@@ -152,6 +152,7 @@ public final class Update {
           Step.of(model.chat(model.chat().presence(model.chat().presence().with(people))));
       case Msg.Told(String text, boolean bad) ->
           Step.of(bad ? model.error(text).link(model.link().notStarted()) : model.note(text));
+      case Msg.BoardChanged changed -> Step.of(model.board(changed.board()));
       case Msg.Closed() -> Step.of(model, new Cmd.Quit());
     };
   }
@@ -173,7 +174,7 @@ public final class Update {
     for (Pane pane : model.chat().panes().all()) {
       later = later.change(pane.place(), state -> state.loaded(Lines::wantingAgain));
     }
-    if (isOver(model, now, Link.LONG_ELECTION)) {
+    if (isOver(model, now, Link.LONG_ELECTION) && !(model.identity() instanceof Identity.Joining)) {
       later =
           later.warning("no leader for 3 s; your messages wait here and are sent automatically");
     }

@@ -13,6 +13,7 @@ import dchat.client.tui.model.Ui;
  * @param roomsWidth width of the rooms pane; 0 if hidden
  * @param peopleWidth width of the people pane; 0 if hidden
  * @param inputRows height of the input, which grows with its lines
+ * @param boardRows height of the demo's lines above the status
  * @param threadWidth width of the thread's pane; 0 if hidden
  * @param inThread whether the timeline and the input are those of the thread
  */
@@ -22,6 +23,7 @@ public record Layout(
     int roomsWidth,
     int peopleWidth,
     int inputRows,
+    int boardRows,
     int threadWidth,
     boolean inThread) {
   /** The input takes at most this part of the screen. */
@@ -68,6 +70,7 @@ public record Layout(
         rooms,
         !hasThread && fitsPeople && ui.sidebars().people() ? PEOPLE_WIDTH : 0,
         inputRows,
+        BoardRows.rows(model).size(),
         model.isSplit() ? (columns - rooms) / 2 : inThread ? columns : 0,
         inThread);
   }
@@ -98,7 +101,7 @@ public record Layout(
 
   /** Returns the number of rows between title and status. */
   public int height() {
-    return Math.max(0, rows - 2 - inputRows);
+    return Math.max(0, rows - 2 - inputRows - boardRows);
   }
 
   int statusRow() {

@@ -77,6 +77,7 @@ public final class View {
         }
       }
     }
+    BoardRows.draw(canvas, model, layout);
     title(canvas, model, layout, hint);
     status(canvas, model, layout);
     InputLine.draw(canvas, model, layout);

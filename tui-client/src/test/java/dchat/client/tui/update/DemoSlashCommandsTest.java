@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.demo.DemoCommands;
+import dchat.client.tui.model.Board;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.view.Layout;
+import dchat.client.tui.view.View;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +62,58 @@ class DemoSlashCommandsTest {
     assertThat(client.requested(Cmd.Send.class))
         .extracting(send -> send.command().user())
         .containsExactly("ann.lee");
+  }
+
+  @Test
+  void the_notes_of_the_start_go_once_the_account_exists_but_errors_stay() {
+    TestClient client = demo(Optional.empty());
+    client.model = client.model.identity(new Identity.Joining());
+    client.connect().enter("ann").send(new Msg.Told("still starting after 20 s", false));
+    client.send(new Msg.Told("the sample chat is incomplete", true));
+
+    client.send(new Msg.CodeEnded(new Outcome.Done<>(new Session("ann", "token"))));
+
+    assertThat(screen(client)).contains("incomplete").doesNotContain("Which name", "still start");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"80,24,3,''", "80,24,5,/cluster", "120,35,5,/help"})
+  void the_nodes_the_report_and_the_hint_stay_in_view(
+      int columns, int rows, int size, String command) {
+    TestClient client = demo(Optional.of("ann")).connect();
+    client.send(new Msg.Resized(columns, rows)).send(new Msg.BoardChanged(board(size)));
+
+    client.enter(command);
+
+    assertThat(screen(client))
+        .containsPattern("node0 +leader +1 +9 +7 +cut off, outdated")
+        .containsPattern("node1 +leader +2 +8 +8 *(you are here)? *\n")
+        .contains("node" + (size - 1) + " ", "First words", "last words", "/heal");
+  }
+
+  @Test
+  void a_small_screen_keeps_half_of_its_rows_for_the_chat_and_shows_the_hint() {
+    TestClient client = demo(Optional.of("ann")).connect();
+
+    client.send(new Msg.Resized(40, 8)).send(new Msg.BoardChanged(board(5)));
+
+    assertThat(screen(client)).contains("/heal", "enlarge the window");
+    assertThat(Layout.of(client.model).boardRows()).isEqualTo(4);
+  }
+
+  private static Board board(int size) {
+    List<Board.Node> nodes = new ArrayList<>();
+    nodes.add(new Board.Node("node0", "leader", Optional.of(new Board.Log(1, 9, 7)), true));
+    nodes.add(new Board.Node("node1", "leader", Optional.of(new Board.Log(2, 8, 8)), false));
+    while (nodes.size() < size) {
+      nodes.add(new Board.Node("node" + nodes.size(), "stopped", Optional.empty(), false));
+    }
+    return new Board(nodes, "First words " + "and more ".repeat(36) + "last words", "Try /heal");
+  }
+
+  private static String screen(TestClient client) {
+    var frame = new View(ZoneOffset.UTC).draw(client.model);
+    return IntStream.range(0, frame.rows()).mapToObj(frame::row).collect(Collectors.joining("\n"));
   }
 
   private static TestClient demo(Optional<String> name) {
