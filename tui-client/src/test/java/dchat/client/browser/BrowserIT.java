@@ -296,6 +296,6 @@ class BrowserIT {
     bar.getByText("Heal the network").click();
 
     assertThat(bar).containsText(old + ", the old leader, dropped");
-    assertThat(page.locator(".picture .follower")).hasCount(2);
+    assertThat(page.locator(".picture .disc.follower")).hasCount(2);
   }
 }
