@@ -99,7 +99,7 @@ function compare(before, { nodes, leader, now }) {
       const behind = Math.max(...nodes.map((other) => other.last)) - node.last;
       add('join', `${node.id} is back${behind > 0 ? `, ${behind.toLocaleString('en')} ${behind === 1 ? 'entry' : 'entries'} behind` : ''}`);
     }
-    if (['leader', 'outdated'].includes(old?.role) && ['follower', 'candidate'].includes(node.role)) add('loss', `${node.id} stepped down`);
+    if (['leader', 'outdated'].includes(old?.role) && ['follower', 'candidate'].includes(node.role)) add('vote', `${node.id} stepped down`);
     if (node.role === 'candidate' && old?.role !== 'candidate') add('vote', `${node.id} asks for votes`);
   }
   if (leader && (leader.id !== before.led?.id || leader.term !== before.led?.term)) {

@@ -134,7 +134,7 @@ export class Watcher {
     const latest = this.model().demo;
     // Polling ends without a guide, and a timeout only means that the machine is busy.
     const guide = data?.guide ?? (signal.aborted ? latest?.guide : undefined);
-    this.dispatch({ type: 'set', change: { demo: { ...latest, nodes: data?.nodes ?? [], notice: data?.notice, guide } } });
+    this.dispatch({ type: 'set', change: { demo: { ...latest, nodes: data?.nodes ?? (signal.aborted ? latest?.nodes : null) ?? [], notice: data?.notice, guide } } });
     return data;
   }
 }

@@ -145,7 +145,7 @@ export function DemoBar({ model, actions }) {
   return h(
     'section',
     { class: 'newcomer demo-bar', 'aria-label': 'Demo' },
-    h('p', { role: 'status' }, h('b', null, demo.notice || report)),
+    h('p', { role: 'status' }, h('b', null, report), demo.notice && h('span', null, demo.notice)),
     // There is no hint while a command runs.
     hint
       ? h(

@@ -152,6 +152,12 @@ public final class Demo implements Callable<Integer> {
       out.print("stopping the nodes ...");
       out.flush();
       data.ifPresent(d -> lastWords.add("the chat is stored in " + d));
+    } catch (IOException e) {
+      if (!tour) {
+        throw e;
+      }
+      spec.commandLine().getErr().println("dchat: the tour couldn't start: " + e.getMessage());
+      return ExitCode.UNKNOWN;
     } finally {
       if (screen) {
         out.print("\r\u001b[K");

@@ -122,7 +122,9 @@ public final class DemoControl implements AutoCloseable {
         state
             .putObject("guide")
             .put("report", commands.board().report())
-            .put("terminal", commands.guide().flatMap(DemoGuide::howToJoin).orElse(""))
+            .put(
+                "terminal",
+                commands.guide().flatMap(DemoGuide::howToJoin).orElse(cluster.howToJoin()))
             .putPOJO("hint", commands.board().hint().orElse(null));
       }
       byte[] body = JSON.writeValueAsBytes(state);

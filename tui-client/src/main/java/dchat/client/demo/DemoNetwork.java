@@ -2,9 +2,10 @@ package dchat.client.demo;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.BufferedInputStream;
 import java.io.Closeable;
+import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Relays the traffic between a demo's nodes, so that it can be cut without the nodes' help. The
@@ -28,13 +30,17 @@ final class DemoNetwork {
 
   private static final String HOST = "127.0.0.1";
 
-  /** Artery's magic number, the stream's id, and the length of the first frame. */
-  private static final int HEADER_BYTES = 9;
+  /** A connection begins with Artery's magic number and the stream's id. */
+  private static final int GREETING_BYTES = 5;
 
-  private static final int BUFFER_BYTES = 16_384;
+  /** Where a frame, including its length, contains the UID of the sender's actor system. */
+  private static final int UID_OFFSET = 8;
+
+  private static final int MAX_FRAME_BYTES = 2 << 20;
 
   private final Map<String, List<Integer>> ports;
   private final Map<String, List<ServerSocket>> listeners = new HashMap<>();
+  private final Map<Long, String> senders = new ConcurrentHashMap<>();
   private volatile List<String> cutOff = List.of();
 
   /**
@@ -98,7 +104,8 @@ final class DemoNetwork {
         var callee = new Socket(HOST, port)) {
       callee.setTcpNoDelay(true);
       Thread.startVirtualThread(() -> closeWith(callee, caller));
-      forward(caller.getInputStream(), callee.getOutputStream(), receiver);
+      var in = new DataInputStream(new BufferedInputStream(caller.getInputStream()));
+      forward(in, callee.getOutputStream(), receiver);
     } catch (IOException e) {
       // One of the nodes has closed the connection, or isn't listening yet.
     }
@@ -113,39 +120,41 @@ final class DemoNetwork {
     }
   }
 
-  private void forward(InputStream in, OutputStream out, String receiver) throws IOException {
-    var buffer = ByteBuffer.allocate(BUFFER_BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    byte[] bytes = buffer.array();
-    int count = in.readNBytes(bytes, 0, HEADER_BYTES);
-    int frame = Math.clamp(buffer.getInt(HEADER_BYTES - Integer.BYTES), 0, BUFFER_BYTES - count);
-    count += in.readNBytes(bytes, count, frame);
-    String sender = senderOf(new String(bytes, 0, count, ISO_8859_1), receiver);
-    boolean hasGap = false;
-    for (; count >= 0; count = in.read(bytes)) {
-      List<String> side = cutOff;
-      if (side.contains(sender) != side.contains(receiver)) {
-        hasGap = true;
-      } else if (hasGap) {
-        // TCP never delivers a stream with a gap, so the sender has to reconnect.
+  /** Passes on whole frames, so a connection can continue after a cut. */
+  private void forward(DataInputStream in, OutputStream out, String receiver) throws IOException {
+    out.write(in.readNBytes(GREETING_BYTES));
+    while (true) {
+      int length = Integer.reverseBytes(in.readInt());
+      if (length < UID_OFFSET + Integer.BYTES || length > MAX_FRAME_BYTES) {
         return;
-      } else {
-        out.write(bytes, 0, count);
+      }
+      var frame = ByteBuffer.allocate(Integer.BYTES + length).order(ByteOrder.LITTLE_ENDIAN);
+      in.readFully(frame.putInt(length).array(), Integer.BYTES, length);
+      String sender = senderOf(frame, receiver);
+      List<String> side = cutOff;
+      if (side.contains(sender) == side.contains(receiver)) {
+        out.write(frame.array());
       }
     }
   }
 
   /**
-   * Finds the sender in a connection's first frame, because all callers have the same IP address.
-   * That frame is a handshake or a control message, which contains the sender's host and port in
-   * protobuf encoding. Returns an empty string for a node that doesn't belong to the demo.
+   * Identifies the sender by its UID, because all callers have the same IP address. An actor
+   * system's first frames are handshakes, which contain its host and port in protobuf encoding.
+   * Returns an empty string for a node that doesn't belong to the demo.
    */
-  private String senderOf(String frame, String receiver) {
-    return ports.entrySet().stream()
-        .filter(node -> !node.getKey().equals(receiver))
-        .filter(node -> node.getValue().stream().map(DemoNetwork::encode).anyMatch(frame::contains))
-        .map(Map.Entry::getKey)
-        .findFirst()
-        .orElse("");
+  private String senderOf(ByteBuffer frame, String receiver) {
+    long uid = frame.getLong(UID_OFFSET);
+    if (!senders.containsKey(uid)) {
+      String text = new String(frame.array(), ISO_8859_1);
+      ports.forEach(
+          (node, own) -> {
+            if (!node.equals(receiver) && own.stream().anyMatch(p -> text.contains(encode(p)))) {
+              senders.put(uid, node);
+            }
+          });
+    }
+    return senders.getOrDefault(uid, "");
   }
 
   private static String encode(int port) {

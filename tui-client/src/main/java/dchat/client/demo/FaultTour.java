@@ -187,8 +187,8 @@ final class FaultTour {
       screen.waiting(name + " registers");
       String registration = ids.next();
       String signIn = ids.next();
-      waits.succeed(
-          name + " can't register", () -> accounts.register(name, PASSWORD, registration));
+      // With --data, an earlier tour may have registered the name.
+      waits.decide(name + " can't register", () -> accounts.register(name, PASSWORD, registration));
       sessions.put(
           name,
           waits.succeed(

@@ -172,7 +172,9 @@ final class Faults {
     }
     if (inTime && canBeReady.getAsBoolean()) {
       note(node.id() + " is back and has caught up, " + since(began));
-      check(onChange(Optional.empty()), began, node.id() + " is back.");
+      // The bots post again, unless a later command has taken over.
+      int latest = board.isLatest(change) ? onChange(Optional.empty()) : change;
+      check(latest, began, node.id() + " is back.");
     } else if (node.isAlive()) {
       check(change, began, node.id() + " was started, but hasn't caught up.");
     }
@@ -294,7 +296,7 @@ final class Faults {
       report += " " + result.get().text();
       board.report(change, report);
       // A later report must not hide a failed check.
-      result.filter(Msg.Told::bad).ifPresent(tell);
+      result.filter(Msg.Told::bad).ifPresent(failed -> announce(failed.text(), true));
     }
     if (board.isLatest(change)) {
       onReport.accept(report);

@@ -51,14 +51,20 @@ final class PartitionRun {
   void heal() throws IOException {
     commitAtHealing = look().stream().mapToLong(ClusterStatus::commitIndex).max().orElse(0);
     whileCut = observed.commits();
-    droppedBefore = dropped();
-    cluster.cut(List.of());
+    try {
+      droppedBefore = dropped();
+    } finally {
+      cluster.cut(List.of());
+    }
   }
 
   /** Returns whether the minority's running nodes follow a leader again, and have its entries. */
   boolean hasRejoined() {
+    List<ClusterStatus> states = cluster.states(client);
+    long term = states.stream().mapToLong(ClusterStatus::term).max().orElse(0);
     List<String> rejoined =
-        cluster.states(client).stream()
+        states.stream()
+            .filter(s -> s.term() == term)
             .filter(s -> s.leader().isPresent() && s.appliedIndex() >= commitAtHealing)
             .map(ClusterStatus::node)
             .toList();

@@ -328,7 +328,7 @@ public final class Keys {
   private static Model togglePeople(Model model) {
     Model toggled = toggle(model, false, true);
     return Layout.of(toggled).peopleWidth() == Layout.of(model).peopleWidth()
-        ? model.hint("there is no room for the list of people; /who shows them")
+        ? toggled.hint("there is no room for the list of people; /who shows them")
         : toggled;
   }
 
