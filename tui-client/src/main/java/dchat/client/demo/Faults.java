@@ -41,6 +41,9 @@ final class Faults {
   /** Keeps two commands from each counting on the node that the other one takes away. */
   private final Lock deciding = new ReentrantLock();
 
+  /** Cancels a cut that is still waiting for the nodes. */
+  private volatile boolean wantsHealing;
+
   private volatile Optional<PartitionRun> partition = Optional.empty();
 
   Faults(
@@ -100,6 +103,7 @@ final class Faults {
 
   /** Cuts the network between these nodes and the others. */
   void cut(List<String> targets) throws IOException, InterruptedException {
+    wantsHealing = false;
     whenSafe(
         "cut off",
         targets,
@@ -127,6 +131,7 @@ final class Faults {
   }
 
   void heal() throws IOException, InterruptedException {
+    wantsHealing = true;
     PartitionRun run;
     long began = System.nanoTime();
     int change;
@@ -246,6 +251,9 @@ final class Faults {
     if (verb.equals("cut off") && partition.isPresent()) {
       return new KillRule.Refuse("the network is already cut; /heal it first");
     }
+    if (verb.equals("cut off") && wantsHealing) {
+      return new KillRule.Refuse("/heal has cancelled it");
+    }
     for (String target : targets) {
       // A paused node can still be killed.
       if (cluster
@@ -289,7 +297,7 @@ final class Faults {
   /** Reports an event, and adds the check of the bots' messages. */
   private void check(int change, long began, String event) throws InterruptedException {
     String report =
-        cluster.hasMajority() ? event : event + " No majority: messages wait until a node is back.";
+        cluster.hasMajority() ? event : event + " No majority: messages wait until it is restored.";
     board.report(change, report);
     Optional<Msg.Told> result = guide.isPresent() ? guide.get().check(began) : Optional.empty();
     if (result.isPresent()) {

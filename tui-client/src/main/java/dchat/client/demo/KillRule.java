@@ -37,7 +37,7 @@ record KillRule(
     }
     int majority = size / 2 + 1;
     if (target.equals(LEADER) && alive.size() <= majority) {
-      return new Refuse("the chat would have no majority; bring a node back first");
+      return new Refuse("the chat would have no majority; /start, /resume or /heal first");
     }
     // Without a majority, no node becomes ready. The last nodes are launched last, so ask them
     // first.

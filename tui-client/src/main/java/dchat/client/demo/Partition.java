@@ -69,10 +69,15 @@ final class Partition {
       text += " stepped down after " + Words.seconds(steppedDown.get());
     }
     text += ". " + leader().map(this::leads).orElse("No leader answered on the other side.");
-    long uncommitted = ofOldLeader().map(s -> s.lastLogIndex() - s.commitIndex()).orElse(0L);
+    long uncommitted = uncommitted();
     return text
         + commits()
         + (uncommitted > 0 ? " " + oldLeader.get() + " holds " + entries(uncommitted) + "." : "");
+  }
+
+  /** Returns how many entries of the old leader's log it doesn't know to be committed. */
+  synchronized long uncommitted() {
+    return ofOldLeader().map(s -> s.lastLogIndex() - s.commitIndex()).orElse(0L);
   }
 
   /** Returns a sentence with a leading space, or nothing if the minority hasn't answered. */

@@ -14,6 +14,7 @@ final class PartitionRun {
   private final Partition observed;
   private final long cutAt;
   private String whileCut = "";
+  private long held;
   private long droppedBefore;
   private long commitAtHealing;
 
@@ -51,6 +52,7 @@ final class PartitionRun {
   void heal() throws IOException {
     commitAtHealing = look().stream().mapToLong(ClusterStatus::commitIndex).max().orElse(0);
     whileCut = observed.commits();
+    held = observed.uncommitted();
     try {
       droppedBefore = dropped();
     } finally {
@@ -79,10 +81,13 @@ final class PartitionRun {
   String describeHealing(boolean hasRejoined) throws IOException {
     String text = "The network is healed." + whileCut;
     Optional<DemoNode> old = oldLeader().filter(node -> hasRejoined && node.isAlive());
-    return old.isEmpty()
-        ? text
-        : "%s %s, the old leader, dropped %s and caught up."
-            .formatted(text, old.get().id(), Partition.entries(dropped() - droppedBefore));
+    if (old.isEmpty()) {
+      return text;
+    }
+    long dropped = dropped() - droppedBefore;
+    String kept = held > dropped ? ", kept " + (held - dropped) + " that the majority had," : "";
+    return "%s %s, the old leader, dropped %s%s and caught up."
+        .formatted(text, old.get().id(), Partition.entries(dropped), kept);
   }
 
   private long dropped() throws IOException {

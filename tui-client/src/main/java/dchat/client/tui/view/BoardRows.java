@@ -3,6 +3,7 @@ package dchat.client.tui.view;
 import static java.util.stream.Collectors.joining;
 
 import dchat.client.tui.model.Board;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.text.Canvas;
 import dchat.client.tui.text.Row;
@@ -31,7 +32,9 @@ final class BoardRows {
             ? List.of()
             : Row.wrap(List.of(), board.report(), Tone.NORMAL, width);
     List<Row> rows = new ArrayList<>();
-    if (1 + board.nodes().size() + report.size() + hint.size() <= most) {
+    if (model.pane().mode() instanceof Mode.ClusterView) {
+      rows.add(Row.of("DEMO", Tone.BAR));
+    } else if (1 + board.nodes().size() + report.size() + hint.size() <= most) {
       String heading = COLUMNS.formatted("NODE", "ROLE", "TERM", "LAST", "COMMITTED", "");
       rows.add(Row.of(heading + "see also /cluster and /demo", Tone.BAR));
       board.nodes().forEach(node -> rows.add(row(model, node)));

@@ -77,7 +77,7 @@ class DemoSlashCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"80,24,3,''", "80,24,5,/cluster", "120,35,5,/help"})
+  @CsvSource({"80,24,3,''", "80,24,5,/help", "120,35,5,/help"})
   void the_nodes_the_report_and_the_hint_stay_in_view(
       int columns, int rows, int size, String command) {
     TestClient client = demo(Optional.of("ann")).connect();
