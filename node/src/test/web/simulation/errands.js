@@ -2,9 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { isObsolete } from '../notifications/shown.js';
+import { unseenAbove } from '../rooms/sections.js';
 import { MAIN, openThread } from '../state/panes.js';
 import { READER, breaksThrough, keyOf } from './node.js';
 import { pathOf } from './others.js';
+import { ROWS } from './page.js';
 import { cover } from './reader.js';
 
 /** @param {{page: object, network: object, referee: object, dice: object, calmDown: () => Promise<void>, idle: Function, step: Function}} world */
@@ -178,6 +180,28 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
     assert.ok(!here.items.some((item) => item.index === index && !item.read), 'not read: after a glance');
   }
 
+  /** More than a screen arrives in a window without the focus. The reader returns to leave, or for "next unread". */
+  async function lunch() {
+    const other = dice.pick(joined.filter((one) => one !== here));
+    if (!here || here.direct || !other || page.model.pane.held || openThread(page.model)) return;
+    await perform({ type: 'latest' });
+    await perform({ type: 'dismiss' });
+    if (node.news(here).length) return;
+    page.setFocus(false);
+    const [first] = Array.from({ length: 2 * ROWS }, () => post(here));
+    await calmDown();
+    await step(() => page.comeBack());
+    if (referee.count('left on return', dice.chance(0.5))) {
+      await perform({ type: 'open', chat: keyOf(other) });
+      return assert.ok(here.marker < first, 'read unseen: by the click that left');
+    }
+    if (dice.chance(0.5)) await calmDown();
+    assert.equal(unseenAbove(page.model), MAIN, 'wrong start: next unread leaves the open room');
+    await perform({ type: 'first-unread' });
+    referee.count('next unread here');
+    assert.ok(referee.shown.has(first) && !unseenAbove(page.model), 'wrong start: next unread misses the place');
+  }
+
   if (!page.isVisible) {
     page.comeBack();
     await calmDown();
@@ -195,5 +219,6 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
     [0.7, flood],
     [1.5, stayAway],
     [1.5, glance],
+    [1.5, lunch],
   ])();
 }

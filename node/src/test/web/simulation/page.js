@@ -59,6 +59,8 @@ export class Page {
   leavesAt = 0;
   /** Until when the person looks at a window that they have scrolled without giving it the focus. */
   glancesUntil = 0;
+  /** When the person came back from another window, perhaps only to leave the conversation. */
+  returnedAt = 0;
   isCovered = false;
   /** The texts of the notifications that the browser was asked to show. */
   notifications = [];
@@ -172,6 +174,7 @@ export class Page {
   }
 
   comeBack() {
+    if (!this.hasFocus && !this.glancesUntil) this.returnedAt = Date.now();
     const change = { dialog: null, admin: null, panel: null, drawer: false, narrow: false, obscured: false };
     if (this.isCovered) this.dispatch({ type: 'set', change });
     this.isCovered = false;

@@ -3,9 +3,11 @@
 import assert from 'node:assert/strict';
 import { isLimited } from '../accounts/limited.js';
 import { MAX_LINES } from '../offline/copy.js';
-import { calls, conversations, isBold, levelOf, mentionsInAll, numberOf } from '../state/model.js';
+import { calls, chatOf, conversations, isBold, levelOf, mentionsInAll, numberOf } from '../state/model.js';
 import { MAIN, openThread } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';
+import { counts } from '../state/lines.js';
+import { viewOf } from '../threads/replies.js';
 import { checkEvents } from './arrivals.js';
 import { Deliveries, effectOf } from './deliveries.js';
 import { MAX_UNREAD, READER, keyOf } from './node.js';
@@ -135,6 +137,30 @@ export class Referee {
   checkUpdate(message, commands, before, after) {
     if (message.type === 'events') checkEvents(this, before, message.events, commands);
     this.deliveries.checkStep(before, after, message);
+    const now = viewsOf(after);
+    assert.ok(before.pane.visit === after.pane.visit || !after.pane.overlooked, 'needless bar: after leaving');
+    for (const old of viewsOf(before)) {
+      const same = now.find(({ pane }) => pane.id === old.pane.id && before.pane.visit === after.pane.visit);
+      if (same) this.checkOverlooked(message, commands, before, old, same);
+    }
+  }
+
+  /** What is read unseen leaves a bar, which stays until the reader sees that place, dismisses it or leaves. */
+  checkOverlooked({ type }, commands, model, old, now) {
+    const [was, is] = [old, now].map(({ pane }) => pane.overlooked?.after ?? Infinity);
+    const isHere = ({ do: what, thread }) => what === 'mark-read' && Boolean(thread) === (old.pane.id !== MAIN);
+    const marker = commands.find(isHere)?.index ?? 0;
+    if (/^(mark-read|mark-all-read|catch-up|dismiss)$/.test(type))
+      return assert.ok(is >= was, `needless bar: after ${type}`);
+    const news = (from) => old.chat.lines.filter((line) => line.index > from && counts(model, line));
+    const unseen = news(old.chat.marker).find(({ index }) => index <= marker && !this.shown.has(index));
+    if (this.count('read with a bar', unseen)) {
+      assert.ok(is < unseen.index, `no trace: of message ${unseen.index}`);
+      assert.ok(type === 'send' || Date.now() >= this.returnedAt() + 1000, 'read while returning');
+    }
+    if (is < was) assert.ok(now.chat.marker > old.chat.marker, `needless bar: nothing was read by ${type}`);
+    if (is > was && this.count('bar followed', news(was).length))
+      assert.ok(this.shown.has(news(was)[0].index), `bar lost: by ${type}`);
   }
 
   /** Drafts and the outbox survive a reload. */
@@ -159,6 +185,10 @@ export class Referee {
     // A marker must not pass an unseen mention, unless it is from an edit. Older nodes don't say whether it is.
     const positionOf = (item) => (this.node.listsIndexes ? item : item.message).index;
     for (const { chat, pane, screen } of page.isVisible ? page.views() : []) {
+      const after = pane.overlooked?.after ?? Infinity;
+      const first = chat.lines.find((line) => line.index > after && counts(page.model, line));
+      if (chat.lines[0]?.index <= after)
+        assert.ok(!legible(screen).includes(first), `needless bar: message ${first?.index} is on the screen`);
       if (chat.gone || pane.held) continue;
       if (chat.kind === 'room' && showsEnd({ chat, screen })) this.checkEnd(chat, pane);
       for (const { index } of legible(screen)) {
@@ -386,6 +416,11 @@ export class Referee {
     return number;
   }
 }
+
+const viewsOf = (model) => [
+  { chat: chatOf(model, model.pane.chat), pane: model.pane },
+  ...(openThread(model) ? [viewOf(model, openThread(model))] : []),
+];
 
 const knownLooks = new WeakMap();
 

@@ -26,7 +26,7 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   unreact, forwarded message, repeated request, rejection, retry, drop, rewrite, draft reloaded, outbox reloaded,
   opened at unread, thread opened at unread, link followed, marked unread, older page, flood,
   arrival while idle, arrival while covered, limited, sleep, upload passed, end reached, scrolled without focus,
-  seen in time`.split(/,\s+/);
+  seen in time, read with a bar, bar followed, left on return, next unread here`.split(/,\s+/);
 const reached = {};
 
 /** Returns the violated invariants. */
@@ -39,6 +39,7 @@ async function simulate(seed, trace) {
   console.error = (error) => referee.problems.push(error);
   let page;
   referee.isVisible = () => page.isVisible;
+  referee.returnedAt = () => page.returnedAt;
 
   const onShown = (line) => referee.saw(line);
   const onEnd = (line, isThread) => referee.sawEnd(line, isThread);

@@ -42,12 +42,13 @@ import { api } from './api/calls.js';
 import { Reloader, formerPosition } from './page/reloader.js';
 import { scriptUrl } from './page/scripts.js';
 import { requests } from './page/requests.js';
-import { following, nextUnread } from './rooms/sections.js';
+import { following, nextUnread, unseenAbove } from './rooms/sections.js';
 import { indicators } from './notifications/indicators.js';
 import { closeNotifications } from './notifications/shown.js';
 import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
 import { isLimited } from './accounts/limited.js';
+import { IN_THREAD } from './threads/replies.js';
 import { loader } from './state/loader.js';
 /** @import { Key } from './state/conversation.js' */
 
@@ -210,6 +211,8 @@ const shared = {
   },
   closeThread: () => dispatch({ type: 'thread' }),
   nextUnread(step = 1) {
+    const pane = unseenAbove(model);
+    if (pane) return dispatch({ type: 'first-unread', pane }, pane === MAIN ? undefined : IN_THREAD);
     const next = nextUnread(model, step);
     const thread = (next ? threadsCalling(model, next) : model.unreadThreads).find(({ id }) => id !== openThread(model)?.id);
     if (next && (!thread || next.mentions || (next.unread && next.kind === 'direct'))) actions.open(next.key);

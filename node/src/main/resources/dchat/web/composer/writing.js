@@ -9,7 +9,7 @@ import { isDeactivated } from '../accounts/directory.js';
 import { NOTHING_UNREAD, chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf } from '../state/conversation.js';
 import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, threadOf, threadOfDraft, threadPane, turned, withPane, withThread } from '../state/panes.js';
-import { caughtUp } from '../reading/screen.js';
+import { caughtUp, withOverlooked } from '../reading/screen.js';
 import { followRenames, sharedId } from '../rooms/renaming.js';
 import { joined } from '../rooms/preferences.js';
 import { withReaction } from '../state/lines.js';
@@ -271,7 +271,7 @@ export const WRITING = {
     }
     if (thread || !isOpen(model, chat)) return [next, commands];
     const { live } = chatOf(model, chat);
-    const [read, more] = live && model.pane.atEnd ? caughtUp(next) : [next, []];
+    const [read, more] = live && model.pane.atEnd ? withOverlooked(next, caughtUp(next)) : [next, []];
     const here = withPane(chatOf(read, chat).unread ? read : withChat(read, chat, { newAfter: null }), AT_END);
     return [here, [...commands, ...more, ...(live ? [] : [{ do: 'load', chat, latest: true }])]];
   },

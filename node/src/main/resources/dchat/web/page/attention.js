@@ -17,6 +17,10 @@ const GLANCE = 3000;
 /** A tapped notification first brings up the conversation that was open before, which must stay unread. */
 const OPENING = 1000;
 
+/** The time for the click or shortcut with which a returning reader may go to another conversation. */
+const RETURN = 1000;
+
+let returnedAt = -Infinity;
 let scrolledAt = -Infinity;
 let inputAt = -Infinity;
 let checkedAt = 0;
@@ -41,7 +45,9 @@ export function isAttended() {
 /** Call this before every update, because messages can arrive before any timer runs after sleep. @param {Model} model */
 export function withAttention(model) {
   const visible = isAttended();
-  return visible === model.visible ? model : { ...model, visible };
+  if (visible && !model.visible) returnedAt = Date.now();
+  const returning = Math.abs(Date.now() - returnedAt) < RETURN;
+  return visible === model.visible && returning === model.returning ? model : { ...model, visible, returning };
 }
 
 /** @param {Pick<import('./requests.js').World, 'model' | 'dispatch'>} world */

@@ -11,11 +11,15 @@
 import { chatOf, isLooking, withChat } from '../state/model.js';
 import { MAIN, isOpen, withPane } from '../state/panes.js';
 import { covers, readUpTo, withMarkerBack } from './counts.js';
+import { overlookedIn } from './overlooked.js';
 import { isOriginal, unreadAfter, unreadSets } from './unread.js';
 import { counts, reaches } from '../state/lines.js';
 
 /** The position of a pane or thread that opens at an unread message. @param {number} index */
 export const readingFrom = (index) => ({ start: { index }, atEnd: false, jump: null, screen: null, held: false });
+
+/** The position of a pane or thread that goes to overlooked messages. @param {import('./overlooked.js').Overlooked} overlooked */
+export const goingTo = ({ after }) => ({ ...readingFrom(after + 1), overlooked: { after, isKnown: true } });
 
 /** Turns a pane to the first mention, or to an earlier unread message. @param {Model} model @returns {Model} */
 export function withStart(model, onlyMentions = false) {
@@ -61,6 +65,8 @@ export function hasSkipped(model, chat, { screen }) {
 export function readableTo(model, chat, pane) {
   const { from = 0, to = 0 } = pane.screen ?? {};
   if (!hasSkipped(model, chat, pane)) return to;
+  // The key or click that has brought the reader back may be about to leave the conversation.
+  if (model.returning) return 0;
   // Only a room's mentions are known without their messages, and only up to the stream's position.
   const isListed = model.personal && pane.id === MAIN;
   if (chat.kind === 'direct' || !reachesEnd(chat, to) || !(isListed || covers(chat, chat.marker))) return 0;
@@ -95,13 +101,23 @@ export function shownItems(model, chat, { screen, top = 0, bottom = 0, noted }) 
 /** @param {Model} model @param {Key} key @param {number} index */
 const withRead = (model, key, index) => withChat(model, key, { ...readUpTo(chatOf(model, key), index), seenTo: index });
 
+/** Notes whether a change has read messages that weren't shown. @param {Model} before @param {Result} result @returns {Result} */
+export function withOverlooked(before, [next, commands]) {
+  const { pane } = before;
+  const overlooked = overlookedIn(before, chatOf(before, pane.chat), pane, chatOf(next, pane.chat).marker);
+  return [overlooked === pane.overlooked ? next : withPane(next, { overlooked }), commands];
+}
+
 /** Marks as read what the reader sees now. @param {Model} model @returns {Result} */
-export function seen(model) {
+const seen = (model) => (isLooking(model) ? withOverlooked(model, readScreen(model)) : [model, []]);
+
+/** @param {Model} model @returns {Result} */
+function readScreen(model) {
   /** @type {Command[]} */ const commands = [];
   let next = model;
   const { pane } = model;
   const chat = model.chats[pane.chat];
-  if (!isLooking(model) || !chat || !pane.screen || pane.held || pane.start) return [model, []];
+  if (!chat || !pane.screen || pane.held || pane.start) return [model, []];
   const { key, awaitsPaint } = chat;
   const to = readableTo(model, chat, pane);
   const isAtEnd = reachesEnd(chat, pane.screen.to);
@@ -173,6 +189,9 @@ export function caughtUp(model) {
   return [next, [{ do: 'mark-read', chat: key, index }]];
 }
 
+/** @param {Model} model */
+const dismissed = (model) => withPane(model, { overlooked: undefined });
+
 /** @type {Record<string, (model: Model, message: any) => Model | Result>} */
 export const READING = {
   visible: (model, { visible }) => seen({ ...model, visible }),
@@ -189,14 +208,21 @@ export const READING = {
 
   latest(model) {
     const chat = chatOf(model, model.pane.chat);
-    const next = withPane(model, { atEnd: true, jump: null, start: null, screen: null });
+    const next = withPane(model, { atEnd: true, jump: null, start: null, screen: null, skippedTo: model.cursor });
     return chat.live ? next : [next, [{ do: 'load', chat: chat.key, latest: true }]];
   },
 
   /** While Search is open, the same key closes it. */
-  'catch-up': (model) => (model.panel === 'search' ? model : caughtUp(model)),
+  'catch-up': (model) => (model.panel === 'search' ? model : caughtUp(dismissed(model))),
 
-  'first-unread': (model, { mention }) => [withStart(model, mention), [{ do: 'open', chat: model.pane.chat }]],
+  dismiss: dismissed,
+
+  'first-unread'(model, { mention }) {
+    const { chat, overlooked } = model.pane;
+    const isBack = overlooked && !mention;
+    const next = isBack && withPane(withChat(model, chat, { newAfter: overlooked.after }), goingTo(overlooked));
+    return [next || withStart(model, mention), [{ do: 'open', chat }]];
+  },
 
   'mark-unread': (model, { chat, line }) => [
     withMarkerBack(model, chat, line.index - 1),
@@ -204,7 +230,7 @@ export const READING = {
   ],
 
   'mark-read': (model, { chat }) => [
-    withAllRead(model, chat),
+    withAllRead(isOpen(model, chat) ? dismissed(model) : model, chat),
     [
       { do: 'mark-read', chat, index: model.cursor },
       ...(model.personal && chatOf(model, chat).mentions ? [{ do: 'read-items', chat }] : []),

@@ -2,13 +2,18 @@
 /** The row below a timeline that leads to unread and new messages. Each button has a fixed place, so nothing moves. */
 
 import { h } from '../preact.js';
+import { dayIn, dayOf, timeOf } from '../messages/text.js';
 import { numberIn, threadsCalling } from '../state/model.js';
+import { covers } from './counts.js';
+import { newIn } from './overlooked.js';
 import { hasSkipped } from './screen.js';
 
 /**
- * @param {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat,
- *     pane: import('../state/panes.js').Pane}} props
+ * @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat,
+ *     pane: import('../state/panes.js').Pane}} Props
  */
+
+/** @param {Props} props */
 export function UnreadBar({ model, actions, chat, pane }) {
   if (pane.start) return h('div', { class: 'hints' });
   const tell = (/** @type {string} */ type) => () => actions.dispatch({ type, chat: chat.key });
@@ -20,20 +25,21 @@ export function UnreadBar({ model, actions, chat, pane }) {
   return h(
     'div',
     { class: 'hints' },
-    isLeft &&
+    (isLeft || pane.overlooked) &&
       h(
         'p',
-        { class: 'skipped' },
-        skipped
+        { class: pane.overlooked ? 'skipped overlooked' : 'skipped' },
+        // One button for both, because a click from another window turns the first into the second.
+        skipped || pane.overlooked
           ? h(
               'button',
               { onClick: tell('first-unread') },
-              '↑ First',
-              detail(' unread', 'filler'),
-              detail(` (${count})`),
+              overlookedWords(model, chat, pane, isLeft) ?? ['↑ First', detail(' unread', 'filler'), detail(` (${count})`)],
             )
           : h('span', null, 'Marked', detail(' unread', 'filler')),
-        h('button', { onClick: tell('mark-read') }, 'Mark', detail(' as', 'filler'), ' read'),
+        isLeft
+          ? h('button', { onClick: tell('mark-read') }, 'Mark', detail(' as', 'filler'), ' read')
+          : h('button', { 'aria-label': 'Dismiss', onClick: tell('dismiss') }, '×'),
       ),
     mention,
     !(pane.atEnd && chat.live) &&
@@ -46,10 +52,20 @@ export function UnreadBar({ model, actions, chat, pane }) {
   );
 }
 
+/** @param {Props['model']} model @param {Props['chat']} chat @param {Props['pane']} pane @param {boolean} isCrowded */
+function overlookedWords(model, chat, { overlooked, screen }, isCrowded) {
+  if (!overlooked) return undefined;
+  const lines = newIn(model, chat, overlooked.after);
+  const at = covers(chat, overlooked.after) && lines[0]?.at;
+  const since = at ? ` since ${dayOf(at) === dayOf(model.now) ? timeOf(at) : dayIn(at, model.now)}` : '';
+  const arrow = screen && screen.to <= overlooked.after ? '↓' : '↑';
+  return [`${arrow} ${lines.length || 1}${at && chat.live ? '' : '+'} new`, detail(since, isCrowded ? 'detail' : 'since')];
+}
+
 /** A narrow pane leaves out details, and a very narrow one also fillers. @param {string} words */
 const detail = (words, look = 'detail') => h('span', { class: look }, words);
 
-/** Returns a button for what gives the conversation its number and isn't on the screen. @param {Parameters<typeof UnreadBar>[0]} props */
+/** Returns a button for what gives the conversation its number and isn't on the screen. @param {Props} props */
 function toMention({ model, actions, chat, pane }) {
   const { mentions, firstMention } = chat;
   const { from = 0, to = Infinity } = pane.screen ?? {};

@@ -6,8 +6,10 @@
  * @import { Chat, Model } from '../state/model.js'
  */
 
-import { conversations, isBold, numberOf } from '../state/model.js';
+import { hasSkipped } from '../reading/screen.js';
+import { chatOf, conversations, isBold, numberOf } from '../state/model.js';
 import { chatOfDraft, isOpen } from '../state/panes.js';
+import { viewOf } from '../threads/replies.js';
 import { presentKey } from './renaming.js';
 
 /** Older direct conversations would push the rooms off the screen. */
@@ -73,6 +75,16 @@ export function following(model, step) {
   const all = step > 0 ? inOrder(model) : inOrder(model).reverse();
   const at = all.findIndex((chat) => chat.key === model.pane.chat);
   return [...all.slice(at + 1), ...all.slice(0, Math.max(at, 0))];
+}
+
+/** Returns the id of an open pane that has unseen messages above its screen. "Next unread" begins there. @param {Model} model */
+export function unseenAbove(model) {
+  const { thread } = model.pane;
+  const main = { chat: chatOf(model, model.pane.chat), pane: model.pane };
+  const views = [thread ? viewOf(model, thread) : [], thread?.covers ? [] : main].flat();
+  const isBehind = (/** @type {typeof main} */ { chat, pane }) =>
+    !pane.held && (pane.overlooked ? !pane.overlooked.isKnown : hasSkipped(model, chat, pane));
+  return views.find(isBehind)?.pane.id;
 }
 
 /** Returns the next conversation with a number, or else the next bold one. @param {Model} model @returns {Chat | undefined} */

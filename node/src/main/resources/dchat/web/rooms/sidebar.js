@@ -19,7 +19,7 @@ import { isBold, isMuted, mentionsInAll, numberOf, showsCluster } from '../state
 import { chatOfDraft } from '../state/panes.js';
 import { keep } from '../storage/storage.js';
 import { Scroller } from './scroller.js';
-import { FOLDABLE, heldSections, nextUnread, sections } from './sections.js';
+import { FOLDABLE, heldSections, nextUnread, sections, unseenAbove } from './sections.js';
 import { isLimited } from '../accounts/limited.js';
 
 /** Holds the order while the pointer is over the list, or a phone's drawer is open. @extends {Component<Props>} */
@@ -156,7 +156,7 @@ function UnreadTools({ model, actions }) {
   const hides = FOLDABLE.every((section) => model.folded.includes(section));
   // People press an icon to find out what it does.
   const markAllRead = () => actions.markAllRead({ alwaysAsk: true });
-  const disabled = !nextUnread(model) && !model.unreadThreads.length;
+  const disabled = !unseenAbove(model) && !nextUnread(model) && !model.unreadThreads.length;
   const next = { title: 'Next unread (Alt Shift ↓)', 'aria-label': 'Next unread', disabled };
   return [
     model.personal && iconButton('read', 'Mark all read', markAllRead, { title: 'Mark all read (Shift Esc)' }),

@@ -178,6 +178,7 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   offersNotifications: false,
   /** The reader has just created the account. */ newcomer: false,
   /** The page is on the screen, and has the focus and recent input. */ visible: true,
+  /** It has been so for less than a second. */ returning: false,
   link: { phase: 'connecting', since: now, node: '', leader: '', term: 0, urls, /** The node is catching up. */ stale: false },
   /** Members that work, but not from this browser. @type {string[]} */ hidden: [],
   hiddenSeen: false,
@@ -263,7 +264,7 @@ export function reloaded(model, key) {
   const next = withPane(emptied, {
     screen: null,
     start: start ?? (atEnd ? null : { index: top ?? 0, exact: true }),
-    thread: thread && { ...newThread(thread.id), covers: thread.covers, jump: thread.root ? null : thread.jump },
+    thread: thread && { ...newThread(thread.id), covers: thread.covers, overlooked: thread.overlooked, jump: thread.root ? null : thread.jump },
   });
   return [next, [{ do: 'open', chat: key }]];
 }

@@ -14,11 +14,13 @@
  * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump
  * @prop {{start?: Pane['start'], top: number, atEnd: boolean} | null} inCopy   the position in the offline copy, and the start that led there
  * @prop {boolean} held                 messages were marked as unread, so showing them doesn't read them
+ * @prop {import('../reading/overlooked.js').Overlooked} [overlooked]
+ * @prop {number} [skippedTo]           the stream's position when the reader last asked for the newest messages
  * @prop {number[] | null} noted        the items of Activity that were reported as read
  * @prop {boolean} called               the conversation had a number when it was opened
  * @prop {Thread | null} thread         the thread beside it, which closes when the pane turns to another conversation
  *
- * @typedef {Pick<Pane, 'atEnd' | 'top' | 'bottom' | 'start' | 'screen' | 'held' | 'noted'> & ThreadState} Thread
+ * @typedef {Pick<Pane, 'atEnd' | 'top' | 'bottom' | 'start' | 'screen' | 'held' | 'noted' | 'overlooked' | 'skippedTo'> & ThreadState} Thread
  *
  * @typedef {object} ThreadState
  * @prop {string} id                    of its root
@@ -53,6 +55,8 @@ export const newPane = (id, chat, visit = 0) => ({
   screen: null,
   held: false,
   noted: null,
+  overlooked: undefined,
+  skippedTo: 0,
   called: false,
   inCopy: null,
   thread: null,

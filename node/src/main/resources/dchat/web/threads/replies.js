@@ -9,7 +9,8 @@
  */
 
 import { covers } from '../reading/counts.js';
-import { READING, readableTo, readingFrom, scrolledTo, shownItems } from '../reading/screen.js';
+import { overlookedIn } from '../reading/overlooked.js';
+import { READING, goingTo, readableTo, readingFrom, scrolledTo, shownItems } from '../reading/screen.js';
 import { unreadSets } from '../reading/unread.js';
 import { withoutKnown } from '../state/events.js';
 import { counts, isInRoom, replayed } from '../state/lines.js';
@@ -19,14 +20,15 @@ import { hasNew, isFollowing, summaryOf, withKnown, withSummary, withoutRead } f
 
 /** Returns a thread as a timeline and a composer need it. @param {Model} model @param {Thread} thread @returns {{chat: Chat, pane: Pane}} */
 export function viewOf(model, thread) {
-  const { id, root, older, live, loading, marker, newAfter, atEnd, jump, start, screen, held } = thread;
+  const { id, root, older, live, loading, marker, newAfter, atEnd, jump, start, screen, held, overlooked, skippedTo } = thread;
   const { chat: key } = model.pane;
   const lines = root && !older ? [root, ...thread.lines] : thread.lines;
   const own = { lines, older, live, loading, marker, newAfter, copied: thread.copied, typing: thread.typing ?? {} };
   const chat = { ...chatOf(model, key), ...NOTHING_UNREAD, ...own };
   const isIncomplete = root && (summaryOf(model, root).lastReply ?? 0) > marker && !(live && covers(chat, marker));
   const unread = lines.filter((line) => line.index > marker && counts(model, line)).length || (isIncomplete ? 1 : 0);
-  return { chat: { ...chat, unread }, pane: { ...newPane(threadPane(id), key), atEnd, jump, start, screen, held } };
+  const position = { atEnd, jump, start, screen, held, overlooked, skippedTo };
+  return { chat: { ...chat, unread }, pane: { ...newPane(threadPane(id), key), ...position } };
 }
 
 /**
@@ -111,11 +113,14 @@ const HANDLERS = {
     const model = position ? withThread(before, position) : before;
     const thread = { ...old, ...position };
     const { chat, pane } = viewOf(model, thread);
-    if (!thread.root || !thread.screen || thread.held || thread.start || !isLooking(model, thread.id)) return model;
-    const to = readableTo(model, chat, pane);
+    if (!thread.root || !thread.screen || thread.start || !isLooking(model, thread.id)) return model;
+    const to = thread.held ? 0 : readableTo(model, chat, pane);
     // The reader's own replies need no marker.
     const moves = to > thread.marker && (chat.unread || hasNew(model, thread.root));
-    const [next, commands] = moves ? withRead(model, thread, to) : [model, []];
+    const overlooked = overlookedIn(model, chat, pane, moves ? to : 0);
+    const traced = overlooked === thread.overlooked ? model : withThread(model, { overlooked });
+    if (thread.held) return traced;
+    const [next, commands] = moves ? withRead(traced, thread, to) : [traced, []];
     // A mention in the root counts for the conversation, which the thread may cover.
     const mentionItems = [
       ...chatOf(next, chat.key).mentionItems.filter((item) => item.messageIndex ?? item.isPlaceholder),
@@ -127,7 +132,7 @@ const HANDLERS = {
   },
 
   latest: (model, thread) => [
-    withThread(model, { atEnd: true, jump: null, start: null, screen: null }),
+    withThread(model, { atEnd: true, jump: null, start: null, screen: null, skippedTo: model.cursor }),
     thread.live ? [] : [{ do: 'replies', latest: true }],
   ],
 
@@ -136,14 +141,20 @@ const HANDLERS = {
     root && older ? [{ do: 'replies', around: root.index }] : [],
   ],
 
-  'first-unread': (model, thread) => [
-    withThread(model, atFirstUnread(thread)),
-    covers(viewOf(model, thread).chat, thread.marker) ? [] : [{ do: 'replies', around: thread.marker }],
-  ],
+  'first-unread'(model, thread) {
+    const { overlooked } = thread;
+    const after = overlooked?.after ?? thread.marker;
+    return [
+      withThread(model, overlooked ? { ...goingTo(overlooked), newAfter: after } : atFirstUnread(thread)),
+      covers(viewOf(model, thread).chat, after) ? [] : [{ do: 'replies', around: after }],
+    ];
+  },
+
+  dismiss: (model) => withThread(model, { overlooked: undefined }),
 
   'mark-read'(model, thread) {
     const last = thread.root && summaryOf(model, thread.root).lastReply;
-    const next = withThread(model, { held: false, newAfter: null });
+    const next = withThread(model, { held: false, newAfter: null, overlooked: undefined });
     return last && last > thread.marker ? withRead(next, thread, last, { seen: model.cursor }) : next;
   },
 

@@ -111,7 +111,8 @@ export function withOpened(model, id, reply) {
   if (old?.id === id && old.lines.some((line) => line.id === jump?.id)) {
     return [withThread(model, { jump, atEnd: false, start: null, screen: null, held: false }), []];
   }
-  const thread = { ...newThread(id), jump, covers: old?.covers ?? model.narrow };
+  const overlooked = old?.id === id ? old.overlooked : undefined;
+  const thread = { ...newThread(id), jump, overlooked, covers: old?.covers ?? model.narrow };
   return [withPane(model, { thread }), model.started ? [{ do: 'replies' }] : []];
 }
 

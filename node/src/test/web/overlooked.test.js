@@ -1,0 +1,61 @@
+/** Messages that become read without having been on the screen leave a bar that leads to them. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { UnreadBar } from './reading/unread-bar.js';
+import * as sections from './rooms/sections.js';
+import { AT, MEMBER, after, line, opened, receive, sent, shown, wordsIn } from './sample.js';
+import { timeOf } from './messages/text.js';
+
+const BACK = { type: 'visible', visible: true };
+const BAR = `↑ 25 new since ${timeOf(AT)} ×`;
+const following = (from, to) => shown(from, to, { moved: true, atEnd: true });
+const unread = (model) => model.chats['#general'].unread;
+const isNext = (model) => Boolean(sections.unseenAbove(model));
+
+const bar = (model) =>
+  wordsIn(UnreadBar({ model, actions: {}, chat: model.chats[model.pane.chat], pane: model.pane })).replace(/ +/g, ' ');
+
+/** 25 messages arrive in a window that nobody looks at, and 10 of them fit on the screen. */
+function away(model = opened({ me: MEMBER, now: Date.parse(AT) }), first = 3) {
+  const arrivals = Array.from({ length: 25 }, (_, at) => ['chat', line(first + at)]);
+  const [flooded] = receive(after(model, { type: 'visible', visible: false }), ...arrivals);
+  return after(flooded, following(first + 15, first + 24));
+}
+
+test('returning reads the room, and a bar leads to what was never shown', () => {
+  const back = after(away(), BACK);
+  assert.deepEqual([unread(back), bar(back)], [0, BAR]);
+  const going = after(back, { type: 'first-unread' });
+  assert.deepEqual([going.pane.start.index, going.chats['#general'].newAfter], [3, 2]);
+  assert.equal(bar(after(going, shown(1, 10, { moved: true, started: going.pane.start }))), 'Latest ↓');
+});
+
+test('the bar outlasts writing, scrolling part of the way, and a second absence', () => {
+  const back = after(away(), BACK, sent('hi', { who: 'ann' }), following(18, 27), shown(10, 19), shown(18, 27));
+  assert.equal(bar(back), BAR);
+  assert.match(bar(after(away(back, 28), BACK)), /^↑ 50 new/);
+});
+
+test('Esc, its button and leaving remove the bar', () => {
+  const leave = ['#ops', '#general'].map((chat) => ({ type: 'open', chat }));
+  for (const messages of [[{ type: 'catch-up' }], [{ type: 'mark-read', chat: '#general' }], leave])
+    assert.equal(bar(after(away(), BACK, ...messages, following(18, 27))), '');
+});
+
+test('messages that fit on the screen leave no bar', () => {
+  assert.equal(bar(after(away(), following(3, 27), BACK)), '');
+});
+
+test('the click that returns to the window and leaves the room reads nothing, but writing leaves a bar', () => {
+  const returning = after({ ...away(), returning: true }, BACK);
+  assert.equal(unread(after(returning, { type: 'open', chat: '#ops' })), 25);
+  assert.equal(bar(after(returning, sent('hi', { who: 'ann' }), following(18, 27))), BAR);
+});
+
+test('next unread begins with the open room, once, unless the reader chose to skip it', () => {
+  const back = after(away(), BACK);
+  assert.deepEqual([away(), back, after(back, { type: 'first-unread' })].map(isNext), [true, true, false]);
+  const skipped = after(away(), { type: 'latest' }, BACK, following(18, 27));
+  assert.deepEqual([bar(skipped), isNext(skipped)], [BAR, false]);
+});
