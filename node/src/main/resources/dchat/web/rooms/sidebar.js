@@ -9,6 +9,7 @@
 import { titleOf } from '../accounts/directory.js';
 import { faceOf, nameTag } from '../accounts/faces.js';
 import { AudioPlayer } from '../files/audio-player.js';
+import { isMouse } from '../messages/deeds.js';
 import { dayWords, spanWords, timeOf } from '../messages/text.js';
 import { isPaused, isQuiet } from '../notifications/levels.js';
 import { badge, icon, iconButton } from '../page/icons.js';
@@ -22,16 +23,20 @@ import { Scroller } from './scroller.js';
 import { FOLDABLE, heldSections, nextUnread, sections, unseenAbove } from './sections.js';
 import { isLimited } from '../accounts/limited.js';
 
-/** Holds the order while the pointer is over the list, or a phone's drawer is open. @extends {Component<Props>} */
+/** The page is drawn every second, so rows move about two seconds after the pointer has stopped. */
+const HOLD = 1500;
+
+/** Holds the order while the pointer moves in the list, or a phone's drawer opens. @extends {Component<Props>} */
 export class Sidebar extends Component {
-  isPointing = false;
+  movedAt = 0;
   layout = '';
   /** @type {ReturnType<typeof sections> | undefined} */ shown;
 
-  /** @param {Event} event */
-  onPointer = ({ type }) => {
-    if (this.isPointing && type !== 'pointermove') this.forceUpdate();
-    this.isPointing = type === 'pointermove';
+  /** A finger leaves the list just before its tap arrives. @param {Event} event */
+  onPointer = (event) => {
+    const ends = event.type === 'keydown' || (event.type === 'pointerleave' && isMouse(event));
+    if (ends && this.movedAt) this.forceUpdate();
+    this.movedAt = ends ? 0 : Date.now();
   };
 
   /** People leave the pointer on the list while they type. */
@@ -42,7 +47,9 @@ export class Sidebar extends Component {
   render() {
     const { model } = this.props;
     const layout = String([model.me?.name, model.started, !model.countedAt, model.allDirects, model.folded]);
-    const holds = (model.narrow ? model.drawer : this.isPointing) && model.started && layout === this.layout;
+    const isHidden = model.narrow && !model.drawer;
+    if (isHidden) this.movedAt = Date.now();
+    const holds = !isHidden && Math.abs(Date.now() - this.movedAt) < HOLD && model.started && layout === this.layout;
     this.layout = layout;
     this.shown = holds && this.shown ? heldSections(model, this.shown) : sections(model);
     return drawSidebar(this.props, this.shown, this.onPointer);
