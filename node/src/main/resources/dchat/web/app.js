@@ -6,6 +6,7 @@ import { accounts } from './accounts/accounts.js';
 import { POLICY } from './accounts/directory.js';
 import { Connection } from './api/connection.js';
 import { unfenced } from './composer/markup.js';
+import { countReaction } from './emoji/quick-reactions.js';
 import { effects } from './state/effects.js';
 import { downloadWithRetries } from './files/downloads.js';
 import { enqueue, forget, forgetUnused, prepared, upload } from './files/files.js';
@@ -141,7 +142,10 @@ function actionsIn(pane, handlers) {
     markUnread: (chat, line) => tell({ type: 'mark-unread', chat, line }),
     send: (chat, text, who) => act('send', { chat, text, who }),
     tell: (chat, text, forwardedTo) => act('tell', { chat, text, forwardedTo }),
-    react: (line, emoji, chat = here()) => act('react', { chat, line, emoji }),
+    react(line, emoji, chat = here()) {
+      countReaction(emoji);
+      act('react', { chat, line, emoji });
+    },
     remove: (chat, target) => act('remove', { chat, target }),
     attachHere(files) {
       attach(pane, here(), files);

@@ -3,7 +3,8 @@
 
 import { Component, h } from '../preact.js';
 import { api } from '../api/calls.js';
-import { REACTIONS, recent } from '../emoji/emoji.js';
+import { REACTIONS } from '../emoji/emoji.js';
+import { quickReactions } from '../emoji/quick-reactions.js';
 import { copied } from '../page/input.js';
 import { PATHS } from '../page/icons.js';
 import { summaryOf } from '../threads/threads.js';
@@ -11,8 +12,6 @@ import { linkTo } from './links.js';
 import { isSaved } from './saved.js';
 import { clean } from './text.js';
 
-/** The bar offers these until the reader has picked other emoji. */
-const QUICK = ['👍', '👀', '✅'];
 const DISMISSING = ['pointerdown', 'wheel', 'keydown'];
 
 export const ICONS = {
@@ -59,7 +58,7 @@ export function deedsFor(line, model, actions) {
   const saved = isSaved(model, line);
   /** A dialog is about this message, even if another conversation is opened meanwhile. @param {string} kind */
   const dialog = (kind) => () => actions.dialog({ kind, line, chat: actions.current() });
-  const react = [...new Set([...recent(), ...QUICK, ...REACTIONS])].map((emoji) =>
+  const react = [...new Set([...quickReactions(), ...REACTIONS])].map((emoji) =>
     ({ key: String(REACTIONS.indexOf(emoji) + 1 || ''), label: `React with ${emoji}`, emoji, act: () => actions.react(line, emoji) }));
   const copyLink = async () => {
     const link = linkTo(line.index);
@@ -147,7 +146,7 @@ export class DeedBar extends Component {
   /** @param {{deeds: Deed[]}} props */
   render({ deeds }) {
     const { menu } = this.state;
-    const front = deeds.filter(({ emoji, behind }, at) => !behind && (!emoji || at < QUICK.length));
+    const front = deeds.filter(({ emoji, behind }, at) => !behind && (!emoji || at < quickReactions().length));
     const rest = deeds.filter(({ behind }) => behind);
     const close = () => this.setState({ menu: '' });
     return deeds.length > 0 && h('span', { class: 'deeds', ref: keepInView, onKeyDown: (event) => event.key === 'Escape' && close() },
