@@ -76,6 +76,11 @@ test('the shortcut adds fences and removes them again', () => {
   for (const field of [selected, input()]) assert.deepEqual(toggle(toggle(field)), field);
 });
 
+test('removing the fences keeps a first word that is no language', () => {
+  assert.equal(toggle(input('```SELECT\n1', '\n```')).value, 'SELECT\n1');
+  assert.equal(toggle(input('```SQL\n1', '\n```')).value, '1');
+});
+
 test('the shortcut doesn’t turn a private message into a public block', () => {
   for (const command of ['/dm bob ', ' /dm @bob,@cy ', '/dm@bob ', '/dm bob\n']) {
     const field = toggle({ ...input(command + CODE), selectionStart: 0 });

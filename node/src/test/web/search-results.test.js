@@ -17,6 +17,16 @@ test('a match is marked at its place, although invisible characters and fences a
   assert.deepEqual(excerpt('no words', []), [{ text: 'no words', match: false }]);
 });
 
+test('a result hides the backticks of inline code, but keeps those in a block, and its first word', () => {
+  assert.equal(shown('run `git push` now', 'push'), 'run git [push] now');
+  assert.equal(shown('```SELECT\n`a` FROM b```', 'FROM').trim(), 'SELECT\n`a` [FROM] b');
+});
+
+test('a match in a log is within the three lines that a result shows', () => {
+  assert.equal(shown('a\nb\nc\nd error\ne', 'error'), '… d [error]\ne');
+  assert.equal(shown('Hi\n\nan error', 'error'), 'Hi\nan [error]');
+});
+
 test('a long text is shown around its first match, without half a character', () => {
   assert.equal(shown(`${'word '.repeat(100)}error`, 'error'), `… ${'word '.repeat(5)}[error]`);
   assert.equal(shown(`error${'👍'.repeat(400)}`, 'error'), `[error]${'👍'.repeat(295)} …`);

@@ -1,11 +1,14 @@
 // @ts-check
 /** Writes the signs of formats for the sender: bold, italic, and the fences of a code block. */
 
+import { LANGUAGE } from '../code/languages.js';
 import { FENCE } from '../messages/pasted.js';
 import { parse } from './writing.js';
 
 /** Unlike in a message, a block in a draft may lack its end. */
 const BLOCKS = new RegExp(String.raw`${FENCE}(?<head>[\w+#-]*(?:\n|$))?(?<code>[^]*?)(?<tail>\n?\k<fence>|$)`, 'g');
+
+const HEAD = new RegExp(`^(?:${LANGUAGE}|)$`, 'i');
 
 /** Returns the code block around a position, and where its code starts. @param {string} text @param {number} at */
 export function blockAt(text, at) {
@@ -14,8 +17,9 @@ export function blockAt(text, at) {
     const to = from + whole.length;
     // Backticks in the middle of a sentence begin no block.
     const isBlock = tail || head || !code || !from || text[from - 1] === '\n';
-    if (isBlock && from < at && (at < to || !tail))
-      return { from, to, fence, code, language: head.trim(), start: from + fence.length + head.length };
+    if (!isBlock || from >= at || (at >= to && tail)) continue;
+    const [label, first] = HEAD.test(head.trim()) ? [head, ''] : ['', head];
+    return { from, to, fence, code: first + code, language: label.trim(), start: from + fence.length + label.length };
   }
   return null;
 }

@@ -1,18 +1,20 @@
 // @ts-check
 /** The parts of messages: code, links, rooms and mentions. format.js finds the others. Also words for times and days. */
 
+import { LANGUAGE } from '../code/languages.js';
 import { linesOf, openSigns } from './format.js';
 import { hostBeside, withForwardLabel } from './links.js';
 import { FENCE, pastedIn } from './pasted.js';
 
 /** An address ends at a space, a quotation mark or any punctuation that isn't ASCII, such as “，” or “”. */
 const LINK = /(?:https?:\/\/|(?<![a-z0-9@./-])www\.(?=[a-z0-9-]{1,63}\.[a-z]))(?:[!#-;=?-_a-~]|(?![\p{P}\p{Z}\p{C}])[^\x00-\x7f])+/u.source;
-const BLOCK = String.raw`${FENCE}(?:(?<language>[\w+#-]*)\n)?(?<block>[\s\S]+?)\k<fence>\n?`;
+const BLOCK = String.raw`${FENCE}(?:(?<language>${LANGUAGE}|)\n)?(?<block>[\s\S]+?)\k<fence>\n?`;
 const CODE = /`(?<code>[^`\n]+)`/.source;
 const NAMED_LINK = /\[(?=[^[\]\n]{1,200}\]\()(?<label>[^[\]\n]+)\]\((?<url>(?:https?:\/\/|mailto:)(?:[^\s()]|\([^\s()]*\))+)\)/.source;
 /** Only the sign is consumed, because what follows may be no name. */
 const NAME = /(?<sign>(?<![A-Za-z0-9]_{0,3}|@)@|(?<![A-Za-z0-9@#&/])#)(?=(?<name>[\w.-]{1,40}))/.source;
 const PARTS = new RegExp(`${BLOCK}|${CODE}|${NAMED_LINK}|(?<link>${LINK})|${NAME}`, 'giu');
+const CODES = new RegExp(`${BLOCK}|${CODE}`, 'giu');
 const PARTS_OF_OUTPUT = new RegExp(`(?<link>${LINK})|${NAME}`, 'giu');
 
 /** Direction overrides and invisible characters could make a text look like another one. */
@@ -50,6 +52,13 @@ export const firstLines = (text) =>
   linesOf(withForwardLabel(text).slice(0, 1000))
     .map(({ kind, sign, pieces }) => (kind === 'item' ? sign : '') + pieces.map((piece) => (piece.kind === 'sign' ? '' : piece.text)).join(''))
     .filter(Boolean).join('\n').trim();
+
+/** Replaces the signs around code with characters that `clean` removes, so that positions stay valid. @param {string} text */
+export const withoutTicks = (text) =>
+  text.replace(CODES, (all, fence, _language, block, code) => {
+    if (!fence) return `\0${code}\0`;
+    return (' '.padEnd(all.trimEnd().length - fence.length - block.length, '\0') + block + (all.endsWith('\n') ? '\n' : ' ')).padEnd(all.length, '\0');
+  });
 
 /**
  * @typedef {object} Part

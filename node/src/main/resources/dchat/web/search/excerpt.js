@@ -6,15 +6,13 @@
  * @typedef {{text: string, match: boolean}} Part
  */
 
-import { clean } from '../messages/text.js';
+import { clean, withoutTicks } from '../messages/text.js';
 
 const MAX_CHARACTERS = 300;
 
 /** Three lines of a result are visible, so a later match needs the text before it to be left out. */
 const VISIBLE_CHARACTERS = 80;
 const CHARACTERS_BEFORE_MATCH = 30;
-
-const FENCE = /`{3,}(?:[\w+#-]*\n)?/g;
 
 /** @param {string} text @param {Ranges} ranges @param {number} [from] @param {number} [to] @returns {Part[]} */
 export function parts(text, ranges, from = 0, to = text.length) {
@@ -30,7 +28,10 @@ export function parts(text, ranges, from = 0, to = text.length) {
 export function excerpt(text, ranges) {
   const from = startOf(text, ranges[0] ?? [0, 0]);
   const to = from + [...text.slice(from, from + 2 * MAX_CHARACTERS)].slice(0, MAX_CHARACTERS).join('').length;
-  const shown = parts(text, ranges, from, to).map((part) => ({ ...part, text: part.text.replace(FENCE, ' ') }));
+  const shown = parts(withoutTicks(text), ranges, from, to).map((part) => ({
+    ...part,
+    text: part.text.replace(/\n\s+/g, '\n'),
+  }));
   const gap = (/** @type {boolean} */ isThere, /** @type {string} */ sign) =>
     isThere ? [{ text: sign, match: false }] : [];
   return [...gap(from > 0, '… '), ...shown, ...gap(to < text.length, ' …')];
@@ -38,8 +39,11 @@ export function excerpt(text, ranges) {
 
 /** @param {string} text @param {[number, number]} first */
 function startOf(text, [start, end]) {
-  if (end <= VISIBLE_CHARACTERS || start <= CHARACTERS_BEFORE_MATCH) return 0;
+  const isEarly = end <= VISIBLE_CHARACTERS || start <= CHARACTERS_BEFORE_MATCH;
+  if (isEarly && text.slice(0, start).split(/\n+/).length <= 2) return 0;
   const earliest = start - CHARACTERS_BEFORE_MATCH;
+  const line = text.lastIndexOf('\n', start) + 1;
+  if (line > earliest) return line;
   const blank = text.slice(earliest, start).search(/\s/);
   return blank < 0 ? start : earliest + blank + 1;
 }
