@@ -12,15 +12,17 @@ import java.util.List;
  * @param cursor in clusters, from 0 to their number
  * @param pasted everything that was pasted or recalled since the input was empty. Emoji names and
  *     slashes that occur in it are sent literally
+ * @param lastPaste what was pasted last, until the user types or deletes something
  */
-public record Editor(List<Grapheme> clusters, int cursor, String cut, String pasted) {
+public record Editor(
+    List<Grapheme> clusters, int cursor, String cut, String pasted, String lastPaste) {
   /** The limit for the input's length. No server accepts longer texts. */
   private static final int MOST_CLUSTERS = 20_000;
 
   /** Begins a kept text whose first slash is an escape. It never reaches the input. */
   private static final String ESCAPED = "\u2060";
 
-  public static final Editor EMPTY = new Editor(List.of(), 0, "", "");
+  public static final Editor EMPTY = new Editor(List.of(), 0, "", "", "");
 
   public Editor {
     clusters = List.copyOf(clusters);
@@ -31,8 +33,8 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
   /** Returns an input with this text, however long it is. It counts as pasted. */
   public static Editor of(String text) {
     return text.startsWith(ESCAPED + "//")
-        ? typed(text.substring(1)).withPasted(text.substring(2))
-        : typed(text).withPasted(text);
+        ? typed(text.substring(1)).withPasted(text.substring(2), "")
+        : typed(text).withPasted(text, "");
   }
 
   /** Returns the input after typing this text. */
@@ -81,7 +83,7 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
     if (all.size() > MOST_CLUSTERS) {
       return this;
     }
-    return new Editor(all, Math.min(head.size(), all.size()), cut, pasted);
+    return new Editor(all, Math.min(head.size(), all.size()), cut, pasted, "");
   }
 
   public Editor replaceBefore(String text) {
@@ -89,7 +91,8 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
   }
 
   Editor with(String before, String after) {
-    return new Editor(Grapheme.split(before + after), Grapheme.split(before).size(), cut, pasted);
+    return new Editor(
+        Grapheme.split(before + after), Grapheme.split(before).size(), cut, pasted, lastPaste);
   }
 
   public Editor left() {
@@ -164,16 +167,18 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
   public Editor paste(String text) {
     // A final carriage return would otherwise merge with a line feed after the cursor.
     Editor longer = insert(Sanitizer.sendable(text));
-    return longer == this ? this : longer.withPasted(cursor == 0 ? "\n" + text : text);
+    return longer == this
+        ? this
+        : longer.withPasted(cursor == 0 ? "\n" + text : text, Sanitizer.sendable(text));
   }
 
-  private Editor withPasted(String text) {
-    return new Editor(clusters, cursor, cut, pasted + text);
+  private Editor withPasted(String text, String last) {
+    return new Editor(clusters, cursor, cut, pasted + text, last);
   }
 
   /** Returns this input with another text for {@link #paste()}. */
   public Editor withCut(String text) {
-    return new Editor(clusters, cursor, text, pasted);
+    return new Editor(clusters, cursor, text, pasted, lastPaste);
   }
 
   /** Returns this input with the text that was cut in another one. */
@@ -183,11 +188,11 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
 
   /** Returns an empty input. The cut text can still be pasted. */
   public Editor cleared() {
-    return new Editor(List.of(), 0, cut, pasted);
+    return new Editor(List.of(), 0, cut, pasted, "");
   }
 
   public Editor at(int position) {
-    return new Editor(clusters, position, cut, pasted);
+    return new Editor(clusters, position, cut, pasted, lastPaste);
   }
 
   private Editor without(int from, int to, String nowCut) {
@@ -196,7 +201,7 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut, String pas
     }
     String rest = join(0, from) + join(to, clusters.size());
     List<Grapheme> left = Grapheme.split(Sanitizer.sendable(rest));
-    return new Editor(left, Math.min(from, left.size()), nowCut, pasted);
+    return new Editor(left, Math.min(from, left.size()), nowCut, pasted, "");
   }
 
   private int wordStart() {

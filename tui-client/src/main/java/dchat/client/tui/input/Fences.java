@@ -1,7 +1,8 @@
 package dchat.client.tui.input;
 
 import dchat.client.tui.text.CodeDetection;
-import dchat.client.tui.text.TextSplitter;
+import dchat.client.tui.text.Languages;
+import dchat.client.tui.text.LongText;
 import dchat.client.unicode.Sanitizer;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -10,15 +11,36 @@ import java.util.regex.Pattern;
 /** Adds and removes the backticks around a code block in the input. */
 public final class Fences {
   private static final Pattern BLOCK =
-      Pattern.compile("(?s)(?<fence>`{3,16})(?<language>[\\w+#-]*)\n(?<code>.*?)\n\\k<fence>\n?");
+      Pattern.compile(
+          "(?s)(?<fence>`{3,16})(?=[\\w+#-]*\n)"
+              + ("(?<language>" + Languages.PATTERN + "|)\n?+")
+              + "(?<code>.*?)\n\\k<fence>\n?");
 
   private Fences() {}
 
-  /** Opens an empty block, or removes the fences at the cursor. */
+  /** Removes the fences at the cursor, fences the lines just pasted, or opens an empty block. */
   public static Editor toggle(Editor input) {
-    return isAtBlock(input)
-        ? remove(input)
-        : input.with(ownLine(input.before()) + "```\n", "\n```\n" + input.after());
+    if (isAtBlock(input)) {
+      return remove(input);
+    }
+    if (!isAfterLines(input)) {
+      return input.with(ownLine(input.before()) + "```\n", "\n```\n" + input.after());
+    }
+    // A single slash was the escape of a paste that looks like a command.
+    String before = beforePaste(input).replaceFirst("^/$", "");
+    return input.with(ownLine(before) + fenced("", input.lastPaste()), input.after());
+  }
+
+  /** Returns whether the cursor follows a paste of several lines that could become a block. */
+  public static boolean isAfterLines(Editor input) {
+    return input.lastPaste().strip().contains("\n")
+        && input.before().endsWith(input.lastPaste())
+        // A fence before /dm would post a private message in the room.
+        && !(beforePaste(input).isBlank() && Slash.command(input.text()).isPresent());
+  }
+
+  private static String beforePaste(Editor input) {
+    return input.before().substring(0, input.before().length() - input.lastPaste().length());
   }
 
   /** Returns whether the cursor is inside a block or directly after it. */
@@ -60,7 +82,7 @@ public final class Fences {
         .map(
             language ->
                 input.paste(code).with(ownLine(before) + fenced(language, code), input.after()))
-        .filter(result -> !TextSplitter.isTooLong(result.text()));
+        .filter(result -> !LongText.isTooLong(result.text()));
   }
 
   private static String fenced(String language, String code) {

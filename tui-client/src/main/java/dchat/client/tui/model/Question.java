@@ -104,7 +104,7 @@ public sealed interface Question {
               .formatted(
                   at + 1, all.size(), Grapheme.fit(Sanitizer.line(all.get(at)), columns / 2));
       case Copy any -> "forward a quoted copy (c) or only a link (l)? ";
-      case AsFile(String text) -> "too long for a message; send it as a file? y/n ";
+      case AsFile(String text) -> "too long for a message; send the long part as a file? y/n ";
       case Paste(String text) ->
           "send %d pasted lines as %d messages? y/n "
               .formatted(text.lines().count(), TextSplitter.of(text).size());

@@ -6,15 +6,10 @@ import java.util.List;
 
 /** Splits a long text into messages, between lines if possible. */
 public final class TextSplitter {
-  /** The nodes' default limit for a message. */
+  /** A repeated import must split at the same places, so this is the default of version 0.8.0. */
   public static final int LONGEST_MESSAGE = 4_096;
 
   private TextSplitter() {}
-
-  /** Returns whether nodes refuse a message with this text. They count characters of Unicode. */
-  public static boolean isTooLong(String text) {
-    return text.codePointCount(0, text.length()) > LONGEST_MESSAGE;
-  }
 
   public static List<String> of(String text) {
     List<String> portions = new ArrayList<>();

@@ -34,7 +34,7 @@ record Token(Kind kind, String text, String before, String after) {
   private static final Pattern TOKENS =
       Pattern.compile(
           "(?<fence>(?<!`)`{4,16}(?=[\\w+#-]*\n)|```)"
-              + "(?:[\\w+#-]*\n)?(?<block>.+?)\\k<fence>\n?"
+              + ("(?:" + Languages.PATTERN + "\n)?(?<block>.+?)\\k<fence>\n?")
               + "|`(?<code>[^`\n]+)`"
               + "|\\[(?<label>[^\\[\\]\n]{1,200}+)\\]"
               + "\\((?<url>(?:https?://|mailto:)(?:[^\\s()]++|\\([^\\s()]*+\\))++)\\)"

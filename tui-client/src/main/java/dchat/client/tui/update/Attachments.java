@@ -14,6 +14,7 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Upload;
+import dchat.client.tui.text.LongText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -64,9 +65,9 @@ final class Attachments {
         : model;
   }
 
-  /** Sends a text as a file. */
-  static Step sendAsFile(Model model, String id, String text) {
-    return begin(model, id, "", "the text", new Cmd.UploadText(id, text));
+  /** Sends a text as a file, with the words that were around it. */
+  static Step sendAsFile(Model model, String id, LongText text) {
+    return begin(model, id, text.message(), "the text", new Cmd.UploadText(id, text.file()));
   }
 
   private static Step begin(Model model, String id, String caption, String names, Cmd command) {

@@ -18,7 +18,7 @@ import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
-import dchat.client.tui.text.TextSplitter;
+import dchat.client.tui.text.LongText;
 import dchat.client.tui.view.InputLine;
 import dchat.client.tui.view.Timeline;
 import java.util.Optional;
@@ -248,7 +248,7 @@ public final class Keys {
     if (obstacle.isPresent() && !reminds) {
       return Step.of(model.hint(obstacle.get()));
     }
-    if (TextSplitter.isTooLong(text)
+    if (LongText.isTooLong(text)
         && about.isEmpty()
         && model.identity() instanceof Identity.Member) {
       return Step.of(Prompts.ask(model, new Question.AsFile(model.pane().editor().text())));

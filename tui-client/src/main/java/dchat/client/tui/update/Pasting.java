@@ -8,7 +8,7 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.text.TextSplitter;
+import dchat.client.tui.text.LongText;
 import dchat.client.unicode.Sanitizer;
 import java.util.Optional;
 
@@ -43,16 +43,17 @@ final class Pasting {
     if (mode instanceof Mode.Naming || mode instanceof Mode.NewRoom) {
       return Step.of(Keys.edit(model, model.pane().editor().insert(Sanitizer.line(stripped))));
     }
-    if (TextSplitter.isTooLong(text)
+    boolean asFile = model.identity() instanceof Identity.Member;
+    String draft = model.pane().editor().text();
+    if (LongText.isTooLong(asFile && text.length() > draft.length() ? draft + text : text)
         && mode instanceof Mode.Typing
-        && !Slash.isPrivate(model.pane().editor().text() + " " + text)
+        && !Slash.isPrivate(draft + " " + text)
         && model.pane().about().isEmpty()) {
-      boolean asFile = model.identity() instanceof Identity.Member;
       return Step.of(
           Prompts.ask(model, asFile ? new Question.AsFile(text) : new Question.Paste(text)));
     }
     Optional<Editor> fenced =
-        mode instanceof Mode.Typing && !TextSplitter.isTooLong(text)
+        mode instanceof Mode.Typing && !LongText.isTooLong(text)
             ? Fences.paste(model.pane().editor(), text)
             : Optional.empty();
     Model pasted =

@@ -18,6 +18,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.TextSplitter;
 import java.util.List;
 import java.util.Optional;
@@ -195,13 +196,22 @@ final class Prompts {
     return name.isEmpty() ? Step.of(closed) : rooms.create(closed, name);
   }
 
-  /** Sends a typed or a pasted text. The Up key brings it back, if it fits into the input. */
+  /**
+   * Sends a paste or the input's longest block as a file, with the rest of the input as its
+   * message. The Up key brings back the input, or a lone paste that fits into it.
+   */
   private Step sendAsFile(Model typing, String text) {
     Editor typed = typing.pane().editor();
-    Editor rest = typed.text().equals(text) ? typed.cleared() : typed;
-    Editor sent = rest == typed ? Editor.EMPTY.paste(text) : typed;
-    Pane pane = typing.pane().history(remembering(typing, sent)).editor(rest);
-    return Attachments.sendAsFile(typing.pane(pane), newId.get(), text);
+    boolean isPaste = !typed.text().equals(text);
+    String words = typed.message().replace("```\n\n```", "").strip();
+    boolean stays =
+        isPaste && (Slash.command(typed.text()).isPresent() || LongText.isTooLong(words));
+    LongText parts =
+        isPaste ? new LongText(stays ? "" : words, text) : LongText.of(typed.message());
+    Editor sent = isPaste && parts.message().isEmpty() ? Editor.EMPTY.paste(text) : typed;
+    Pane pane =
+        typing.pane().history(remembering(typing, sent)).editor(stays ? typed : typed.cleared());
+    return Attachments.sendAsFile(typing.pane(pane), newId.get(), parts);
   }
 
   static Model insert(Model model, String text) {

@@ -3,10 +3,12 @@ package dchat.client.tui.view;
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ProfileCalls.Status;
 import dchat.client.text.Formats;
+import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Fences;
 import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.Paragraph;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
@@ -49,13 +51,22 @@ public final class InputHint {
                     .describeExternals(model.chat().currentRoom(), model.me()))
             .filter(all -> !all.isEmpty())
             .map(all -> "external: " + all);
-    Stream<String> undo =
-        Stream.of("^_ removes the backticks")
-            .filter(any -> Fences.isAtBlock(model.pane().editor()));
-    return Stream.of(externals, names.flatMap(name -> about(model, name).stream()), undo)
+    Stream<String> tooLong =
+        Stream.of("too long for a message").filter(any -> LongText.isTooLong(typed));
+    return Stream.of(
+            tooLong,
+            externals,
+            names.flatMap(name -> about(model, name).stream()),
+            format(model.pane().editor()))
         .flatMap(some -> some)
         .distinct()
         .collect(Collectors.joining("; "));
+  }
+
+  private static Stream<String> format(Editor input) {
+    return Fences.isAtBlock(input)
+        ? Stream.of("^_ removes the backticks")
+        : Stream.of("Alt-c formats it as code").filter(any -> Fences.isAfterLines(input));
   }
 
   /** Returns the other people of a direct conversation; nobody for a room. */

@@ -71,16 +71,23 @@ public final class InputLine {
         WrappedInput.of(model.pane().editor(), area.end() - start - 1, Integer.MAX_VALUE);
     int first = Math.max(0, input.cursorRow() - layout.inputRows() + 1);
     int count = Math.min(layout.inputRows(), input.starts().size() - first);
-    int at = start;
+    String hint = InputHint.of(model);
+    int hintRow = row;
+    int hintColumn = area.end();
     for (int i = 0; i < count; i++) {
-      at = start;
+      int at = start;
       for (Grapheme cluster : input.row(first + i)) {
         Tone shade = WrappedInput.TAB.equals(cluster.text()) ? Tone.QUIET : Tone.NORMAL;
         at = canvas.put(row + i, at, area.end(), cluster.text(), shade);
       }
+      // The hint takes the last row in which it fits, or otherwise the shortest.
+      if (at + 2 <= Math.max(hintColumn, area.end() - 1 - Grapheme.width(hint))) {
+        hintRow = row + i;
+        hintColumn = at + 2;
+      }
     }
     canvas.cursor(row + input.cursorRow() - first, start + input.cursorColumn());
-    drawHint(canvas, InputHint.of(model), row + count - 1, at + 2, area.end() - 1);
+    drawHint(canvas, hint, hintRow, hintColumn, area.end() - 1);
   }
 
   /** Returns the first rows of the text that is being typed. */

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.text.Languages;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
@@ -17,11 +18,6 @@ import java.util.Optional;
 final class MessageRows {
   /** What stands behind a message if it is true. */
   private static final List<String> FLAGS = List.of("edited", "pinned");
-
-  /** Texts that are longer on the screen, such as logs, are folded. */
-  private static final int MOST_ROWS = 20;
-
-  private static final int FOLDED_ROWS = 10;
 
   private MessageRows() {}
 
@@ -42,13 +38,7 @@ final class MessageRows {
     }
     List<SharedFile> files = details.files();
     if (!SharedFile.isOnlyNames(line.text(), files)) {
-      List<Row> text = layout.of(before, line.text());
-      if (text.size() > MOST_ROWS && !layout.whole()) {
-        String more = "[all " + text.size() + " lines: ^X v]";
-        text = new ArrayList<>(text.subList(0, FOLDED_ROWS));
-        text.add(after(Row.indent(indent), more, Tone.NOTICE));
-      }
-      rows.addAll(text);
+      rows.addAll(layout.of(before, line.text()));
       before = Row.indent(indent);
     }
     for (SharedFile file : files) {
@@ -83,7 +73,7 @@ final class MessageRows {
     String text =
         quote.text().isEmpty()
             ? "(deleted)"
-            : Sanitizer.line(quote.text().replaceAll("`{3,}[\\w+#-]*\n?", ""))
+            : Sanitizer.line(quote.text().replaceAll("`{3,}(?:" + Languages.PATTERN + "\n)?", ""))
                 .replaceAll(" +", " ");
     return "> " + quote.user() + ": " + text;
   }

@@ -28,19 +28,56 @@ record TextRows(KnownNames known, Tone tone, boolean whole, int indent, int widt
   private static final Row.Span QUOTE = new Row.Span("> ", Tone.QUIET);
   private static final Row.Span BETWEEN_CELLS = new Row.Span(" | ", Tone.QUIET);
 
+  /** Blocks and stretches of text that are longer on the screen, such as logs, are folded. */
+  private static final int MAX_ROWS = 20;
+
+  private static final int FOLDED_ROWS = 10;
+
   List<Row> of(List<Row.Span> head, String text) {
     List<Row> rows = new ArrayList<>();
+    List<Row> prose = new ArrayList<>();
     List<Row.Span> next = head;
     for (Paragraph paragraph : Paragraph.in(text, known)) {
       // The rows of a block or a list have to begin in the same column.
       if (paragraph.kind() != Paragraph.Kind.PLAIN && new Row(next).width() > indent) {
-        rows.add(new Row(next));
+        prose.add(new Row(next));
         next = Row.indent(indent);
       }
-      rows.addAll(of(next, paragraph));
+      switch (paragraph.kind()) {
+        case PLAIN, QUOTE, ITEM -> prose.addAll(of(next, paragraph));
+        case BLOCK, OUTPUT, TABLE -> {
+          rows.addAll(folded(prose));
+          prose.clear();
+          rows.addAll(folded(of(next, paragraph)));
+        }
+      }
       next = Row.indent(indent);
     }
+    rows.addAll(folded(prose));
     return rows;
+  }
+
+  /** Shortens the long stretches between the rows that mention somebody. */
+  private List<Row> folded(List<Row> rows) {
+    List<Row> shown = new ArrayList<>();
+    for (int from = 0, to = 1; to <= rows.size(); to++) {
+      if (to == rows.size() || mentions(rows.get(to), "@.*")) {
+        boolean isLong = to - from > MAX_ROWS && !whole;
+        shown.addAll(rows.subList(from, isLong ? from + FOLDED_ROWS : to));
+        if (isLong) {
+          String more = "[all " + (to - from) + " lines: ^X v]";
+          shown.add(new Row(with(Row.indent(indent), new Row.Span(more, Tone.NOTICE))));
+        }
+        from = to;
+      }
+    }
+    return shown;
+  }
+
+  /** Returns whether a row has a mention that matches a pattern. */
+  static boolean mentions(Row row, String pattern) {
+    return row.spans().stream()
+        .anyMatch(span -> span.looks().contains(Look.BOLD) && span.text().matches(pattern));
   }
 
   private List<Row> of(List<Row.Span> head, Paragraph line) {

@@ -193,9 +193,9 @@ class AttachmentsTest {
 
   @Test
   void a_text_that_is_too_long_can_be_sent_as_a_file() {
-    String text = "x".repeat(5_000);
+    String text = "x".repeat(17_000);
     c.enter(text);
-    assertThat(c.screen()).contains("too long for a message; send it as a file? y/n");
+    assertThat(c.screen()).contains("too long for a message; send the long part as a file? y/n");
     c.enter("n");
     assertThat(c.model.pane().editor().text()).isEqualTo(text);
     c.press(Key.Name.ENTER).enter("y");
@@ -204,10 +204,33 @@ class AttachmentsTest {
         .isInstanceOfSatisfying(
             Cmd.UploadText.class, cmd -> assertThat(cmd.text()).isEqualTo(text));
 
-    c.type("draft").send(new Msg.Pasted(text + "\n")).enter("y");
+    c.type("/topic").send(new Msg.Pasted(text + "\n")).enter("y");
     assertThat(c.commands.getLast()).isInstanceOf(Cmd.UploadText.class);
-    assertThat(c.model.pane().editor().text()).isEqualTo("draft");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/topic");
     assertThat(c.sent()).isEmpty();
+  }
+
+  @Test
+  void a_long_trace_is_a_message_and_a_longer_one_leaves_its_sentence_a_message() {
+    String frame = "\tat a.B.c(B.java:1)\n";
+    c.type("@bob roll back:").send(new Msg.Pasted(frame.repeat(700))).press(Key.Name.ENTER);
+    assertThat(lastText()).startsWith("@bob roll back:\n```").hasSizeGreaterThan(14_000);
+
+    c.type("@bob again:").send(new Msg.Pasted(frame.repeat(900))).enter("y");
+    assertThat(lastText()).isEqualTo("@bob again:");
+    assertThat(c.requested(Cmd.UploadText.class).getLast().text()).isEqualTo(frame.repeat(900));
+
+    c.type("see\n```\n" + frame.repeat(900) + "```\n@bob?");
+    assertThat(c.screen()).contains("too long for a message");
+    c.press(Key.Name.ENTER).enter("y");
+    assertThat(lastText()).isEqualTo("see\n@bob?");
+    assertThat(c.requested(Cmd.UploadText.class).getLast().text())
+        .isEqualTo(frame.repeat(900).stripTrailing());
+    assertThat(c.model.pane().editor().isEmpty()).isTrue();
+  }
+
+  private String lastText() {
+    return ((Command.Say) c.model.outbox().pending().getLast().command()).text();
   }
 
   @Test

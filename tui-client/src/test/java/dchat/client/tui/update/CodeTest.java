@@ -8,10 +8,14 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.text.Frame;
+import dchat.client.tui.text.Languages;
 import dchat.client.tui.text.Tone;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.View;
 import dchat.client.unicode.Sanitizer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -88,8 +92,52 @@ class CodeTest {
   }
 
   @Test
+  void one_key_formats_any_paste_of_several_lines_and_undoes_that() {
+    String sql = "select *\r\nfrom a";
+    TestClient c = TestClient.live(80, 24).type("try ").send(new Msg.Pasted(sql));
+    assertThat(c.screen()).contains("Alt-c formats it as code");
+    assertThat(input(c.press(Key.alt("c")))).isEqualTo("try \n```\nselect *\nfrom a\n```\n");
+    assertThat(input(c.press(Key.alt("c")))).isEqualTo("try \nselect *\nfrom a");
+    assertThat(input(c.type("?").press(Key.alt("c")))).endsWith("from a?\n```\n\n```\n");
+  }
+
+  @Test
+  void the_offer_is_visible_after_a_full_row_and_absent_for_a_private_command() {
+    assertThat(TestClient.live(80, 24).send(new Msg.Pasted("a\n" + "b".repeat(58))).screen())
+        .contains("Alt-c formats it as code");
+    TestClient c = TestClient.live(80, 24).send(new Msg.Pasted("/dm bob a\nb"));
+    assertThat(input(c.press(Key.alt("c")))).startsWith("/dm bob");
+    c = TestClient.live(80, 24).send(new Msg.Pasted("/quit fails\nb"));
+    assertThat(input(c.press(Key.alt("c")))).isEqualTo("```\n/quit fails\nb\n```\n");
+  }
+
+  @Test
+  void the_same_words_name_a_language_as_in_browsers() throws IOException {
+    String script =
+        Files.readString(Path.of("../node/src/main/resources/dchat/web/code/languages.js"));
+    String lists =
+        script.replaceAll("(?s).*LANGUAGES = \\[(.*?)].*UNCOLOURED = `(.*?)`.*", "$1 $2");
+    assertThat(
+            Languages.PATTERN
+                .replace("\\", "")
+                .replaceAll("\\(\\?i:|\\|\\)(?s).*", "")
+                .split("\\|"))
+        .containsExactly(lists.replaceAll("[',]", "").strip().split("\\s+"));
+  }
+
+  @Test
+  void a_first_word_that_is_no_language_stays() {
+    String block = "```SELECT\n1\n```";
+    assertThat(picking(block).type("c").requested(Cmd.Copy.class))
+        .containsExactly(new Cmd.Copy("SELECT\n1"));
+    assertThat(input(TestClient.live(80, 24).type(block).press(Key.control('_'))))
+        .isEqualTo("SELECT\n1");
+  }
+
+  @Test
   void commands_open_code_and_full_messages_get_no_fences() {
-    for (String before : List.of("/dm bob ", "```\n", "see `", "x".repeat(4_096 - CODE.length()))) {
+    for (String before :
+        List.of("/dm bob ", "```\n", "see `", "x".repeat(16_384 - CODE.length()))) {
       assertThat(input(TestClient.live(80, 24).type(before).send(new Msg.Pasted(CODE))))
           .isEqualTo(before + CODE);
     }
@@ -99,7 +147,7 @@ class CodeTest {
 
   @Test
   void a_long_paste_for_one_person_is_not_offered_to_the_room() {
-    String text = "/msg bob " + "x".repeat(5_000);
+    String text = "/msg bob " + "x".repeat(17_000);
     for (int typed : List.of(0, "/msg bob ".length())) {
       TestClient c = TestClient.live(80, 24).type(text.substring(0, typed));
       c.send(new Msg.Pasted(text.substring(typed)));

@@ -59,7 +59,7 @@ class InputTest {
 
   @Test
   void a_paste_that_waits_for_confirmation_never_goes_to_another_room() {
-    c.enter("/join ops").send(new Msg.Pasted("secret\n".repeat(2_000)));
+    c.enter("/join ops").send(new Msg.Pasted("secret\n".repeat(2_500)));
     assertThat(c.model.pane().mode()).isInstanceOf(Mode.Confirming.class);
     c.happened(ChatEvent.Type.ROOM_DELETE, "bob", "ops", "", "x").enter("y");
     assertThat(c.model.outbox().pending()).isEmpty();

@@ -102,7 +102,7 @@ class PastingTest {
 
   @Test
   void an_oversized_paste_stays_in_the_input_unless_it_is_sent() {
-    String text = "x".repeat(5_000);
+    String text = "x".repeat(17_000);
     for (String answer : List.of("", " why?")) {
       TestClient c = TestClient.live(80, 24).send(new Msg.Pasted(text)).enter(answer);
       assertThat(c.model.pane().editor().text()).isEqualTo(text + answer);

@@ -105,6 +105,17 @@ class MessageRowsTest {
   }
 
   @Test
+  void a_fold_hides_neither_the_sentences_around_a_block_nor_a_mention() {
+    String lines = "x\n".repeat(30);
+    assertThat(texts(rows("see\n```\n" + lines + "```\nwhy?")))
+        .hasSize(13)
+        .endsWith("    [all 30 lines: ^X v]", "    why?");
+    assertThat(texts(rows(lines + "@ann why?\n" + lines.strip())))
+        .containsSubsequence(
+            "    [all 30 lines: ^X v]", "    @ann why?", "    [all 31 lines: ^X v]");
+  }
+
+  @Test
   void only_what_is_long_on_the_screen_is_folded() {
     // Fences aren't drawn, so these are 21 lines but only 7 rows.
     assertThat(rows("```\nls\n```\n".repeat(7))).hasSize(7);

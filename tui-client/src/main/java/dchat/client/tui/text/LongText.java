@@ -1,0 +1,35 @@
+package dchat.client.tui.text;
+
+import java.util.Comparator;
+
+/** A text that is too long for a message, divided into a file and the words around it. */
+public record LongText(String message, String file) {
+  /** The nodes' default limit for a message, and the highest that they accept. */
+  private static final int MAX_CHARACTERS = 16_384;
+
+  private static final int MAX_FIRST_LINE = 500;
+
+  /** Returns whether nodes refuse a message with this text. They count characters of Unicode. */
+  public static boolean isTooLong(String text) {
+    return text.codePointCount(0, text.length()) > MAX_CHARACTERS;
+  }
+
+  /**
+   * Takes out the longest block. If the rest is still too long, the file has everything, and the
+   * message repeats a short first line.
+   */
+  public static LongText of(String text) {
+    String first = text.lines().findFirst().orElse("");
+    return Token.in(text, KnownNames.ANYBODY).stream()
+        .filter(Token::isBlock)
+        .max(Comparator.comparing(block -> block.text().length()))
+        .map(block -> new LongText(without(text, block), block.text()))
+        .filter(parts -> !isTooLong(parts.message))
+        .orElse(new LongText(first.length() > MAX_FIRST_LINE ? "" : first, text));
+  }
+
+  private static String without(String text, Token block) {
+    int at = text.indexOf(block.typed());
+    return (text.substring(0, at) + text.substring(at + block.typed().length())).strip();
+  }
+}
