@@ -102,6 +102,19 @@ public record PlaceState(
     return unseen(reader).mapToLong(Line::index).min();
   }
 
+  /** Returns the loaded messages of others from the first overlooked one on, the newest first. */
+  public List<Line> overlooked(Reader reader) {
+    return reading
+        .overlooked()
+        .map(o -> loaded.ofOthersAfter(o.after(), reader.name()))
+        .orElse(List.of());
+  }
+
+  /** Returns whether there are overlooked messages, and the place where they begin is loaded. */
+  public boolean coversOverlooked() {
+    return reading.overlooked().filter(o -> loaded.covers(o.after() + 1)).isPresent();
+  }
+
   private Stream<Line> unseen(Reader reader) {
     return loaded.ofOthersAfter(reading.seen(), reader.name()).stream();
   }
@@ -150,7 +163,8 @@ public record PlaceState(
 
   /** Marks everything up to an index as read. */
   public PlaceState cleared(long index) {
-    Reading rest = reading.unread(reading.unread().listed()).phase(Reading.Phase.READING);
+    Reading rest =
+        reading.unread(reading.unread().listed()).phase(Reading.Phase.READING).dismissed();
     return reading(reading.hasNews() ? rest.read(Math.max(index, reading.seen())) : rest);
   }
 
@@ -205,7 +219,7 @@ public record PlaceState(
    * @param isFollowed whether new messages keep arriving. Otherwise the loaded ones are dropped
    */
   PlaceState left(Draft typed, boolean isFollowed) {
-    return reading(reading.since(OptionalLong.empty()))
+    return reading(reading.since(OptionalLong.empty()).dismissed())
         .draft(typed)
         .loaded(
             all ->

@@ -1,6 +1,7 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.rooms.UnreadSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -12,10 +13,22 @@ import java.util.OptionalLong;
  * @param since the index of the line above which the screen says "new"
  */
 public record Reading(
-    UnreadSet unread, long seen, long cursor, Marker marker, OptionalLong since, Phase phase) {
+    UnreadSet unread,
+    long seen,
+    long cursor,
+    Marker marker,
+    OptionalLong since,
+    Phase phase,
+    Optional<Overlooked> overlooked) {
   static final Reading NONE =
       new Reading(
-          UnreadSet.EMPTY, 0, Line.LOCAL, new Marker(0, 0, 0), OptionalLong.empty(), Phase.READING);
+          UnreadSet.EMPTY,
+          0,
+          Line.LOCAL,
+          new Marker(0, 0, 0),
+          OptionalLong.empty(),
+          Phase.READING,
+          Optional.empty());
 
   /**
    * The read marker.
@@ -31,6 +44,14 @@ public record Reading(
       return ownAt == UNSENT;
     }
   }
+
+  /**
+   * Messages that became read without having been on the screen.
+   *
+   * @param after the read marker before it passed them
+   * @param isKnown whether the reader has skipped them on purpose or has gone there, so F4 moves on
+   */
+  public record Overlooked(long after, boolean isKnown) {}
 
   /** What happens to the messages of an open conversation. */
   public enum Phase {
@@ -61,19 +82,35 @@ public record Reading(
   }
 
   public Reading phase(Phase next) {
-    return next == phase ? this : new Reading(unread, seen, cursor, marker, since, next);
+    return next == phase
+        ? this
+        : new Reading(unread, seen, cursor, marker, since, next, overlooked);
   }
 
   public Reading since(OptionalLong next) {
-    return next.equals(since) ? this : new Reading(unread, seen, cursor, marker, next, phase);
+    return next.equals(since)
+        ? this
+        : new Reading(unread, seen, cursor, marker, next, phase, overlooked);
+  }
+
+  /** Adds overlooked messages to the earlier ones. */
+  public Reading overlooking(long after, boolean isKnown) {
+    long first = Math.min(after, overlooked.map(Overlooked::after).orElse(after));
+    return new Reading(
+        unread, seen, cursor, marker, since, phase, Optional.of(new Overlooked(first, isKnown)));
+  }
+
+  /** Forgets the overlooked messages. */
+  public Reading dismissed() {
+    return new Reading(unread, seen, cursor, marker, since, phase, Optional.empty());
   }
 
   Reading unread(UnreadSet next) {
-    return new Reading(next, seen, cursor, marker, since, phase);
+    return new Reading(next, seen, cursor, marker, since, phase, overlooked);
   }
 
   private Reading marker(Marker next) {
-    return new Reading(unread, seen, cursor, next, since, phase);
+    return new Reading(unread, seen, cursor, next, since, phase, overlooked);
   }
 
   /** Adds a message of somebody else. A node's report may include it already. */
@@ -84,19 +121,20 @@ public record Reading(
       return unread(next);
     }
     long before = unread.messageCount() == 0 ? index - 1 : seen;
-    return new Reading(next.withMessage(index), before, cursor, marker, since, phase);
+    return new Reading(next.withMessage(index), before, cursor, marker, since, phase, overlooked);
   }
 
   /** Applies a node's report, and then this client's marker if the report lacks it. */
   Reading reported(UnreadSet report, long stored, long at) {
     Marker next = new Marker(stored, marker.own, marker.ownAt);
-    Reading reported = new Reading(report, stored, at, next, since, phase);
+    Reading reported = new Reading(report, stored, at, next, since, phase, overlooked);
     return at < marker.ownAt ? reported.passed(marker.own) : reported;
   }
 
   /** Removes what a marker has passed. */
   Reading passed(long index) {
-    return new Reading(unread.after(index), Math.max(seen, index), cursor, marker, since, phase);
+    return new Reading(
+        unread.after(index), Math.max(seen, index), cursor, marker, since, phase, overlooked);
   }
 
   /** Moves the marker, which has to be sent. */
@@ -117,6 +155,6 @@ public record Reading(
 
   /** Moves the marker back, and drops this client's earlier move. */
   Reading back(long index) {
-    return new Reading(unread, index, cursor, new Marker(index, 0, 0), since, phase);
+    return new Reading(unread, index, cursor, new Marker(index, 0, 0), since, phase, overlooked);
   }
 }

@@ -145,7 +145,11 @@ public final class Keys {
       case PAGE_UP -> Step.of(scrolling.scroll(model, scrolling.page(model)));
       case PAGE_DOWN -> Step.of(scrolling.scroll(model, -scrolling.page(model)));
       case HOME -> Step.of(pane.editor().isEmpty() ? scrolling.toStart(model) : edited(model, key));
-      case END -> Step.of(pane.editor().isEmpty() ? skipToNow(model) : edited(model, key));
+      case END ->
+          Step.of(
+              pane.editor().isEmpty()
+                  ? toNow(ReadingPosition.skip(model, true))
+                  : edited(model, key));
       case F1 -> Step.of(commands.help(model));
       case F2 -> Lists.open(model, new Source.Threads(false), "");
       case F3 -> Lists.open(model, new Source.Activity(false), "");
@@ -154,10 +158,7 @@ public final class Keys {
       case F7 -> Step.of(toggle(model, true, false));
       case F8 -> Step.of(toggle(model, false, true));
       case ESCAPE ->
-          Step.of(
-              ThreadPanes.isClosedByEscape(model)
-                  ? ThreadPanes.close(model)
-                  : toNow(Prompts.withoutAbout(model)));
+          Step.of(ThreadPanes.isClosedByEscape(model) ? ThreadPanes.close(model) : escape(model));
       case CHAR, BACKSPACE, DELETE, LEFT, RIGHT -> Step.of(edited(model, key));
       case WHEEL_UP, WHEEL_DOWN, CLICK -> Step.of(model);
     };
@@ -335,15 +336,17 @@ public final class Keys {
     return model.pane(model.pane().atEnd()).changeShown(state -> state.loaded(Lines::atNow));
   }
 
-  /** Returns to the newest messages, and gives up the unread ones before them. */
-  private static Model skipToNow(Model model) {
-    return toNow(ReadingPosition.skip(model));
+  /** Esc ends one thing at a time, so the hint to overlooked messages goes last. */
+  private static Model escape(Model model) {
+    return model.pane().about().isEmpty() && model.pane().anchor().isEmpty()
+        ? toNow(model.changeShown(state -> state.reading(state.reading().dismissed())))
+        : toNow(Prompts.withoutAbout(model));
   }
 
   /** Returns to the newest messages. A reader who posts there gives up the unread ones above. */
   static Model posting(Model model) {
     return model.pane().anchor().isEmpty() && model.chat().shown().loaded().live()
-        ? skipToNow(model)
+        ? toNow(ReadingPosition.skip(model, false))
         : toNow(model);
   }
 

@@ -1,6 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Gaze;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
@@ -16,7 +17,7 @@ final class Leaving {
   /** Leaves at the second attempt. */
   static Step leave(Model model) {
     if (wantsToLeave(model)) {
-      return Step.of(model, new Cmd.Quit());
+      return quit(model);
     }
     return Step.of(model.note(leaving(model) + "^C again leaves").ui(asked(model)));
   }
@@ -25,9 +26,14 @@ final class Leaving {
   static Step leaveUnlessPending(Model model) {
     boolean losesNothing = model.everything().endangered() == 0 && model.loss().isEmpty();
     if (losesNothing || wantsToLeave(model)) {
-      return Step.of(model, new Cmd.Quit());
+      return quit(model);
     }
     return Step.of(model.warning(leaving(model) + "repeat to leave anyway").ui(asked(model)));
+  }
+
+  /** The key that quits must not read the messages above the screen. */
+  private static Step quit(Model model) {
+    return Step.of(model.ui(model.ui().gaze(Gaze.AWAY)), new Cmd.Quit());
   }
 
   private static Ui asked(Model model) {

@@ -68,6 +68,14 @@ final class Picker {
     return target(model, line -> author.isEmpty() || author.equalsIgnoreCase(line.user()));
   }
 
+  boolean hasScreen() {
+    return hasScreen;
+  }
+
+  boolean hasUnreadAbove(Model model) {
+    return hasScreen && Viewport.of(timeline, model).hasUnreadAbove();
+  }
+
   boolean isScrolledBack(Model model) {
     return hasScreen && model.pane().anchor().isPresent();
   }

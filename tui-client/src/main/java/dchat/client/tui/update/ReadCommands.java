@@ -9,8 +9,10 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.PlaceState;
+import dchat.client.tui.model.Reading;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.ThreadChanges;
 import dchat.client.tui.model.ThreadTarget;
@@ -23,8 +25,22 @@ import java.util.function.UnaryOperator;
 final class ReadCommands {
   private ReadCommands() {}
 
-  /** Goes to the next unread messages: to those with a badge, to threads, and then to the rest. */
+  /**
+   * Goes to the next unread messages: to unseen ones above the screen, to those with a badge, to
+   * threads, and then to the rest.
+   */
   static Step next(Model model, Picker picker) {
+    for (Pane pane : model.visible()) {
+      Reading reading = model.chat().in(pane.place()).reading();
+      boolean isUnknown = reading.overlooked().filter(one -> !one.isKnown()).isPresent();
+      if (picker.hasScreen() && isUnknown) {
+        return Step.of(model.inPaneOf(pane.place(), ReadCommands::toOverlooked));
+      }
+      if (reading.phase() == Reading.Phase.READING
+          && picker.hasUnreadAbove(model.focus(pane.place()))) {
+        return Step.of(model.inPaneOf(pane.place(), ReadCommands::more));
+      }
+    }
     Optional<ConversationId> next = model.listing().nextUnread();
     Conversation here = model.chat().currentRoom();
     boolean isCalled = next.filter(id -> model.listing().badge(id) > 0).isPresent();
@@ -63,9 +79,27 @@ final class ReadCommands {
   /** Also finds new messages that became read because the user was at the end of the room. */
   static Model firstNew(Model model, Picker picker) {
     PlaceState here = model.chat().shown();
+    if (here.reading().overlooked().isPresent()) {
+      return toOverlooked(model);
+    }
     return here.reading().hasNews() || here.newSince().isEmpty()
         ? more(model)
         : picker.highlight(model, here.newSince().getAsLong());
+  }
+
+  /** Puts the first overlooked message near the top. The pane loads it if necessary. */
+  private static Model toOverlooked(Model model) {
+    PlaceState here = model.chat().shown();
+    long after = here.reading().overlooked().orElseThrow().after();
+    OptionalLong first =
+        here.coversOverlooked()
+            ? here.overlooked(model.reader()).stream().mapToLong(Line::index).min()
+            : OptionalLong.empty();
+    Reading going = here.reading().overlooking(after, true);
+    var top = new Pane.Anchor(first.orElse(after + 1), 2, model.chat().lastIndex());
+    return model
+        .pane(model.pane().atEnd().anchor(Optional.of(top)))
+        .changeShown(state -> state.reading(first.isPresent() ? going.since(first) : going));
   }
 
   /** {@code /unread}. */

@@ -16,6 +16,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.PlaceState;
+import dchat.client.tui.model.Reader;
 import dchat.client.tui.model.Reading;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.view.Timeline;
@@ -42,7 +43,10 @@ final class ReadingPosition {
     this.timeline = timeline;
   }
 
-  /** Records that the user is looking, and reads the screen before their key changes it. */
+  /**
+   * Records that the user is looking, and reads the screen before their key changes it. Messages
+   * above the screen wait, because the key may leave the conversation.
+   */
   Step attend(Model model, boolean hasFocus) {
     Gaze gaze = isWatched ? new Gaze(model.now(), model.chat().lastIndex(), hasFocus) : Gaze.AWAY;
     Model looking = model.ui(model.ui().gaze(gaze));
@@ -51,7 +55,7 @@ final class ReadingPosition {
     }
     // An edit may have added a mention to a message that was checked already.
     looking = looking.attention(old -> old.checked(Set.of()));
-    Step step = update(model, looking);
+    Step step = update(model, looking, false);
     // Otherwise the marker would be too late to prevent a push notification.
     boolean isUrgent = step.model().listing().badges() < model.listing().badges();
     return step.then(m -> Step.of(isUrgent ? m.marks(m.marks().hurried()) : m));
@@ -59,6 +63,10 @@ final class ReadingPosition {
 
   /** Follows a change of the model, in each pane on the screen. */
   Step update(Model before, Model after) {
+    return update(before, after, Seen.isStaying(after));
+  }
+
+  private Step update(Model before, Model after, boolean isStaying) {
     Step step = Step.of(after);
     for (Pane pane : after.visible()) {
       Place place = pane.place();
@@ -66,7 +74,11 @@ final class ReadingPosition {
       if (isCounted(after, place)) {
         step =
             step.then(m -> Step.of(open(m.focus(place))))
-                .then(m -> isSame(before, m) ? Step.of(m) : look(scrolling.settle(m), upTo))
+                .then(
+                    m ->
+                        isSame(before, m)
+                            ? Step.of(m)
+                            : look(withoutSeen(scrolling.settle(m)), upTo, isStaying))
                 .then(m -> Step.of(m.focus(after.chat().place())));
       }
     }
@@ -106,6 +118,7 @@ final class ReadingPosition {
     Pane pane = after.pane();
     return before.chat().currentRoom() == after.chat().currentRoom()
         && before.ui() == after.ui()
+        && Seen.isStaying(before) == Seen.isStaying(after)
         && before.outbox() == after.outbox()
         && before.chat().attention().checked() == after.chat().attention().checked()
         && before.chat().attention().refresh().isPending()
@@ -170,7 +183,26 @@ final class ReadingPosition {
     return model.changeShown(r -> r.reading(r.reading().since(first)));
   }
 
-  private Step look(Model model, long upTo) {
+  /** Forgets the overlooked messages once the first of them is on the screen. */
+  private Model withoutSeen(Model model) {
+    PlaceState room = model.chat().shown();
+    List<Line> lines = room.overlooked(model.reader());
+    boolean isSeen =
+        room.coversOverlooked()
+            && (lines.isEmpty()
+                || Seen.messages(timeline, model, model.chat().place()).contains(lines.getLast()));
+    return isSeen ? model.changeShown(r -> r.reading(r.reading().dismissed())) : model;
+  }
+
+  /** Moves the marker past messages that aren't on the screen, and remembers where they begin. */
+  private static PlaceState passing(PlaceState room, long end, Reader reader, boolean isKnown) {
+    PlaceState read = room.seen(end, reader);
+    return room.hasUnreadBefore(end + 1, reader)
+        ? read.reading(read.reading().overlooking(room.reading().seen(), isKnown))
+        : read;
+  }
+
+  private Step look(Model model, long upTo, boolean isStaying) {
     PlaceState room = model.chat().shown();
     boolean hasMore =
         room.unread() > 0
@@ -189,7 +221,8 @@ final class ReadingPosition {
     boolean skips =
         !shown.isEmpty() && room.hasUnreadBefore(shown.getFirst().index(), model.reader());
     boolean maySkip =
-        !model.chat().current().isDirect()
+        isStaying
+            && !model.chat().current().isDirect()
             && model.pane().anchor().isEmpty()
             && room.loaded().live();
     // Another device may have joined a visited room, and then it has uncounted messages.
@@ -201,7 +234,10 @@ final class ReadingPosition {
     }
     long end = Math.min(shown.getLast().index(), limit(model, shown.getFirst().index()));
     boolean waited = skips || model.pane().anchor().isPresent() || room.unread() > 1;
-    Model read = step.model().changeShown(r -> r.seen(end, model.reader()));
+    Model read =
+        step.model()
+            .changeShown(
+                r -> skips ? passing(r, end, model.reader(), false) : r.seen(end, model.reader()));
     // Only the older replies can show that a mention in the conversation isn't one of them.
     if (room.root().isPresent()
         && mentions(model).anyMatch(one -> one.message() < room.loaded().first().get().index())) {
@@ -211,7 +247,7 @@ final class ReadingPosition {
   }
 
   /** Gives up the unread messages of a room or its thread, up to the first mention. */
-  static Model skip(Model model) {
+  static Model skip(Model model, boolean isOnPurpose) {
     if (model.chat().shown().unread() == 0
         || model.chat().current().isDirect()
         || isClosedRoom(model)
@@ -220,7 +256,7 @@ final class ReadingPosition {
     }
     long end = Math.min(Seen.upTo(model, model.chat().place()), limit(model, Long.MAX_VALUE));
     return model
-        .changeShown(r -> r.seen(end, model.reader()).phase(Reading.Phase.READING))
+        .changeShown(r -> passing(r, end, model.reader(), isOnPurpose).phase(Reading.Phase.READING))
         .marks(model.marks().hurried());
   }
 

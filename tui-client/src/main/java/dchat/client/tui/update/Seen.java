@@ -10,6 +10,7 @@ import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.View;
 import dchat.client.tui.view.Viewport;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /** Decides which messages the user has seen. All others stay unread, and notify. */
@@ -20,7 +21,16 @@ final class Seen {
   /** How long the next key may take to show that the user saw a message arrive. */
   static final Duration GRACE = Duration.ofSeconds(3);
 
+  /** The time for the click or key with which a returning user may leave the conversation. */
+  private static final Duration RETURN = Duration.ofSeconds(2);
+
   private Seen() {}
+
+  /** Returns whether the user has done more than give the window the focus a moment ago. */
+  static boolean isStaying(Model model) {
+    Instant at = model.ui().gaze().at();
+    return !model.ui().touched().isBefore(at) || !at.plus(RETURN).isAfter(model.now());
+  }
 
   static boolean isActive(Model model) {
     return model.ui().gaze().at().plus(GRACE).isAfter(model.now());
@@ -53,7 +63,7 @@ final class Seen {
   /** Returns the messages of a place that are on the screen and count as seen, oldest first. */
   static List<Line> messages(Timeline timeline, Model model, Place place) {
     long upTo = upTo(model, place);
-    return Viewport.of(timeline, model.focus(place)).shown().stream()
+    return Viewport.of(timeline, model.focus(place)).seen().stream()
         .filter(line -> line.index() <= upTo)
         .toList();
   }
@@ -68,7 +78,7 @@ final class Seen {
     return model.visible().stream()
         .map(Pane::place)
         .filter(place -> isPresent(model, place))
-        .flatMap(place -> Viewport.of(timeline, model.focus(place)).shown().stream())
+        .flatMap(place -> Viewport.of(timeline, model.focus(place)).seen().stream())
         .anyMatch(line -> line.id().equals(event.id()));
   }
 }

@@ -64,7 +64,9 @@ final class SlashCommands {
     add(
         "/more",
         "go to the first unread message here (Alt-u)",
-        local((m, a) -> ReadCommands.more(m)));
+        local(
+            (m, a) ->
+                picker.hasScreen() ? ReadCommands.firstNew(m, picker) : ReadCommands.more(m)));
     add("/read [all]", "mark this conversation as read, or all", ReadCommands::read);
     add("/rooms [TEXT]", "show the directory of rooms", Lists::directory);
     add("/join [ROOM]", "join a room and go there", OwnRooms::join);

@@ -1,5 +1,6 @@
 package dchat.client.tui.view;
 
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.PlaceState;
 import dchat.client.tui.text.Canvas;
@@ -38,7 +39,18 @@ final class TimelinePane {
 
   /** Returns the hint for the row above the pane, where it covers no message, or nothing. */
   static String above(Viewport port) {
-    if (!hasUnreadAbove(port)) {
+    PlaceState room = port.model().chat().shown();
+    if (room.reading().overlooked().isPresent()) {
+      List<Line> lines = room.overlooked(port.model().reader());
+      boolean hasFirst = room.coversOverlooked() && !lines.isEmpty();
+      String since = hasFirst ? " since " + port.timeline().time(lines.getLast().at()) : "";
+      return " ^ %d%s new%s: Alt-u "
+          .formatted(
+              Math.max(1, lines.size()),
+              hasFirst && room.loaded().live() ? "" : "+",
+              port.hasUnreadAbove() ? ", unread above" : since);
+    }
+    if (!port.hasUnreadAbove()) {
       return "";
     }
     return Layout.of(port.model()).columns() >= COLUMNS_FOR_READ
@@ -54,17 +66,6 @@ final class TimelinePane {
     return port.model().chat().shown().unread() > 0
         ? " v more unread: PgDn, End "
         : " v older lines, End ";
-  }
-
-  private static boolean hasUnreadAbove(Viewport port) {
-    PlaceState room = port.model().chat().shown();
-    return room.reading().hasNews()
-        && port.shown().stream()
-            .limit(1)
-            .anyMatch(
-                top ->
-                    room.hasUnreadBefore(top.index(), port.model().reader())
-                        || room.reading().firstMention().orElse(top.index()) < top.index());
   }
 
   private static void tray(Canvas canvas, Viewport port, Layout layout) {

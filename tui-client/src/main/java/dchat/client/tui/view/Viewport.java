@@ -13,9 +13,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The part of a pane's lines that fits on the screen.
@@ -129,11 +133,18 @@ public record Viewport(
                     one.line().index() == index
                         && one.end() > 0
                         && one.end() <= lowest
+                        && one.top() + mentionIn(one).orElse(one.body().size()) >= 0
                         && (one.top() > 0 || one.body().size() > lowest));
-    return isInSight
-        ? this
-        : around(
-            position(index), line -> line.moved(Math.max(0, (height - line.body().size()) / 2)));
+    return isInSight ? this : around(position(index), this::centred);
+  }
+
+  /** A message that is higher than the pane shows its beginning, or its mention of the reader. */
+  private Window.Placed centred(Window.Placed line) {
+    int mention = mentionIn(line).orElse(0);
+    return line.moved(
+        mention < height - 1
+            ? Math.max(0, (height - line.body().size()) / 2)
+            : height / 2 - mention);
   }
 
   /** Returns the viewport in which the lines from an index on begin near the top. */
@@ -234,19 +245,75 @@ public record Viewport(
 
   /** Returns the lines of the log whose last row can be seen, and a selected one, oldest first. */
   public List<Line> shown() {
-    // A hint or notices cover the last rows.
-    int lowest =
-        Layout.of(model).isTooSmall()
-            ? 0
-            : height - Math.max(notices().size(), window.isAtEnd() ? 0 : 1);
+    int lowest = lowest();
+    return linesOf(one -> isShown(one, lowest));
+  }
+
+  /** Returns the same, except that a message that mentions the reader needs that row instead. */
+  public List<Line> seen() {
+    int lowest = lowest();
+    return linesOf(
+        one -> {
+          OptionalInt row = mentionIn(one);
+          return row.isEmpty()
+              ? isShown(one, lowest)
+              : one.top() + row.getAsInt() >= 0 && one.top() + row.getAsInt() < lowest;
+        });
+  }
+
+  /** Returns the row of a message that has the reader's name, or otherwise a group's. */
+  private OptionalInt mentionIn(Window.Placed one) {
+    if (!model.reader().isCalledBy(one.line())) {
+      return OptionalInt.empty();
+    }
+    String me = Pattern.quote(model.me().orElse(""));
+    Predicate<String> hasName = Pattern.compile("(?i)(?<!\\w)@" + me + "(?![\\w-])").asPredicate();
+    return Stream.<Predicate<Row>>of(
+            row ->
+                row.spans().stream()
+                    .anyMatch(span -> span.tone() == Tone.MENTION && hasName.test(span.text())),
+            row -> TextRows.mentions(row, "(?i)@.*|" + me))
+        .flatMapToInt(
+            test ->
+                IntStream.range(0, one.body().size()).filter(at -> test.test(one.body().get(at))))
+        .findFirst();
+  }
+
+  /** A hint or notices cover the last rows. */
+  private int lowest() {
+    return Layout.of(model).isTooSmall()
+        ? 0
+        : height - Math.max(notices().size(), window.isAtEnd() ? 0 : 1);
+  }
+
+  private boolean isShown(Window.Placed one, int lowest) {
+    return one.end() > 0 && (one.end() <= lowest || isChosen(one) && one.top() <= 0 && lowest > 0);
+  }
+
+  private List<Line> linesOf(Predicate<Window.Placed> test) {
     return window.placed().stream()
-        .filter(
-            one ->
-                one.end() > 0
-                    && (one.end() <= lowest || isChosen(one) && one.top() <= 0 && lowest > 0))
+        .filter(test)
         .map(Window.Placed::line)
         .filter(line -> !line.isLocal())
         .toList();
+  }
+
+  /** Returns whether an unread message or mention lies above the screen. */
+  public boolean hasUnreadAbove() {
+    PlaceState room = model.chat().shown();
+    if (!room.reading().hasNews() || window.placed().isEmpty()) {
+      return false;
+    }
+    // One message may fill the screen, and its mention lie above.
+    Window.Placed first = window.placed().getFirst();
+    boolean isCutOff = first.top() + mentionIn(first).orElse(height) < 0 && first.end() > 0;
+    return (isCutOff
+            ? Stream.of(first.line().index() + 1)
+            : seen().stream().limit(1).map(Line::index))
+        .anyMatch(
+            top ->
+                room.hasUnreadBefore(top, model.reader())
+                    || room.reading().firstMention().orElse(top) < top);
   }
 
   /**

@@ -14,7 +14,10 @@ import dchat.client.tui.model.Listing;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.PlaceState;
+import dchat.client.tui.model.Reading;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.view.Viewport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,12 +33,13 @@ record Errands(Simulation simulation, RandomUser user) {
     if (!model().pane().draft().isEmpty()) {
       return;
     }
-    switch (simulation.random.nextInt(12)) {
+    switch (simulation.random.nextInt(14)) {
       case 0, 1, 2 -> openUnread();
       case 3, 4 -> openThread();
       case 5 -> read();
       case 6, 7 -> markUnread();
       case 9, 10 -> stayAway();
+      case 12, 13 -> lunch();
       case 8 -> nextUnread();
       default -> scrollToStart();
     }
@@ -88,8 +92,17 @@ record Errands(Simulation simulation, RandomUser user) {
         model().chat().ids().stream()
             .filter(id -> old.badge(id) > 0 && !model().chat().isOpen(id))
             .toList();
+    Place here = model().chat().place();
+    user.press(Key.of(Key.Name.LEFT));
+    Reading reading = model().chat().shown().reading();
+    boolean isBehind =
+        reading.overlooked().filter(one -> !one.isKnown()).isPresent()
+            || reading.phase() == Reading.Phase.READING
+                && Viewport.of(simulation.c.view.timeline(), model()).hasUnreadAbove();
     user.press(Key.of(Key.Name.F4));
-    if (!called.isEmpty()) {
+    if (isBehind) {
+      assertThat(model().chat().place()).as("F4 begins with the open conversation").isEqualTo(here);
+    } else if (!called.isEmpty()) {
       assertThat(model().chat().current()).as("F4 goes to a badge first").isIn(called);
     }
   }
@@ -163,6 +176,42 @@ record Errands(Simulation simulation, RandomUser user) {
           .isLessThan(missed.getFirst());
     }
     simulation.focus(true);
+  }
+
+  /** More than a screen arrives unseen. The user returns for the next unread, or only to leave. */
+  private void lunch() {
+    ConversationId id = model().chat().current();
+    if (!counts(id).joined()
+        || model().chat().shown().reading().hasNews()
+        || model().listing().ids().size() < 2) {
+      return;
+    }
+    simulation.focus(false);
+    List<Long> missed = new ArrayList<>();
+    while (missed.size() < model().ui().size().rows()
+        && missed.addAll(simulation.colleague.postTwice(id))) {
+      simulation.fetchLatest();
+    }
+    simulation.settle();
+    if (missed.isEmpty() || model().chat().shown().reading().phase() == Reading.Phase.HELD) {
+      return;
+    }
+    boolean leaves = simulation.count(Situation.LEFT_ON_RETURN, simulation.random.nextBoolean());
+    simulation.focus(true);
+    if (!leaves && simulation.random.nextBoolean()) {
+      simulation.settle();
+    }
+    user.press(leaves ? Key.control('n') : Key.of(Key.Name.F4));
+    simulation.settle();
+    if (simulation.count(Situation.NEXT_UNREAD_HERE, !leaves)) {
+      assertThat(simulation.reading.shown(model(), model().chat().place()))
+          .as("3: F4 shows what has scrolled by")
+          .anyMatch(line -> line.index() == missed.getFirst());
+    } else {
+      assertThat(counts(id).marker())
+          .as("3: a key that leaves reads nothing unseen")
+          .isLessThan(missed.getFirst());
+    }
   }
 
   private void read() {

@@ -15,6 +15,7 @@ import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Attention;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
@@ -22,6 +23,7 @@ import dchat.client.tui.model.Place;
 import dchat.client.tui.model.PlaceState;
 import dchat.client.tui.model.Reading;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.text.Frame;
 import dchat.client.tui.view.Viewport;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +35,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -101,6 +104,12 @@ final class ReadingCheck {
     if (skips && !before.chat().current().isDirect()) {
       note(skipped, before.chat());
     }
+    for (Pane pane : before.visible()) {
+      if (c.model.chat().find(pane.place()).isPresent()) {
+        checkTrace(before, pane.place());
+        checkHint(before, pane.place(), msg);
+      }
+    }
     if (msg instanceof Msg.Streamed(StreamEvent.Happened(ChatEvent event))
         && event.type() == ChatEvent.Type.CHAT) {
       checkCounted(before.chat(), event);
@@ -111,6 +120,71 @@ final class ReadingCheck {
       assertThat(counts.stale() || counts.isAsking())
           .as("2: a reconnect leads to new counts")
           .isTrue();
+    }
+  }
+
+  /** What this client reads unseen leaves a hint, so a key that leaves must not read it. */
+  private void checkTrace(Model before, Place place) {
+    long from = before.chat().in(place).reading().seen();
+    Reading now = c.model.chat().in(place).reading();
+    if (now.seen() <= from
+        || Marks.unsent(c.model).stream()
+            .noneMatch(marker -> marker.place().equals(place) && marker.index() == now.seen())) {
+      return;
+    }
+    long dismissedTo =
+        givenUp.getOrDefault(key(place, before.chat().currentRoom().permanentId()), 0L);
+    Set<Long> unread = simulation.cluster.unreadMessages().keySet();
+    for (Line line :
+        before.chat().in(place).loaded().ofOthersAfter(Math.max(from, dismissedTo), before.me())) {
+      boolean isPassed = line.index() <= now.seen() && unread.contains(line.index());
+      if (simulation.count(
+          Situation.OVERLOOKED,
+          isPassed && !wasSeen(new News(line.id(), line.index(), 0, false)))) {
+        assertThat(now.overlooked())
+            .as("3: a hint leads to message %d, which was read unseen", line.index())
+            .hasValueSatisfying(one -> assertThat(one.after()).isLessThan(line.index()));
+      }
+    }
+  }
+
+  /** A hint stays until the user sees its place, dismisses it or leaves, and no longer. */
+  private void checkHint(Model before, Place place, Msg msg) {
+    PlaceState now = c.model.chat().in(place);
+    Optional<Reading.Overlooked> old = before.chat().in(place).reading().overlooked();
+    if (old.isEmpty() || c.model.chat().panes().showing(place).isEmpty()) {
+      assertThat(old.flatMap(any -> now.reading().overlooked()))
+          .as("3: leaving ends the hint")
+          .isEmpty();
+      return;
+    }
+    boolean dismisses =
+        msg instanceof Msg.Pressed(Key key)
+            && (key.name() == Key.Name.ESCAPE || before.pane().editor().text().startsWith("/read"));
+    List<Line> lines = now.loaded().ofOthersAfter(old.get().after(), before.me());
+    if (now.reading().overlooked().isEmpty() && !dismisses && !lines.isEmpty()) {
+      simulation.count(Situation.HINT_FOLLOWED, true);
+      assertThat(wasSeen(new News(lines.getLast().id(), lines.getLast().index(), 0, false)))
+          .as("3: the hint stays until its place was seen")
+          .isTrue();
+    }
+  }
+
+  /** Each mention that counts as seen has the reader's name on the screen. */
+  private void checkNames(Model model, List<Line> seen) {
+    String name = "@" + simulation.session.name();
+    long mentions =
+        seen.stream()
+            .filter(line -> model.reader().isCalledBy(line) && line.text().contains(name))
+            .count();
+    if (mentions > 0) {
+      Frame frame = c.view.draw(model);
+      assertThat(
+              IntStream.range(0, model.ui().size().rows())
+                  .map(row -> frame.row(row).split(name, -1).length - 1)
+                  .sum())
+          .as("3: a mention is seen with its own row")
+          .isGreaterThanOrEqualTo((int) mentions);
     }
   }
 
@@ -254,7 +328,7 @@ final class ReadingCheck {
   }
 
   List<Line> shown(Model model, Place place) {
-    return Viewport.of(c.view.timeline(), model.focus(place)).shown();
+    return Viewport.of(c.view.timeline(), model.focus(place)).seen();
   }
 
   /**
@@ -299,6 +373,15 @@ final class ReadingCheck {
       PlaceState state = chat.in(pane.place());
       if (state.reading().phase() == Reading.Phase.HELD) {
         continue;
+      }
+      checkNames(c.model, shown(c.model, pane.place()));
+      if (state.coversOverlooked()) {
+        assertThat(state.overlooked(c.model.reader()).reversed().stream().limit(1))
+            .as("3: no hint leads to a message on the screen")
+            .noneMatch(
+                line ->
+                    line.index() <= simulation.witnessed()
+                        && shown(c.model, pane.place()).contains(line));
       }
       List<Long> shown =
           shown(c.model, pane.place()).stream()
