@@ -24,11 +24,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Lays out the lines of a pane as rows of a given width. Used by one thread. */
 public final class Timeline {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("EEE d MMM yyyy", Locale.ENGLISH);
+
+  private static final Pattern ROOM = Pattern.compile("#(([\\w.-]{0,39}[A-Za-z0-9])[._-]*)");
 
   private static final String ACTION = "* ";
 
@@ -51,7 +55,7 @@ public final class Timeline {
   private final Map<Appearance, List<Row>> cache = new HashMap<>();
   private final DateTimeFormatter time;
 
-  /** Everything that the rows of a message depend on, unless it names a room. */
+  /** Everything that the rows of a message depend on. */
   private record Appearance(
       Line line,
       int width,
@@ -59,7 +63,8 @@ public final class Timeline {
       boolean isChosen,
       boolean isUnfolded,
       Reader reader,
-      DisplayNames names) {
+      DisplayNames names,
+      List<String> rooms) {
     // checkstyle-ignore EqualsHashCode: the record's equals fits; hashing a whole line is slow
     @Override
     public int hashCode() {
@@ -134,9 +139,6 @@ public final class Timeline {
    * Returns the rows of one line. They are cached, because each event lays out the screen again.
    */
   public List<Row> rows(Model model, Line line, int width) {
-    if (line.isSaid() && line.text().contains("#")) {
-      return layOut(model, line, width);
-    }
     if (cache.size() >= MAX_CACHED) {
       cache.clear();
     }
@@ -148,8 +150,20 @@ public final class Timeline {
             model.pane().marks(line),
             model.pane().unfolded().contains(line.index()),
             model.reader(),
-            model.chat().displayNames());
+            model.chat().displayNames(),
+            roomsIn(model, line));
     return cache.computeIfAbsent(key, any -> List.copyOf(layOut(model, line, width)));
+  }
+
+  /** Returns the rooms that a text names, with or without the punctuation that follows. */
+  private static List<String> roomsIn(Model model, Line line) {
+    return line.text().indexOf('#') < 0
+        ? List.of()
+        : ROOM.matcher(line.text())
+            .results()
+            .flatMap(name -> Stream.of(name.group(1), name.group(2)))
+            .filter(name -> model.chat().roomNamed(name).isPresent())
+            .toList();
   }
 
   private List<Row> layOut(Model model, Line line, int width) {
