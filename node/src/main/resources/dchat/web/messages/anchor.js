@@ -10,14 +10,24 @@
 /** Returns the position of the first visible row, and of the first one below. @param {HTMLElement} list @param {HTMLElement[]} rows */
 export function visibleIn(list, rows) {
   const { top, bottom, height } = list.getBoundingClientRect();
-  // A message counts once its end is visible, or if it fills half of the screen.
-  const isBelow = (/** @type {DOMRect} */ box) => box.bottom > bottom + 4 && box.top > bottom - height / 2;
-  return [firstOf(rows, (box) => box.bottom > top), firstOf(rows, isBelow)];
+  /** A message counts once its end or its mention is visible, or if it fills half of the screen. @param {HTMLElement} row */
+  function isBelow(row) {
+    const box = row.getBoundingClientRect();
+    if (box.bottom <= bottom + 4) return false;
+    const mention = mentionIn(row);
+    return mention ? mention.getBoundingClientRect().bottom > bottom + 4 : box.top > bottom - height / 2;
+  }
+  return [firstOf(rows, (row) => row.getBoundingClientRect().bottom > top), firstOf(rows, isBelow)];
 }
 
-/** Whether a row's words begin above the screen. @param {HTMLElement} list @param {HTMLElement} [row] */
+/** Returns the reader's name in a message that mentions them, or otherwise what may be their group. @param {HTMLElement} [row] */
+export const mentionIn = (row) =>
+  row?.querySelector('.called .typed .mention.me') ?? row?.querySelector('.called .typed .mention');
+
+/** Whether a row's mention or words begin above the screen. @param {HTMLElement} list @param {HTMLElement} [row] */
 export const isClipped = (list, row) =>
-  (row?.querySelector('.what')?.getBoundingClientRect().top ?? Infinity) < list.getBoundingClientRect().top - 4;
+  ((mentionIn(row) ?? row?.querySelector('.what'))?.getBoundingClientRect().top ?? Infinity) <
+  list.getBoundingClientRect().top - 4;
 
 /**
  * Chooses a preferred row if one is visible, and otherwise the first one whose beginning is.
@@ -49,12 +59,12 @@ export function keepAnchor(list, anchor) {
 /** @param {HTMLElement} list @param {HTMLElement} row */
 const offsetOf = (list, row) => row.getBoundingClientRect().top + list.scrollTop;
 
-/** Returns the position of the first row whose box passes a test that all later ones pass, too. @param {HTMLElement[]} rows @param {(box: DOMRect) => boolean} test */
+/** Returns the position of the first row that passes a test that all later ones pass, too. @param {HTMLElement[]} rows @param {(row: HTMLElement) => boolean} test */
 function firstOf(rows, test) {
   let [low, high] = [0, rows.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (test(rows[middle].getBoundingClientRect())) high = middle;
+    if (test(rows[middle])) high = middle;
     else low = middle + 1;
   }
   return low;

@@ -5,6 +5,7 @@
  */
 
 import { shownName } from '../accounts/directory.js';
+import { Folding, sectionsOf } from './folds.js';
 import { linesOf, piecesOfCell } from './format.js';
 import { FORWARDED, forwardIn, placeInChat } from './links.js';
 import { cellsOf } from './pasted.js';
@@ -12,14 +13,11 @@ import { EVERYBODY } from '../composer/audience.js';
 import { CodeBlock } from '../code/code-block.js';
 import { presentKey } from '../rooms/renaming.js';
 import { roomKey } from '../state/conversation.js';
-import { Component, h } from '../preact.js';
+import { h } from '../preact.js';
 
 /** @typedef {import('./format.js').Line} Line */
 /** @typedef {import('./format.js').Piece} Piece */
 /** @typedef {import('./text.js').Known & {me?: string, origins: string[], showProfile?: (name: string) => void}} Reader */
-
-/** Longer texts, such as logs, are folded. */
-const MOST_LINES = 20;
 
 const TAGS = { bold: 'strong', italic: 'i', struck: 's' };
 
@@ -41,9 +39,10 @@ export function content({ id, text, user, member, mentions = [] }, model, found 
   // An action (/me) is stored with the name of the account.
   const acts = user && member && text.startsWith(`* ${user} `);
   const lines = linesOf(acts ? `* ${shownName(model, user)}${text.slice(user.length + 2)}` : text, reader);
-  const count = lines.reduce((sum, { kind, pieces }) => sum + (kind === 'block' ? codeOf(pieces).trimEnd().split('\n').length : 1), 0);
-  const shown = grouped(lines).map((group) => elementOf(group, reader));
-  return count > MOST_LINES ? h(Folding, { key: id, id, found, count }, shown) : shown;
+  return sectionsOf(lines).map(({ lines: part, count }, at) => {
+    const shown = grouped(part).map((group) => elementOf(group, reader));
+    return count ? h(Folding, { key: `${id} ${at}`, id: `${id} ${at}`, found, count }, shown) : shown;
+  });
 }
 
 /** @param {Piece[]} pieces */
@@ -114,35 +113,5 @@ function plainly({ kind, text, url, host }, { me, origins, showProfile }) {
       return h(onClick ? 'button' : 'span', { class: name === me ? 'mention me' : 'mention', onClick }, text);
     }
     default: return text;
-  }
-}
-
-/** The long texts that the reader has unfolded. They stay so when their lines leave the page and return. */
-const unfolded = new Set();
-
-/** @typedef {{id: string, found: boolean, count: number, children?: any}} FoldingProps */
-
-/** @extends {Component<FoldingProps>} */
-class Folding extends Component {
-  /** @param {FoldingProps} props */
-  render({ id, found, count, children }) {
-    if (found && !this.found) unfolded.add(id);
-    this.found = found;
-    const open = unfolded.has(id);
-    return [
-      h('div', {
-        class: open ? undefined : 'folded',
-        // Only the browser scrolls here: it has found a word, or a link that gets the focus.
-        onScroll: () => open || this.toggle(),
-      }, children),
-      h('button', { class: 'fold', 'aria-expanded': String(open), onClick: () => this.toggle() }, open ? 'Show less' : `Show all ${count} lines`),
-    ];
-  }
-
-  toggle() {
-    const { id } = this.props;
-    if (!unfolded.delete(id)) unfolded.add(id);
-    // The end of the conversation may be farther away now, and new messages mustn't move what is being read.
-    this.setState({}, () => this.base?.parentElement?.closest('.lines')?.dispatchEvent(new Event('scroll')));
   }
 }

@@ -2,11 +2,12 @@
 /** The lines of a conversation. It holds a part of it and reads more where the reader scrolls. */
 
 import { deedsFor, holdBar, isMouse } from './deeds.js';
-import { anchorIn, isClipped, keepAnchor, visibleIn } from './anchor.js';
+import { anchorIn, isClipped, keepAnchor, mentionIn, visibleIn } from './anchor.js';
 import { drawLine, inputsOf } from './row.js';
 import { linkedBy } from './quotes.js';
 import { copyMessages } from './selection.js';
 import { limitTabStops } from './tab-stops.js';
+import { markMatch } from '../search/match.js';
 import { FirstSteps } from '../page/welcome.js';
 import { OutgoingLines } from '../composer/outgoing.js';
 import { Component, h } from '../preact.js';
@@ -151,11 +152,14 @@ export class Timeline extends Component {
 
   place() {
     if (!this.list) return;
-    const { pane, chat } = this.props;
+    const { model, pane, chat } = this.props;
     const target = this.jumped !== pane.jump && pane.jump && this.row(pane.jump.id);
+    const hit = pane.jump && model.search.found?.find(({ id }) => id === pane.jump.id);
+    const match = hit && markMatch(this.row(hit.id), hit);
     if (target) {
       this.jumped = pane.jump;
       target.scrollIntoView({ block: target.offsetHeight > this.list.clientHeight ? 'start' : 'center' });
+      if (target.offsetHeight > this.list.clientHeight) this.reveal(match ?? mentionIn(target));
       this.chosen = false;
       if (!pane.jump.quiet) offerFocus(target);
     } else if (this.isWaiting()) {
@@ -173,6 +177,13 @@ export class Timeline extends Component {
     this.report({ moved: Boolean(target || follows || pane.start), started: pane.start });
     // If it was there already, nothing has moved, and no event asks for more.
     if (target || pane.start || (!this.filled && chat.lines.length)) this.fill();
+  }
+
+  /** Scrolls down to a part of a long message. */
+  reveal(part) {
+    const { bottom, height } = this.list.getBoundingClientRect();
+    const below = part ? part.getBoundingClientRect().bottom - bottom : 0;
+    if (below > 0) this.list.scrollTop += below + height / 2;
   }
 
   /** Whether the messages to which the pane has to go are still on their way. */
