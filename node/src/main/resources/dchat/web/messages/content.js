@@ -1,7 +1,6 @@
 // @ts-check
 /**
- * Shows a message's text. The signs that format it stay in the page without being visible, so that somebody who copies the text
- * gets what was typed.
+ * Shows a message's text. The signs that format it can be neither seen nor selected.
  */
 
 import { shownName } from '../accounts/directory.js';

@@ -26,27 +26,28 @@ export function copyMessages(event, list, lines, model) {
   event.preventDefault();
 }
 
-/** Returns the text as it was typed if all of it is selected. @param {Range} range @param {Element} body @param {Line} line */
+/** Returns the selected words, and the names of files if all words are selected. @param {Range} range @param {Element} body @param {Line} line */
 function selectedText(range, body, line) {
   const typed = body.querySelector('.typed');
   if (!typed) return line.text;
   const part = new Range();
   part.selectNodeContents(typed);
-  const all = textIn(part, '.sign');
+  const all = textIn(part);
   if (range.compareBoundaryPoints(Range.START_TO_START, part) > 0)
     part.setStart(range.startContainer, range.startOffset);
   if (range.compareBoundaryPoints(Range.END_TO_END, part) < 0) part.setEnd(range.endContainer, range.endOffset);
-  if (textIn(part, '.sign') !== all) return textIn(part, 'div.sign');
-  return [line.text, ...(line.files ?? []).map(({ name }) => name)].join('\n');
+  const text = textIn(part);
+  return text === all ? [text, ...(line.files ?? []).map(({ name }) => name)].join('\n') : text;
 }
 
-/** NUL, which no message contains, marks the edges of blocks. @param {Range} range @param {string} omitted a selector */
-function textIn(range, omitted) {
+/** NUL, which no message contains, marks the edges of blocks. @param {Range} range */
+function textIn(range) {
   const copy = range.cloneContents();
-  copy.querySelectorAll(`.fold, ${omitted}`).forEach((element) => element.remove());
+  copy.querySelectorAll('.fold, .sign').forEach((element) => element.remove());
+  copy.querySelectorAll('li:not(.numbered)').forEach((item) => item.prepend('• '));
   copy.querySelectorAll('td + td, th + th').forEach((cell) => cell.before('\t'));
   copy
-    .querySelectorAll('pre, li, tr, blockquote')
+    .querySelectorAll('div, pre, li, tr, blockquote')
     .forEach((block) => block.replaceWith('\0', ...block.childNodes, '\0'));
   return (copy.textContent ?? '').split('\0').filter(Boolean).join('\n');
 }
