@@ -18,6 +18,23 @@ const highlighter = new Highlighter(() => new Worker(scriptUrl('highlighter')));
 /** Wrapping would scramble columns, and fill the screen with a minified line. @param {string} code */
 export const wrapsWell = (code) => !/^.{1000}|^\w.*\S(?: {3}|\t)|--\+--/m.test(code);
 
+/** Takes only lengths from the tokens, so a faulty grammar can't change the text. @param {string} code @param {[string, string][]} tokens */
+function drawLines(code, tokens) {
+  /** @type {import('../preact.js').ComponentChild[][]} */ const lines = [[]];
+  let end = 0;
+  for (const [{ length }, colour] of [...tokens, [code, '']]) {
+    for (const [at, text] of code.slice(end, (end += length)).split('\n').entries()) {
+      if (at) lines.push([]);
+      if (text) lines.at(-1)?.push(colour ? h('span', { 'data-token': colour }, text) : text);
+    }
+  }
+  return code.split('\n').map((text, at) => {
+    // A wrapped line continues to the right of its own indentation.
+    const indent = text.match(/^\s*/)?.[0].replaceAll('\t', '    ').length;
+    return [at > 0 && '\n', indent ? h('span', { class: 'indented', style: `--indent: ${indent + 2}ch` }, lines[at]) : lines[at]];
+  });
+}
+
 /** Its key must change with its code or language. @extends {Component<Props, {coloured: any}>} */
 export class Code extends Component {
   componentDidMount() {
@@ -37,15 +54,10 @@ export class Code extends Component {
     this.cancel?.();
   }
 
-  /** Takes only lengths from the tokens, so a faulty grammar can't change the text. @param {[string, string][]} tokens */
+  /** @param {[string, string][]} tokens */
   show(tokens) {
     this.observer?.disconnect();
-    let end = 0;
-    const spans = tokens.slice(0, MAX_TOKENS).map(([{ length }, colour]) => {
-      const text = this.props.code.slice(end, (end += length));
-      return colour ? h('span', { 'data-token': colour }, text) : text;
-    });
-    this.setState({ coloured: h('span', null, spans, this.props.code.slice(end)) });
+    this.setState({ coloured: drawLines(this.props.code, tokens.slice(0, MAX_TOKENS)) });
   }
 
   /** @param {Props} props */
@@ -55,6 +67,6 @@ export class Code extends Component {
       tabIndex: 0,
       ...(label && { role: 'group', 'aria-label': label }),
     };
-    return h('pre', /** @type {{}} */ (attributes), this.state.coloured ?? children ?? code);
+    return h('pre', /** @type {{}} */ (attributes), this.state.coloured ?? children ?? drawLines(code, []));
   }
 }
