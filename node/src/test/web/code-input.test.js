@@ -2,8 +2,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { languageOf } from './composer/code-detection.js';
-import { endsInCode, toggledBlock, unfenced, withCodeEnded } from './composer/markup.js';
-import { fenceFor } from './composer/paste.js';
+import { withoutBlock } from './composer/long-text.js';
+import { endsInCode, toggledBlock, withCodeEnded } from './composer/markup.js';
+import { fenceFor, formsOf, switchOf } from './composer/paste.js';
 import { parse } from './composer/writing.js';
 import { withEmoji } from './emoji/emoji.js';
 import { linesOf } from './messages/format.js';
@@ -100,9 +101,31 @@ test('fences may share a line with words', () => {
   for (const value of ['see ```\nls``` there', '```ls```']) assert.deepEqual(sentBlocks({ value }), ['ls']);
 });
 
-test('a block that is sent as a file loses only its fences', () => {
-  assert.equal(unfenced(paste(input(), `${CODE}\n`).value.trim()), `${CODE}\n`);
-  for (const text of ['see\n```\na\n```', '```\na\n```\nok?']) assert.equal(unfenced(text), text);
+test('only the block becomes a file, and the sentences around it stay a message', () => {
+  assert.deepEqual(withoutBlock(paste(input(), `${CODE}\n`).value.trim()), { message: '', file: `${CODE}\n` });
+  for (const long of ['no code at all\n'.repeat(3000), 'x'.repeat(17_000)]) {
+    const { value } = paste(input('@omar roll back:'), long);
+    assert.deepEqual(withoutBlock(`${value}ok?`), { message: '@omar roll back:\nok?', file: long });
+  }
+  const log = '12:00:01 ERROR no luck\n'.repeat(200).trim();
+  assert.deepEqual(withoutBlock(`see\n${log}\n@omar?`), { message: 'see\n@omar?', file: log });
+  assert.equal(withoutBlock(paste(input(), `@omar see\n${log}\n`.padEnd(17_000, ' x')).value).message.slice(0, 5), '@omar');
+  const prose = `@omar read this\n${'word '.repeat(4000)}`;
+  assert.deepEqual(withoutBlock(prose), { message: '@omar read this', file: prose });
+});
+
+test('any paste of several lines switches between code and text, until the input changes', () => {
+  for (const text of ['select *\nfrom a', CODE]) {
+    const field = input('try ', ' ok?');
+    const forms = formsOf(field, text, text, fenceFor(field, text)?.text);
+    const other = (now) => edited(now, switchOf(forms, now.value));
+    const first = paste(field, text);
+    assert.deepEqual([first, other(first)].flatMap(sentBlocks), [text]);
+    assert.equal(other(other(first)).value, first.value);
+    assert.equal(switchOf(forms, `${first.value}x`), undefined);
+  }
+  for (const [before, text] of [['', 'one line\n'], ['```\n', CODE], ['', '/dm bob a\nb']])
+    assert.equal(formsOf(input(before), text, text), undefined);
 });
 
 test('a paste after an opening fence begins a new line', () => {

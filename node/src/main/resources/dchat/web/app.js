@@ -5,7 +5,7 @@ import { h, render } from './preact.js';
 import { accounts } from './accounts/accounts.js';
 import { POLICY } from './accounts/directory.js';
 import { Connection } from './api/connection.js';
-import { unfenced } from './composer/markup.js';
+import { withoutBlock } from './composer/long-text.js';
 import { countReaction } from './emoji/quick-reactions.js';
 import { effects } from './state/effects.js';
 import { downloadWithRetries } from './files/downloads.js';
@@ -230,10 +230,11 @@ const shared = {
     const words = !waiting ? 'This can’t be undone.' : `This includes ${waiting === 1 ? 'one mention or direct message' : `${waiting} mentions and direct messages`} that you haven’t read.`;
     actions.dialog({ kind: 'confirm', question: { title: 'Mark everything as read?', words, done: 'Mark as read' }, call: api.markAllRead(model.cursor), change: { allReadTo: model.cursor } });
   },
-  /** Sends a refused text as a file. @param {import('./state/model.js').Outgoing} line */
+  /** Sends the long part of a refused text as a file. @param {import('./state/model.js').Outgoing} line */
   async asFile(line) {
-    const file = await prepared(new File([unfenced(line.text)], 'text.txt', { type: 'text/plain' }));
-    if (typeof file !== 'string') dispatch({ type: 'as-file', id: line.id, file });
+    const { message: text, file: code } = withoutBlock(line.text);
+    const file = await prepared(new File([code], 'text.txt', { type: 'text/plain' }));
+    if (typeof file !== 'string') dispatch({ type: 'as-file', id: line.id, text, file });
   },
   /** Gives the reader's account a picture. @param {File} file */
   async setPicture(file) {

@@ -10,10 +10,11 @@ import { h } from '../preact.js';
 import { PEOPLE } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { emojis, namedAtEnd, remember, suggested, withEmoji } from '../emoji/emoji.js';
-import { isEnter, replaceText, shortcutOf } from '../page/input.js';
+import { commandKey, isEnter, isTouch, replaceText, shortcutOf } from '../page/input.js';
 import { endsInCode, toggled, toggledBlock, withCodeEnded } from './markup.js';
 import { groupsOf } from './names.js';
 import { begunIn, offerFor } from './offers.js';
+import { switchOf } from './paste.js';
 import { Suggestions, choiceFor, choiceOf } from './suggestions.js';
 
 /** @type {Record<string, '**' | '_' | '```' | undefined>} */
@@ -55,7 +56,7 @@ export class Completion {
     const { choices, at } = this;
     return [
       endsInCode(draft.slice(0, this.composer.input?.selectionStart)) &&
-        h('p', { class: 'about', role: 'status' }, 'Enter adds a line of code. Ctrl Enter sends.'),
+        h('p', { class: 'about', role: 'status' }, `Enter adds a line of code. ${isTouch() ? 'The arrow' : `${commandKey()} Enter`} sends.`),
       choices.length > 0 && h(Suggestions, { choices, at, choose: (value) => this.complete(value) }),
     ];
   }
@@ -104,8 +105,7 @@ export class Completion {
 
   /** Returns whether it has handled the key. @param {KeyboardEvent} event @param {HTMLTextAreaElement} input */
   takes(event, input) {
-    // On a Mac, Ctrl B moves the cursor.
-    const isCommand = /^(Mac|iP)/.test(navigator.platform) ? event.metaKey : event.ctrlKey;
+    const isCommand = commandKey() === '⌘' ? event.metaKey : event.ctrlKey;
     const sign = isCommand && !event.altKey && !event.shiftKey && SIGNS[shortcutOf(event)];
     if (sign) this.format(input, sign);
     return Boolean(sign) || (this.choices.length > 0 && this.chooses(event, input));
@@ -142,8 +142,9 @@ export class Completion {
   /** @param {HTMLTextAreaElement} input @param {'**' | '_' | '```'} sign */
   format(input, sign) {
     const { value, selectionStart: start, selectionEnd: end } = input;
+    const offered = start === end && switchOf(this.composer.lastPaste, value);
     input.focus();
-    this.composer.edit(input, sign === '```' ? toggledBlock(value, start, end) : toggled(value, start, end, sign));
+    this.composer.edit(input, sign === '```' ? offered || toggledBlock(value, start, end) : toggled(value, start, end, sign));
   }
 
   /** Whether Enter adds a line here. @param {HTMLTextAreaElement} input */

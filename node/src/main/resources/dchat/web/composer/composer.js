@@ -5,16 +5,17 @@ import { Component, h } from '../preact.js';
 import { Attached } from '../files/attachments.js';
 import { ICONS } from '../messages/deeds.js';
 import { returnFocus } from '../page/focus.js';
-import { copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.js';
+import { commandKey, copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.js';
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
-import { Externals, Question, Statuses, askingIn } from './notes.js';
+import { Externals, FormatOffer, Question, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
-import { fenceFor, pasted } from './paste.js';
+import { withoutBlock } from './long-text.js';
+import { fenceFor, formsOf, pasted, switchOf } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
-import { attachedTo, draftOf, isShownIn, obstacle, parse, readOnly } from './writing.js';
+import { MOST_FILES, attachedTo, draftOf, isShownIn, obstacle, parse, readOnly } from './writing.js';
 import { isGroup } from '../state/conversation.js';
 import { MAIN, inputId } from '../state/panes.js';
 import { ThreadDrafts } from '../threads/summary.js';
@@ -70,6 +71,8 @@ export class Composer extends Component {
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
       model.preparing?.pane === pane.id && model.preparing.chat === chat.key && h('p', { class: 'about', role: 'status' }, h('span', null, `Preparing ${model.preparing.name} …`)),
       this.props.children,
+      h(TooLong, { text, onClick: model.me.token && about?.act !== 'edit' && files.length < MOST_FILES ? () => this.attachBlock() : undefined }),
+      h(FormatOffer, { offer: switchOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(text),
       h('textarea', {
         id: inputId(pane.id),
@@ -91,7 +94,7 @@ export class Composer extends Component {
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M10 16V4M5 9l5-5l5 5' }))),
       h('button', { class: 'smile', title: 'Emoji', 'aria-label': 'Emoji', onClick: () => this.openEmoji() },
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: ICONS.react }))),
-      h('button', { class: 'fence', title: 'Code block (Ctrl E)', 'aria-label': 'Code block', onClick: () => this.input && this.completion.format(this.input, '```') },
+      h('button', { class: 'fence', title: `Code block (${commandKey()} E)`, 'aria-label': 'Code block', onClick: () => this.input && this.completion.format(this.input, '```') },
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M7 6l-4 4l4 4M13 6l4 4l-4 4' }))),
       model.me.token && h('button', { class: 'attach', title: 'Add files or pictures', 'aria-label': 'Add files or pictures', onClick: () => this.chooser?.click() },
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M14.5 9l-5 5a2.500 2.500 0 0 1-3.500-3.500l6-6a1.700 1.700 0 0 1 2.400 2.400l-5.800 5.800' }))),
@@ -272,6 +275,7 @@ export class Composer extends Component {
     for (const name of text.split(':')) this.completion.typedNames.delete(name);
     const fence = fenceFor(input, text);
     const formatted = fence ? text : pasted(input, text, html);
+    this.lastPaste = formsOf(input, text, formatted, fence?.text);
     if (!fence && formatted === text) return;
     event.preventDefault();
     const from = input.selectionStart;
@@ -280,6 +284,21 @@ export class Composer extends Component {
     this.edit(input, { from, to: input.selectionEnd, text, start: to, end: to });
     this.plainPaste = input.value;
     this.edit(input, fence ?? { from, to, text: formatted, start: end, end });
+  }
+
+  switchPaste() {
+    const edit = this.input && switchOf(this.lastPaste, this.input.value);
+    if (edit && this.input) this.edit(this.input, edit);
+  }
+
+  attachBlock() {
+    if (!this.input) return;
+    const { message, file } = withoutBlock(this.input.value);
+    const { actions, chat } = this.props;
+    const count = actions.attached(chat.key).length;
+    actions.attachHere([new File([file], 'text.txt', { type: 'text/plain' })]);
+    // The file may be refused, and the text has no other copy.
+    if (actions.attached(chat.key).length > count) this.edit(this.input, { from: 0, to: this.input.value.length, text: message, start: message.length, end: message.length });
   }
 
   /** Applies an edit without completing names or emoji in it. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */

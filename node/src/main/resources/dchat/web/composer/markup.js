@@ -10,19 +10,19 @@ const BLOCKS = new RegExp(String.raw`${FENCE}(?<head>[\w+#-]*(?:\n|$))?(?<code>[
 
 const HEAD = new RegExp(`^(?:${LANGUAGE}|)$`, 'i');
 
-/** Returns the code block around a position, and where its code starts. @param {string} text @param {number} at */
-export function blockAt(text, at) {
-  for (const { 0: whole, index: from, groups = {} } of text.matchAll(BLOCKS)) {
+/** Returns the code blocks of a draft, and where their code starts. @param {string} text */
+export const blocksIn = (text) =>
+  [...text.matchAll(BLOCKS)].flatMap(({ 0: whole, index: from, groups = {} }) => {
     const { fence, head = '', code, tail } = groups;
-    const to = from + whole.length;
     // Backticks in the middle of a sentence begin no block.
-    const isBlock = tail || head || !code || !from || text[from - 1] === '\n';
-    if (!isBlock || from >= at || (at >= to && tail)) continue;
+    if (!(tail || head || !code || !from || text[from - 1] === '\n')) return [];
     const [label, first] = HEAD.test(head.trim()) ? [head, ''] : ['', head];
-    return { from, to, fence, code: first + code, language: label.trim(), start: from + fence.length + label.length };
-  }
-  return null;
-}
+    const start = from + fence.length + label.length;
+    return { from, to: from + whole.length, fence, code: first + code, language: label.trim(), start, isOpen: !tail };
+  });
+
+/** Returns the code block around a position. @param {string} text @param {number} at */
+export const blockAt = (text, at) => blocksIn(text).find(({ from, to, isOpen }) => from < at && (at < to || isOpen));
 
 /** Whether a text ends inside a code block. @param {string} text */
 export const endsInCode = (text) => Boolean(blockAt(text, text.length));
@@ -31,12 +31,6 @@ export const endsInCode = (text) => Boolean(blockAt(text, text.length));
 export function withCodeEnded(text) {
   const block = blockAt(text, text.length);
   return block && text.includes('\n', block.from) ? `${text}\n${block.fence}` : text;
-}
-
-/** Returns only the code if a text is a single block. @param {string} text */
-export function unfenced(text) {
-  const block = blockAt(text, 1);
-  return block?.to === text.length ? block.code : text;
 }
 
 /** Replaces a range with a block on separate lines, and selects its code. @param {string} text @param {{from: number, to: number, code: string, language?: string}} block @returns {Edit} */

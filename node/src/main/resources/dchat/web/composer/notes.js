@@ -11,6 +11,8 @@ import { shownName, statusOf } from '../accounts/directory.js';
 import { statusWords } from '../accounts/faces.js';
 import { whoOf } from '../state/model.js';
 import { oneLine } from '../messages/text.js';
+import { commandKey, isTouch } from '../page/input.js';
+import { MAX_CHARACTERS, isTooLong } from './long-text.js';
 import { isShownIn } from './writing.js';
 import { externalWords } from '../accounts/limited.js';
 
@@ -35,6 +37,25 @@ export function Question({ model, pane, actions }) {
     h('button', { title: 'Esc', onClick: answer('rewrite') }, 'Keep editing'),
   );
 }
+
+/** @param {{offer?: {isCode: boolean, text: string}, onClick: () => void}} props */
+export function FormatOffer({ offer, onClick }) {
+  if (!offer) return null;
+  const code = /(^|\s)@[a-z]/.test(offer.text) ? 'Formatted as code. Mentions in code notify nobody.' : 'Formatted as code.';
+  const key = !isTouch() && h('small', null, ` ${commandKey()} E`);
+  const button = h('button', { onClick }, offer.isCode ? 'Undo' : 'Format as code', key);
+  return h('p', { class: 'offered', role: 'status' }, offer.isCode ? code : 'Pasted as text.', button);
+}
+
+/** @param {{text: string, onClick?: () => void}} props without `onClick` if the writer can't add a file */
+export const TooLong = ({ text, onClick }) =>
+  isTooLong(text.trim()) &&
+  h(
+    'p',
+    { class: 'offered too-long', role: 'status' },
+    `Too long: a message can have ${MAX_CHARACTERS.toLocaleString('en')} characters.`,
+    onClick && h('button', { onClick }, 'Attach the long part as a file'),
+  );
 
 /** @param {{model: Model, chat: Chat}} props */
 export function Externals({ model, chat }) {

@@ -3,6 +3,7 @@
 
 import { firstLines, parts } from '../messages/text.js';
 import { languageOf } from './code-detection.js';
+import { isTooLong } from './long-text.js';
 import { blockAt, fenced } from './markup.js';
 import { formatsIn } from './rich-text.js';
 import { parse } from './writing.js';
@@ -93,7 +94,7 @@ function isLiteral(value, at) {
  * @param {{value: string, selectionStart: number, selectionEnd: number}} input before the paste @param {string} text
  */
 export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text) {
-  if (text.length > MAX_LENGTH || /`{16}/.test(text)) return null;
+  if (/`{16}/.test(text)) return null;
   const result = value.slice(0, from) + text + value.slice(to);
   const block = blockAt(value, from);
   if (block && text.includes(block.fence) && from >= block.start && to <= block.start + block.code.length) {
@@ -106,10 +107,40 @@ export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text
   if (block && /^`+[\w+#-]*$/.test(value.slice(block.from, from)) && /^.+\n/.test(text))
     return { from, to: from, text: '\n', start: from + text.length + 1, end: from + text.length + 1 };
   // A fence before "/dm" would post a private message in the room.
-  const language = isLiteral(value, from) || 'name' in parse(result) ? null : languageOf(text);
+  if (isLiteral(value, from) || 'name' in parse(result)) return null;
+  // Whatever such a paste is, fences keep it apart from the sentence when it becomes a file. It may bring its own sentence.
+  const isFile = isTooLong(result) && text.length > value.length && !/```|^@\w/m.test(text);
+  const language = isFile ? '' : languageOf(text);
   if (language === null) return null;
   const edit = fenced(result, { from, to: from + text.length, code: text, language });
   return { ...edit, start: from + edit.text.length, end: from + edit.text.length };
+}
+
+/**
+ * Returns both forms of the input after a paste of several lines, or nothing if it can't become a block.
+ *
+ * @param {{value: string, selectionStart: number, selectionEnd: number}} input before the paste
+ * @param {string} text @param {string} formatted the same as prose @param {string} [block] the same with its fences
+ */
+export function formsOf({ value, selectionStart: from, selectionEnd: to }, text, formatted, block) {
+  const [before, after] = [value.slice(0, from), value.slice(to)];
+  const isCommand = !before.trim() && 'name' in parse(text + after);
+  if (blockAt(value, from) || isCommand || !(block || text.trim().includes('\n'))) return undefined;
+  // The clipboard's own formats may have made it a block.
+  if (formatted.includes('```') && !text.includes('```')) return { before, after, prose: text, block: formatted };
+  block ??= fenced(before + text + after, { from, to: from + text.length, code: text }).text;
+  return { before, after, prose: formatted, block };
+}
+
+/** Returns the edit that gives a paste its other form, until the input has changed. @param {ReturnType<typeof formsOf>} forms @param {string} value */
+export function switchOf(forms, value) {
+  if (!forms) return undefined;
+  const { before, after, prose, block } = forms;
+  const isCode = value === before + block + after;
+  if (!isCode && value !== before + prose + after) return undefined;
+  const text = isCode ? prose : block;
+  const end = before.length + text.length;
+  return { from: before.length, to: value.length - after.length, text, start: end, end, isCode };
 }
 
 /** Returns what to insert. @param {{value: string, selectionStart: number, selectionEnd: number}} input @param {string} text @param {string} html */

@@ -350,10 +350,10 @@ export const WRITING = {
     return [texts.reduce((next, text) => withLine(next, text.id, { skipsUploads: true, foreign: false }), model), [{ do: 'deliver' }, { do: 'focus', pane }]];
   },
 
-  /** Replaces a text that is too long by a file with this text. */
-  'as-file'(model, { id, file }) {
+  /** Replaces the long part of a refused text by a file. */
+  'as-file'(model, { id, text, file }) {
     const { files = [] } = model.outbox.find((line) => line.id === id) ?? {};
-    return [withLine(model, id, { text: '', files: [...files, file], state: 'waiting', reason: '', tooLong: false }), [{ do: 'deliver' }]];
+    return [withLine(model, id, { text, files: [...files, file], state: 'waiting', reason: '', tooLong: false }), [{ do: 'deliver' }]];
   },
 
   /** Takes a line back into the input where it was written, above the present draft. */

@@ -18,6 +18,9 @@ export const isEnter = (event) => event.key === 'Enter' && !isComposing(event);
 /** Whether the device has only an on-screen keyboard. */
 export const isTouch = () => matchMedia('(hover: none) and (pointer: coarse)').matches;
 
+/** The modifier of shortcuts. On a Mac, Ctrl B moves the cursor. */
+export const commandKey = () => (/^(Mac|iP)/.test(navigator.platform) ? '⌘' : 'Ctrl');
+
 /** Returns the key as shortcuts name it. On a layout without Latin letters, its position counts. @param {KeyboardEvent} event */
 export function shortcutOf({ key = '', code, shiftKey }) {
   const latin = /^[^\p{ASCII}\p{Script=Latin}]+$/u.test(key) && code.startsWith('Key') ? code.slice(3) : key;
