@@ -3228,7 +3228,7 @@ components:
         text:
           type: string
           minLength: 1
-          maxLength: 4096
+          maxLength: 16384
           pattern: '^[^\x00-\x08\x0b-\x1f\x7f-\x9f]*$'
           not: {pattern: '^\s*$'}
           description: "only for the type chat, which needs it"
@@ -3844,7 +3844,7 @@ components:
         text:
           type: string
           minLength: 1
-          maxLength: 4096
+          maxLength: 16384
           pattern: '^[^\x00-\x08\x0b-\x1f\x7f-\x9f]*$'
           not: {pattern: '^\s*$'}
           description: in Unicode characters; no control characters except tabs and line breaks
@@ -3855,7 +3855,7 @@ components:
       properties:
         text:
           type: string
-          maxLength: 4096
+          maxLength: 16384
           pattern: '^[^\x00-\x08\x0b-\x1f\x7f-\x9f]*$'
           description: >-
             in Unicode characters; no control characters except tabs and line breaks; not blank, except with files,

@@ -36,7 +36,7 @@ class HttpServerTest extends HttpTest {
     assertThat(settings.redirectStatus()).isEqualTo(302);
     assertThat(settings.publicHost()).isEqualTo(Optional.empty());
     assertThat(settings.publicScheme()).isEqualTo("https");
-    assertThat(settings.maxTextLength()).isEqualTo(4096);
+    assertThat(settings.maxTextLength()).isEqualTo(16_384);
     assertThat(settings.proposeTimeout()).isGreaterThan(Duration.ofSeconds(5));
   }
 

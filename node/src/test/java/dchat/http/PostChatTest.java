@@ -214,7 +214,7 @@ class PostChatTest extends HttpTest {
         bad("{'type':'chat','room':'general','user':'ann'}", 400, "missing-field", "text"),
         bad(valid("'text':''"), 400, "blank-field", "text"),
         bad(valid("'text':' \\n\\t '"), 400, "blank-field", "text"),
-        bad(valid("'text':'" + "x".repeat(4097) + "'"), 413, "text-too-long", "text"),
+        bad(valid("'text':'" + "x".repeat(16_385) + "'"), 413, "text-too-long", "text"),
         bad(valid("'text':'a\\u0000b'"), 422, "forbidden-character", "text"),
         bad(valid("'text':'\\u001b[2J'"), 422, "forbidden-character", "text"),
         bad(valid("'text':'\\u009b'"), 422, "forbidden-character", "text"),
@@ -253,7 +253,7 @@ class PostChatTest extends HttpTest {
   @Test
   void the_longest_text_counts_characters_not_bytes() throws Exception {
     start();
-    String text = "\uD83D\uDE00".repeat(4096);
+    String text = "\uD83D\uDE00".repeat(4096) + "語".repeat(12_288);
     assertThat(node.post(json(valid("'text':'" + text + "'"))).status()).isEqualTo(200);
     assertThat(node.post(json(valid("'text':'" + text + "x'"))).status()).isEqualTo(413);
   }

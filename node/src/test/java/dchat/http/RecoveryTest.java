@@ -167,7 +167,7 @@ class RecoveryTest extends HttpTest {
   @Test
   void a_known_message_may_be_longer_than_new_ones() throws Exception {
     start();
-    String text = "a".repeat(5000);
+    String text = "a".repeat(17_000);
     node.apply(HttpFixture.say("m1", "general", text));
     String preview = "\"user\":\"una\",\"room\":\"general\",\"at\":1,\"preview\":true,\"text\":";
 
