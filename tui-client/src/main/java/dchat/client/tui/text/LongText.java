@@ -1,6 +1,8 @@
 package dchat.client.tui.text;
 
+import dchat.client.unicode.Sanitizer;
 import java.util.Comparator;
+import java.util.regex.Pattern;
 
 /** A text that is too long for a message, divided into a file and the words around it. */
 public record LongText(String message, String file) {
@@ -8,6 +10,8 @@ public record LongText(String message, String file) {
   private static final int MAX_CHARACTERS = 16_384;
 
   private static final int MAX_FIRST_LINE = 500;
+
+  private static final Pattern SENTENCE = Pattern.compile("(?m)```|^@\\w");
 
   /** Returns whether nodes refuse a message with this text. They count characters of Unicode. */
   public static boolean isTooLong(String text) {
@@ -26,6 +30,13 @@ public record LongText(String message, String file) {
         .map(block -> new LongText(without(text, block), block.text()))
         .filter(parts -> !isTooLong(parts.message))
         .orElse(new LongText(first.length() > MAX_FIRST_LINE ? "" : first, text));
+  }
+
+  /** Makes a paste the file. Without other words, it may have brought its own sentence. */
+  public static LongText pasted(String words, String paste) {
+    return words.isEmpty() && SENTENCE.matcher(paste).find()
+        ? of(Sanitizer.sendable(paste))
+        : new LongText(words, paste);
   }
 
   private static String without(String text, Token block) {

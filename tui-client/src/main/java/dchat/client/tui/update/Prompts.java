@@ -207,7 +207,9 @@ final class Prompts {
     boolean stays =
         isPaste && (Slash.command(typed.text()).isPresent() || LongText.isTooLong(words));
     LongText parts =
-        isPaste ? new LongText(stays ? "" : words, text) : LongText.of(typed.message());
+        !isPaste
+            ? LongText.of(typed.message())
+            : stays ? new LongText("", text) : LongText.pasted(words, text);
     Editor sent = isPaste && parts.message().isEmpty() ? Editor.EMPTY.paste(text) : typed;
     Pane pane =
         typing.pane().history(remembering(typing, sent)).editor(stays ? typed : typed.cleared());

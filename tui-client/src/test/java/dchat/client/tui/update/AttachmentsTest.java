@@ -220,6 +220,9 @@ class AttachmentsTest {
     assertThat(lastText()).isEqualTo("@bob again:");
     assertThat(c.requested(Cmd.UploadText.class).getLast().text()).isEqualTo(frame.repeat(900));
 
+    c.send(new Msg.Pasted("@bob once more:\r" + frame.repeat(900))).enter("y");
+    assertThat(lastText()).isEqualTo("@bob once more:");
+
     c.type("see\n```\n" + frame.repeat(900) + "```\n@bob?");
     assertThat(c.screen()).contains("too long for a message");
     c.press(Key.Name.ENTER).enter("y");

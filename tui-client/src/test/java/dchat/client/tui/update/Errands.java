@@ -186,6 +186,8 @@ record Errands(Simulation simulation, RandomUser user) {
         || model().listing().ids().size() < 2) {
       return;
     }
+    // F4 would go to an earlier hint's place.
+    user.press(Key.of(Key.Name.ESCAPE));
     simulation.focus(false);
     List<Long> missed = new ArrayList<>();
     while (missed.size() < model().ui().size().rows()

@@ -105,7 +105,8 @@ final class ReadingCheck {
       note(skipped, before.chat());
     }
     for (Pane pane : before.visible()) {
-      if (c.model.chat().find(pane.place()).isPresent()) {
+      if (c.model.chat().find(pane.place()).isPresent()
+          && c.model.chat().room(pane.conversation()).gone().isEmpty()) {
         checkTrace(before, pane.place());
         checkHint(before, pane.place(), msg);
       }
