@@ -109,7 +109,10 @@ test('only the block becomes a file, and the sentences around it stay a message'
   }
   const log = '12:00:01 ERROR no luck\n'.repeat(200).trim();
   assert.deepEqual(withoutBlock(`see\n${log}\n@omar?`), { message: 'see\n@omar?', file: log });
-  assert.equal(withoutBlock(paste(input(), `@omar see\n${log}\n`.padEnd(17_000, ' x')).value).message.slice(0, 5), '@omar');
+  assert.equal(
+    withoutBlock(paste(input(), `@omar see\n${log}\n`.padEnd(17_000, ' x')).value).message.slice(0, 5),
+    '@omar',
+  );
   const prose = `@omar read this\n${'word '.repeat(4000)}`;
   assert.deepEqual(withoutBlock(prose), { message: '@omar read this', file: prose });
 });
@@ -124,7 +127,11 @@ test('any paste of several lines switches between code and text, until the input
     assert.equal(other(other(first)).value, first.value);
     assert.equal(switchOf(forms, `${first.value}x`), undefined);
   }
-  for (const [before, text] of [['', 'one line\n'], ['```\n', CODE], ['', '/dm bob a\nb']])
+  for (const [before, text] of [
+    ['', 'one line\n'],
+    ['```\n', CODE],
+    ['', '/dm bob a\nb'],
+  ])
     assert.equal(formsOf(input(before), text, text), undefined);
 });
 

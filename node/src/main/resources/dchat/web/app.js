@@ -2,19 +2,14 @@
 /** Starts the page: connects the state, the screen and the cluster. */
 
 import { h, render } from './preact.js';
-import { accounts } from './accounts/accounts.js';
-import { POLICY } from './accounts/directory.js';
 import { Connection } from './api/connection.js';
-import { withoutBlock } from './composer/long-text.js';
-import { countReaction } from './emoji/quick-reactions.js';
 import { effects } from './state/effects.js';
-import { downloadWithRetries } from './files/downloads.js';
-import { enqueue, forget, forgetUnused, prepared, upload } from './files/files.js';
-import { returnFocus, settleFocus, watchFocus } from './page/focus.js';
+import { forget, forgetUnused, upload } from './files/files.js';
+import { settleFocus, watchFocus } from './page/focus.js';
 import { isComposing, shortcutOf } from './page/input.js';
 import { Keeper, UNSAVED } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
-import { calls, firstModel, isModerator, threadsCalling, whoOf } from './state/model.js';
+import { firstModel, whoOf } from './state/model.js';
 import { Nodes } from './api/nodes.js';
 import { idleTime, watchAttention, withAttention } from './page/attention.js';
 import { watchViewport } from './page/viewport.js';
@@ -28,14 +23,10 @@ import { update } from './state/update.js';
 import { endVisit } from './accounts/visits.js';
 import { Reach } from './api/reach.js';
 import { Watcher } from './cluster/watcher.js';
-import { saveFile } from './files/save.js';
-import { portrait } from './files/photos.js';
-import { moderationActions } from './moderation/moderation-actions.js';
-import { roomActions } from './rooms/room-actions.js';
+import { actionsOf } from './page/actions.js';
 import { App } from './page/view.js';
-import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
-import { GENERAL, keyIn } from './state/conversation.js';
-import { MAIN, linesIn, openThread, startAt, threadOf, threadPane, withPane } from './state/panes.js';
+import { GENERAL } from './state/conversation.js';
+import { openThread, startAt, threadPane, withPane } from './state/panes.js';
 import { demoOf } from './page/demo.js';
 import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
@@ -43,15 +34,11 @@ import { api } from './api/calls.js';
 import { Reloader, formerPosition } from './page/reloader.js';
 import { scriptUrl } from './page/scripts.js';
 import { requests } from './page/requests.js';
-import { following, nextUnread, unseenAbove } from './rooms/sections.js';
+import { following } from './rooms/sections.js';
 import { indicators } from './notifications/indicators.js';
-import { closeNotifications } from './notifications/shown.js';
 import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
-import { isLimited } from './accounts/limited.js';
-import { IN_THREAD } from './threads/replies.js';
 import { loader } from './state/loader.js';
-/** @import { Key } from './state/conversation.js' */
 
 // This restores the address from before the visit to the provider, so it comes first.
 const returned = location.pathname === '/sign-in' && endVisit();
@@ -96,7 +83,7 @@ const copy = offline(world, { read, put });
 // No event tells that a direct conversation has another id, but the counts do.
 world.markers.onChanged = () => run({ do: 'unread', own: true });
 const watcher = new Watcher(world);
-const { ask, read: load, refresh, change, submit } = requests(world);
+const { ask, refresh } = requests(world);
 const push = pushes(world);
 const indicate = indicators(current);
 const accountCalls = () => [...(model.me?.token ? [api.me(), api.saved()] : []), api.policy()];
@@ -117,159 +104,8 @@ const connection = new Connection(world, (complete) => {
   }, me?.token && me === model.me && !model.started ? 1000 : turn);
 });
 
-/** The ids of the files that are being downloaded to be saved. */
-const saving = new Set();
-
-/** The actions of one pane. Those of the main pane also serve the rest of the page. @param {string} pane @param {import('./state/update.js').Handlers} [handlers] */
-function actionsIn(pane, handlers) {
-  const thread = threadOf(pane);
-  const here = () => model.pane.chat;
-  const tell = (message) => dispatch({ pane, ...message }, handlers);
-  /** Something that the reader does and that gets its own id. */
-  const act = (type, more) => tell({ type, id: newId(Date.now()), at: new Date().toISOString(), ...more });
-  return {
-    ...shared,
-    dispatch: tell,
-    current: here,
-    thread,
-    open(chat) {
-      tell({ type: 'open', chat, panel: panelBeside() });
-      // It may be open already, with the focus in a thread beside it.
-      queueMicrotask(() => returnFocus(MAIN));
-    },
-    /** Shows a message, as nodes send it, in its conversation, perhaps with its thread beside it. */
-    jump: (line, thread) => tell({ type: 'open', chat: keyIn(line, model.me?.name), line, thread, panel: panelBeside() }),
-    markUnread: (chat, line) => tell({ type: 'mark-unread', chat, line }),
-    send: (chat, text, who) => act('send', { chat, text, who }),
-    tell: (chat, text, forwardedTo) => act('tell', { chat, text, forwardedTo }),
-    react(line, emoji, chat = here()) {
-      countReaction(emoji);
-      act('react', { chat, line, emoji });
-    },
-    remove: (chat, target) => act('remove', { chat, target }),
-    attachHere(files) {
-      attach(pane, here(), files);
-      // The next key may be Enter.
-      returnFocus(pane);
-    },
-    draft: (chat) => draftOf(model, chat, pane).text,
-    attached: (chat) => attachedTo(model, chat, pane),
-    /** Whether the reader may delete what others wrote here. */
-    rules: () => isModerator(model) || (model.chats[here()]?.owner === model.me?.name && !isLimited(model)),
-    archived: () => Boolean(model.chats[here()]?.archived),
-    about: (what, line) => tell({ type: 'about', about: { act: what, line } }),
-    toQuoted(line) {
-      const quoted = linesIn(presented(model), here()).find((other) => other.id === line.replyTo);
-      if (thread && line.replyTo === thread) tell({ type: 'first' });
-      else if (quoted?.thread && (thread || !quoted.alsoInRoom)) actions.openThread(quoted.thread, quoted);
-      else if (quoted) tell({ type: 'open', chat: here(), line: { id: quoted.id, index: quoted.index } });
-      else if (line.thread && !thread) actions.openThread(line.thread, line);
-      else run({ do: 'find-quoted', chat: here(), id: line.replyTo });
-    },
-  };
-}
-
-/** Adds files to the next message, one after the other. @param {string} pane @param {Key} chat @param {File[]} files */
-function attach(pane, chat, files) {
-  if (!model.me?.token) return actions.set({ problem: 'Sign in to send files.' });
-  if (draftOf(model, chat, pane).about?.act === 'edit') return actions.set({ problem: 'Files can’t be added to a message that was sent. Finish editing, then send them.' });
-  const who = whoOf(model.me);
-  for (const file of files) {
-    if (attachedTo(model, chat, pane).length >= MOST_FILES) return actions.set({ problem: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
-    const onStart = () => who === whoOf(model.me) && actions.set({ preparing: { pane, chat, name: file.name } });
-    const queued = enqueue(file, model.data[POLICY]?.['files.max-mib'], onStart);
-    if (typeof queued === 'string') {
-      actions.set({ problem: queued });
-      continue;
-    }
-    const { placeholder, ready } = queued;
-    dispatch({ type: 'attach', pane, chat, files: [placeholder] });
-    ready.then((result) => dispatch({ type: 'prepared', id: placeholder.id, result }));
-  }
-}
-
-const shared = {
-  ...accounts(world),
-  ...roomActions(world),
-  ...moderationActions(world),
-  ...push,
-  ask,
-  read: load,
-  change,
-  submit,
-  inPane: actionsIn,
-  set: (change) => dispatch({ type: 'set', change }),
-  dialog: (dialog) => dispatch({ type: 'dialog', dialog }),
-  /** @param {number} index of a message */
-  openMessage: (index) => dispatch({ type: 'link', index }),
-  /** @param {string} thread id of a root in the open conversation @param {import('./state/model.js').Line} [line] a reply to go to */
-  openThread(thread, line) {
-    if (!line && thread === openThread(model)?.id) returnFocus(threadPane(thread));
-    dispatch({ type: 'thread', thread, line, panel: panelBeside() });
-  },
-  /** @param {number} index of an item of Activity */
-  readItem(index) {
-    change(api.readActivity(index));
-    closeNotifications(({ reminder }) => reminder === index);
-    if (model.reminder?.index === index) actions.set({ reminder: null });
-  },
-  closeThread: () => dispatch({ type: 'thread' }),
-  nextUnread(step = 1) {
-    const pane = unseenAbove(model);
-    if (pane) return dispatch({ type: 'first-unread', pane }, pane === MAIN ? undefined : IN_THREAD);
-    const next = nextUnread(model, step);
-    const thread = (next ? threadsCalling(model, next) : model.unreadThreads).find(({ id }) => id !== openThread(model)?.id);
-    if (next && (!thread || next.mentions || (next.unread && next.kind === 'direct'))) actions.open(next.key);
-    else if (thread) actions.jump({ ...thread, index: thread.root }, thread.id);
-    else actions.set({ notice: 'No other conversation is unread.' });
-  },
-  /** Asks first if that would clear a mention or a direct message, because it can't be undone. */
-  markAllRead({ alwaysAsk = false } = {}) {
-    const waiting = model.personal ? calls(model) : 0;
-    if (!waiting && !alwaysAsk) return dispatch({ type: 'mark-all-read' });
-    const words = !waiting ? 'This can’t be undone.' : `This includes ${waiting === 1 ? 'one mention or direct message' : `${waiting} mentions and direct messages`} that you haven’t read.`;
-    actions.dialog({ kind: 'confirm', question: { title: 'Mark everything as read?', words, done: 'Mark as read' }, call: api.markAllRead(model.cursor), change: { allReadTo: model.cursor } });
-  },
-  /** Sends the long part of a refused text as a file. @param {import('./state/model.js').Outgoing} line */
-  async asFile(line) {
-    const { message: text, file: code } = withoutBlock(line.text);
-    const file = await prepared(new File([code], 'text.txt', { type: 'text/plain' }));
-    if (typeof file !== 'string') dispatch({ type: 'as-file', id: line.id, text, file });
-  },
-  /** Gives the reader's account a picture. @param {File} file */
-  async setPicture(file) {
-    const content = await portrait(file);
-    const ready = content ? await prepared(content) : `This browser can’t read ${file.name} as a picture.`;
-    if (typeof ready === 'string') return actions.set({ problem: ready });
-    const { ok, reason } = await upload(nodes, ready, () => model.me?.token, () => {});
-    if (!ok) return actions.set({ problem: reason });
-    await change(api.setPicture(ready.id), api.people());
-    return forget([ready]);
-  },
-  /** @param {import('./files/files.js').SharedFile} file @param {import('./files/downloads.js').Options} [options] */
-  content: (file, options) => downloadWithRetries(world, file, options),
-  /** Continues after the reader has left the conversation. @param {import('./files/files.js').SharedFile} file @param {(bytes: number) => void} [onProgress] */
-  async save(file, onProgress) {
-    if (saving.has(file.id)) return;
-    saving.add(file.id);
-    const who = whoOf(model.me);
-    const notice = `${file.name} will be saved when the connection returns.`;
-    const content = await actions.content(file, { onProgress, onOutage: () => who === whoOf(model.me) && actions.set({ notice }) });
-    saving.delete(file.id);
-    if (model.notice === notice) actions.set({ notice: '' });
-    if (who !== whoOf(model.me)) return;
-    if (!content) return actions.set({ problem: `${file.name} can’t be read at the moment, or its message was deleted.` });
-    const submit = async () => actions.set((await saveFile(content, file)) ? { dialog: null } : { problem: 'This device can’t save the file.' });
-    if (!(await saveFile(content, file))) actions.dialog({ kind: 'save', file, submit });
-  },
-  member: () => Boolean(model.me?.token),
-  demo: (deed) => watcher.askDemo(deed),
-};
-const actions = actionsIn(MAIN);
-acceptFiles((files, pane, thread = openThread(model)) => actionsIn(thread?.covers ? threadPane(thread.id) : pane).attachHere(files));
-
-/** On a small screen, a panel covers the conversation, so it closes when one is opened. */
-const panelBeside = () => (model.panelCovers ? null : model.panel);
+const actions = actionsOf({ ...world, run, watcher, push });
+acceptFiles((files, pane, thread = openThread(model)) => actions.inPane(thread?.covers ? threadPane(thread.id) : pane).attachHere(files));
 
 /** @param {import('./state/update.js').Message} message @param {import('./state/update.js').Handlers} [handlers] */
 function dispatch(message, handlers) {

@@ -4,7 +4,7 @@
  *
  * @typedef {object} Props
  * @prop {import('../state/model.js').Model} model
- * @prop {any} actions
+ * @prop {Actions} actions
  * @prop {string} title
  * @prop {string} hint
  * @prop {string} done       the label of the button
@@ -21,6 +21,7 @@ import { Component, h } from '../preact.js';
 import { isCalled, isDeactivated, knownAccounts, shownName } from './directory.js';
 import { faceOf, nameWithAccount, statusTag } from './faces.js';
 import { isComposing } from '../page/input.js';
+/** @import { Actions } from '../page/actions.js' */
 
 const MAX_SUGGESTIONS = 5;
 

@@ -5,6 +5,7 @@ import { Component, h } from '../preact.js';
 import { api } from '../api/calls.js';
 import { choice, field, form } from '../page/forms.js';
 import { statusOf } from './directory.js';
+/** @import { Actions } from '../page/actions.js' */
 
 const HOUR = 3_600_000;
 const EXAMPLES = ['In a meeting', 'At lunch', 'On call', 'Off sick', 'On holiday'];
@@ -45,7 +46,7 @@ function localTime(at) {
   return new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 }
 
-/** @typedef {{model: import('../state/model.js').Model, actions: any, text?: string, until?: number, problem?: string, busy?: boolean}} Props */
+/** @typedef {{model: import('../state/model.js').Model, actions: Actions, text?: string, until?: number, problem?: string, busy?: boolean}} Props */
 
 /** @extends {Component<Props, {end: string}>} */
 export class StatusDialog extends Component {

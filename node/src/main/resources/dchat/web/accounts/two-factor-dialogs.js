@@ -2,7 +2,8 @@
 /**
  * What dialogs show of two-factor authentication.
  *
- * @typedef {{model: import('../state/model.js').Model, actions: any}} Props
+ * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Props
+ * @import { Actions } from '../page/actions.js'
  * @import { Change } from './two-factor-actions.js'
  */
 

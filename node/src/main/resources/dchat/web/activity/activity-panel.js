@@ -2,8 +2,9 @@
 /**
  * Everything that was meant for the reader, newest first: mentions, replies, reminders, and being added to a room.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Model } from '../state/model.js'
- * @typedef {{model: Model, actions: any}} Props
+ * @typedef {{model: Model, actions: Actions}} Props
  * @typedef {{index: number, cause: string, read: boolean, message: any}} Item
  */
 
@@ -47,7 +48,7 @@ export function ActivityPanel({ model, actions }) {
   });
 }
 
-/** @param {Item} item @param {Model} model @param {any} actions */
+/** @param {Item} item @param {Model} model @param {Actions} actions */
 function row({ index, cause, read, message }, model, actions) {
   const chat = conversationOf(keyIn(message, model.me?.name));
   function open() {

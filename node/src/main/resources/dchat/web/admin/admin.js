@@ -2,8 +2,9 @@
 /**
  * The administration: its menu, and the page that the URL names.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Props, Secret } from './parts.js'
- * @typedef {{model: import('../state/model.js').Model, actions: any}} Outer
+ * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Outer
  * @typedef {{title: string, page: any, one?: any, owners?: boolean, folded?: boolean}} Place
  *     one: the page of one item; owners: moderators don't see it; folded: few companies need it
  */

@@ -34,7 +34,7 @@ export function sender(ask) {
   };
 }
 
-/** @extends {Component<{actions: any, show: (progress: Progress) => Child}, {busy: boolean, problem: string}>} */
+/** @extends {Component<{actions: Props['actions'], show: (progress: Progress) => Child}, {busy: boolean, problem: string}>} */
 class Change extends Component {
   state = { busy: false, problem: '' };
   send = sender(this.props.actions.ask);
@@ -62,7 +62,7 @@ class Change extends Component {
   }
 }
 
-/** @param {{actions: any}} props @param {(progress: Progress) => Child} show */
+/** @param {{actions: Props['actions']}} props @param {(progress: Progress) => Child} show */
 export const changing = ({ actions }, show) => h(Change, { actions, show });
 
 /** @param {string} problem */

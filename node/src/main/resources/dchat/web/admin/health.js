@@ -14,12 +14,13 @@
  *
  * @typedef {{name: string, text: string, advice: string}} Matter
  * @typedef {{state: string, summary: string, matters: Matter[], nodes: Member[], lastBackup: string | null}} Report
- * @typedef {{model: import('../state/model.js').Model, actions: any, brief?: boolean}} Props
+ * @typedef {{model: import('../state/model.js').Model, actions: Actions, brief?: boolean}} Props
  */
 
 import { Component, h } from '../preact.js';
 import { adminApi } from '../api/admin-calls.js';
 import { momentOf, spanWords } from '../messages/text.js';
+/** @import { Actions } from '../page/actions.js' */
 
 const REFRESH_MILLIS = 4000;
 const BACKUP_ADVICE = ' Make one every night, for example with `sudo dchat setup --backups FOLDER` on a server.';

@@ -8,7 +8,7 @@
  *
  * @typedef {object} Props
  * @prop {Model} model
- * @prop {any} actions      those of the page, and `refresh` and `reveal`
+ * @prop {Actions & {refresh: () => void, reveal: (secret: Secret | null) => void}} actions
  * @prop {number} revision  grows when what was read may be out of date
  *
  * @typedef {object} Secret  shown once, above the page
@@ -22,6 +22,7 @@ import { dayIn, timeOf } from '../messages/text.js';
 import { Pages, Remote } from '../page/forms.js';
 import { isEnter } from '../page/input.js';
 import { roleOf } from '../state/model.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** @param {Model} model */
 export const isOwner = (model) => roleOf(model) === 'owner';

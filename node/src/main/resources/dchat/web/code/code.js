@@ -23,7 +23,10 @@ function drawLines(code, tokens) {
   /** @type {import('../preact.js').ComponentChild[][]} */ const lines = [[]];
   let end = 0;
   for (const [{ length }, colour] of [...tokens, [code, '']]) {
-    for (const [at, text] of code.slice(end, (end += length)).split('\n').entries()) {
+    for (const [at, text] of code
+      .slice(end, (end += length))
+      .split('\n')
+      .entries()) {
       if (at) lines.push([]);
       if (text) lines.at(-1)?.push(colour ? h('span', { 'data-token': colour }, text) : text);
     }
@@ -31,7 +34,10 @@ function drawLines(code, tokens) {
   return code.split('\n').map((text, at) => {
     // A wrapped line continues to the right of its own indentation.
     const indent = text.match(/^\s*/)?.[0].replaceAll('\t', '    ').length;
-    return [at > 0 && '\n', indent ? h('span', { class: 'indented', style: `--indent: ${indent + 2}ch` }, lines[at]) : lines[at]];
+    return [
+      at > 0 && '\n',
+      indent ? h('span', { class: 'indented', style: `--indent: ${indent + 2}ch` }, lines[at]) : lines[at],
+    ];
   });
 }
 

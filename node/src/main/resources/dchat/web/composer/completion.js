@@ -56,7 +56,11 @@ export class Completion {
     const { choices, at } = this;
     return [
       endsInCode(draft.slice(0, this.composer.input?.selectionStart)) &&
-        h('p', { class: 'about', role: 'status' }, `Enter adds a line of code. ${isTouch() ? 'The arrow' : `${commandKey()} Enter`} sends.`),
+        h(
+          'p',
+          { class: 'about', role: 'status' },
+          `Enter adds a line of code. ${isTouch() ? 'The arrow' : `${commandKey()} Enter`} sends.`,
+        ),
       choices.length > 0 && h(Suggestions, { choices, at, choose: (value) => this.complete(value) }),
     ];
   }
@@ -144,7 +148,10 @@ export class Completion {
     const { value, selectionStart: start, selectionEnd: end } = input;
     const offered = start === end && switchOf(this.composer.lastPaste, value);
     input.focus();
-    this.composer.edit(input, sign === '```' ? offered || toggledBlock(value, start, end) : toggled(value, start, end, sign));
+    this.composer.edit(
+      input,
+      sign === '```' ? offered || toggledBlock(value, start, end) : toggled(value, start, end, sign),
+    );
   }
 
   /** Whether Enter adds a line here. @param {HTMLTextAreaElement} input */

@@ -2,6 +2,7 @@
 /**
  * What the writer should know, above the input.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Chat, Model } from '../state/model.js'
  * @import { Pane } from '../state/panes.js'
  */
@@ -20,7 +21,7 @@ import { externalWords } from '../accounts/limited.js';
 export const askingIn = (model, pane) =>
   model.outbox.find((line) => isShownIn(model, line, pane) && line.state === 'asking' && line.who === whoOf(model.me));
 
-/** It isn't a dialog, which would take the keys of the next message. @param {{model: Model, pane: Pane, actions: any}} props */
+/** It isn't a dialog, which would take the keys of the next message. @param {{model: Model, pane: Pane, actions: Actions}} props */
 export function Question({ model, pane, actions }) {
   const line = askingIn(model, pane);
   if (!line) return null;
@@ -41,7 +42,9 @@ export function Question({ model, pane, actions }) {
 /** @param {{offer?: {isCode: boolean, text: string}, onClick: () => void}} props */
 export function FormatOffer({ offer, onClick }) {
   if (!offer) return null;
-  const code = /(^|\s)@[a-z]/.test(offer.text) ? 'Formatted as code. Mentions in code notify nobody.' : 'Formatted as code.';
+  const code = /(^|\s)@[a-z]/.test(offer.text)
+    ? 'Formatted as code. Mentions in code notify nobody.'
+    : 'Formatted as code.';
   const key = !isTouch() && h('small', null, ` ${commandKey()} E`);
   const button = h('button', { onClick }, offer.isCode ? 'Undo' : 'Format as code', key);
   return h('p', { class: 'offered', role: 'status' }, offer.isCode ? code : 'Pasted as text.', button);

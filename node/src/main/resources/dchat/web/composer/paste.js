@@ -11,6 +11,9 @@ import { parse } from './writing.js';
 /** A longer text is sent as a file anyway. */
 const MAX_LENGTH = 20_000;
 
+/** Fences take two more edits of the input, which are slow for a whole file. */
+const MAX_FENCED = 100_000;
+
 /** Returns the markup, or nothing if it wouldn't be shown as a link. @param {string} label @param {string} url */
 function named(label, url) {
   const markup = `[${label}](${url.replaceAll('(', '%28').replaceAll(')', '%29')})`;
@@ -94,7 +97,7 @@ function isLiteral(value, at) {
  * @param {{value: string, selectionStart: number, selectionEnd: number}} input before the paste @param {string} text
  */
 export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text) {
-  if (/`{16}/.test(text)) return null;
+  if (text.length > MAX_FENCED || /`{16}/.test(text)) return null;
   const result = value.slice(0, from) + text + value.slice(to);
   const block = blockAt(value, from);
   if (block && text.includes(block.fence) && from >= block.start && to <= block.start + block.code.length) {

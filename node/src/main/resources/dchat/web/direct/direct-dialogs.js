@@ -2,7 +2,7 @@
 /**
  * Dialogs about direct conversations: starting one, and a group's participants.
  *
- * @typedef {{model: import('../state/model.js').Model, actions: any}} Props
+ * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Props
  */
 
 import { h } from '../preact.js';
@@ -10,6 +10,7 @@ import { MAX_PARTICIPANTS, directWith, isGroup } from '../state/conversation.js'
 import { nameWithAccount } from '../accounts/faces.js';
 import { PeoplePicker } from '../accounts/people-picker.js';
 import { listButtons } from '../page/listing.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** @type {Record<string, (props: any) => any>} */
 export const DIRECT_DIALOGS = {

@@ -9,8 +9,9 @@ import { iconButton } from '../page/icons.js';
 import { Component, h } from '../preact.js';
 import { durationWords } from './duration.js';
 import { playback } from './playback.js';
+/** @import { Actions } from '../page/actions.js' */
 
-/** @extends {Component<{file?: import('./files.js').SharedFile, size?: string, compact?: boolean, actions: any}, {saved?: number}>} */
+/** @extends {Component<{file?: import('./files.js').SharedFile, size?: string, compact?: boolean, actions: Actions}, {saved?: number}>} */
 export class AudioPlayer extends Component {
   changed = () => this.setState({});
 
@@ -25,7 +26,7 @@ export class AudioPlayer extends Component {
   }
 
   save = async () => {
-    if (this.state.saved !== undefined) return;
+    if (!this.props.file || this.state.saved !== undefined) return;
     this.setState({ saved: 0 });
     await this.props.actions.save(this.props.file, (/** @type {number} */ saved) => this.setState({ saved }));
     this.setState({ saved: undefined });

@@ -2,8 +2,9 @@
 /**
  * The beginning of a text file, such as a log that was too long for a message.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { SharedFile } from './files.js'
- * @typedef {{file: SharedFile, actions: any}} Props
+ * @typedef {{file: SharedFile, actions: Actions}} Props
  */
 
 import { Component, h } from '../preact.js';

@@ -1,10 +1,11 @@
 // @ts-check
-/** @typedef {{file: import('./files.js').SharedFile, actions: any, autoplay: boolean}} Props */
+/** @typedef {{file: import('./files.js').SharedFile, actions: Actions, autoplay: boolean}} Props */
 
 import { Component, h } from '../preact.js';
 import { clean } from '../messages/text.js';
 import { backdropOf, playableType } from './formats.js';
 import { Source } from './source.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** A picture or video in the viewer, with its preview until it has arrived. @extends {Component<Props>} */
 export class Original extends Component {

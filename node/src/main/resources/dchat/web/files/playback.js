@@ -2,6 +2,7 @@
 /** The page's one audio element. It is outside the document, so it keeps playing when its message leaves the page. */
 
 import { playableType } from './formats.js';
+/** @import { Actions } from '../page/actions.js' */
 
 class Playback extends EventTarget {
   /** @type {import('./files.js').SharedFile | null} */ file = null;
@@ -29,7 +30,7 @@ class Playback extends EventTarget {
 
   isPlaying = () => Boolean(this.file && !this.problem && (this.loading || !this.audio?.paused));
 
-  /** Plays or pauses a file, or cancels its download. @param {import('./files.js').SharedFile} file @param {any} actions */
+  /** Plays or pauses a file, or cancels its download. @param {import('./files.js').SharedFile} file @param {Actions} actions */
   async toggle(file, actions) {
     const audio = this.element();
     if (file.id !== this.file?.id || this.problem) {

@@ -1,5 +1,6 @@
 // @ts-check
 import { playableType } from './formats.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** The blob URL of a component's file. An element can't load the file's own URL, which needs the session's token. */
 export class Source {
@@ -9,7 +10,7 @@ export class Source {
   loading = false;
   /** It outlasts a failure that an outage has caused. @type {AbortController | undefined} */ download;
 
-  /** @param {import('../preact.js').Component<{file: import('./files.js').SharedFile, actions: any}, any>} view */
+  /** @param {import('../preact.js').Component<{file: import('./files.js').SharedFile, actions: Actions}, any>} view */
   constructor(view) {
     this.view = view;
   }

@@ -2,6 +2,7 @@
 /**
  * Shows the messages that a message forwards or links to.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Line, Model } from '../state/model.js'
  */
 
@@ -25,7 +26,7 @@ export function ownText(line, model) {
   return forward && linkedBy(line, model).includes(forward.index) ? forward.comment : captionOf(line);
 }
 
-/** A quote's own links don't expand. @param {Line} message @param {Model} model @param {any} actions */
+/** A quote's own links don't expand. @param {Line} message @param {Model} model @param {Actions} actions */
 export const linkedMessages = (message, model, actions) =>
   linkedBy(message, model).map((index) => {
     const { line, refused } = model.quotes.get(index) ?? {};

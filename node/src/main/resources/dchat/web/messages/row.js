@@ -2,6 +2,7 @@
 /**
  * One message in the timeline.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Line, Model } from '../state/model.js'
  */
 
@@ -62,7 +63,7 @@ const reaches = (line, me) =>
 
 /**
  * @param {Line} line @param {Line | null} before @param {Model['me']} me
- * @param {{active: boolean, found: boolean, pending: boolean, model: Model}} state @param {any} actions
+ * @param {{active: boolean, found: boolean, pending: boolean, model: Model}} state @param {Actions} actions
  */
 export function drawLine(line, before, me, { active, found, pending, model }, actions) {
   const follows = Boolean(before && continues(line, before));
@@ -113,7 +114,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
   );
 }
 
-/** The first words of the message that is answered. @param {Line} line @param {Model} model @param {any} actions */
+/** The first words of the message that is answered. @param {Line} line @param {Model} model @param {Actions} actions */
 const quote = (line, model, actions) =>
   line.quote &&
   h(
@@ -124,7 +125,7 @@ const quote = (line, model, actions) =>
     line.quote.text === undefined ? h('em', null, 'deleted') : oneLine(line.quote.text),
   );
 
-/** @param {Line} line @param {Model} model @param {any} actions */
+/** @param {Line} line @param {Model} model @param {Actions} actions */
 function reactions(line, model, actions) {
   const press = (/** @type {string} */ emoji) =>
     actions.member() && !actions.archived()
@@ -150,7 +151,7 @@ function reactions(line, model, actions) {
   );
 }
 
-/** @param {Line} line @param {Model} model @param {any} actions */
+/** @param {Line} line @param {Model} model @param {Actions} actions */
 function author({ user, member = false }, model, actions) {
   const name = [faceOf(model, user, member, actions), nameTag(model, user, member)];
   const opens = model.me?.token && !(member && user === model.me.name);

@@ -2,7 +2,7 @@
 /**
  * The list of saved messages.
  *
- * @typedef {{model: import('../state/model.js').Model, actions: any}} Props
+ * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Props
  */
 
 import { h } from '../preact.js';
@@ -13,6 +13,7 @@ import { whenWords } from '../reminders/remind.js';
 import { placeOf } from '../search/hit.js';
 import { conversationOf, keyIn } from '../state/conversation.js';
 import { dayWords, momentOf, oneLine, timeOf } from './text.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** @param {Props} props */
 export function SavedPanel({ model, actions }) {

@@ -3,7 +3,7 @@
  * Groups such as @oncall: everybody can list them, and moderators change them.
  *
  * @typedef {{name: string, members: string[]}} Group
- * @typedef {{model: import('../state/model.js').Model, actions: any}} Props
+ * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Props
  */
 
 import { h } from '../preact.js';
@@ -13,6 +13,7 @@ import { api } from '../api/calls.js';
 import { Remote, field, form } from '../page/forms.js';
 import { NAME_HINT } from '../page/input.js';
 import { isModerator } from '../state/model.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** @param {Props & {only?: string}} props */
 export function Groups({ model, actions, only }) {

@@ -10,8 +10,9 @@ import { LEVELS, isPaused, pauseEnd } from './levels.js';
 import { HOME_SCREEN, chosen, needsHomeScreen } from './push.js';
 import { QuietDialog } from './quiet-dialog.js';
 import { setSound, wantsSound } from './sound.js';
+/** @import { Actions } from '../page/actions.js' */
 
-/** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/conversation.js').Key}} Props */
+/** @typedef {{model: import('../state/model.js').Model, actions: Actions, chat: import('../state/conversation.js').Key}} Props */
 
 const PAUSES = [
   ['30m', 'for 30 minutes'],
@@ -80,7 +81,7 @@ export const NOTIFICATION_DIALOGS = {
   quiet: (/** @type {Props} */ props) => h(QuietDialog, props),
 };
 
-/** Lets the reader turn notifications on and off, and pause them. @param {{model: import('../state/model.js').Model, actions: any}} props */
+/** Lets the reader turn notifications on and off, and pause them. @param {{model: import('../state/model.js').Model, actions: Actions}} props */
 export const NotificationChoice = ({ model, actions }) => [
   h(DeviceChoice, { model, actions }),
   h(SoundChoice, null),
@@ -94,7 +95,7 @@ export const NotificationChoice = ({ model, actions }) => [
     ),
 ];
 
-/** @param {{model: import('../state/model.js').Model, actions: any}} props */
+/** @param {{model: import('../state/model.js').Model, actions: Actions}} props */
 function DeviceChoice({ model, actions }) {
   if (!('Notification' in window)) return needsHomeScreen() && h('p', { class: 'faint' }, HOME_SCREEN);
   const { permission } = Notification;

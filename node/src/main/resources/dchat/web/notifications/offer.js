@@ -5,6 +5,7 @@ import { h } from '../preact.js';
 import { isWatching, numberOf } from '../state/model.js';
 import { keep, recall } from '../storage/storage.js';
 import { HOME_SCREEN, isSilent, needsHomeScreen } from './push.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** @import { Model } from '../state/model.js' */
 
@@ -17,7 +18,7 @@ export const isTimeToOffer = (before, now) =>
   !recall('offered', false) &&
   !isSilent();
 
-/** @param {{model: Model, actions: any}} props */
+/** @param {{model: Model, actions: Actions}} props */
 export function NotificationOffer({ model, actions }) {
   if (!model.offersNotifications || !model.me) return null;
   function end() {

@@ -2,6 +2,7 @@
 /**
  * The dialog for quiet hours, and a person's local time. The node reads what is typed.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Model } from '../state/model.js'
  */
 
@@ -14,7 +15,7 @@ import { roomKey } from '../state/conversation.js';
 import { ScheduleFields } from './schedule-fields.js';
 import { quietText, windowsOf, windowsWords } from './schedule.js';
 
-/** @typedef {{model: Model, actions: any, typed?: string, here?: string, problem?: string, busy?: boolean}} Props */
+/** @typedef {{model: Model, actions: Actions, typed?: string, here?: string, problem?: string, busy?: boolean}} Props */
 /** @typedef {{zone: string, hours: string, rooms: string[], problem?: string}} Proposal */
 /** @typedef {Proposal & {windows: import('./schedule.js').TimeWindow[] | null}} State */
 
@@ -159,7 +160,7 @@ export function localTimeWords({ timeZone, localTime }, now) {
   return `Local time: ${time} (${timeZone})`;
 }
 
-/** @param {{model: Model, actions: any, name: string}} props */
+/** @param {{model: Model, actions: Actions, name: string}} props */
 export const LocalTime = ({ model, actions, name }) =>
   h(Quietly, {
     model,

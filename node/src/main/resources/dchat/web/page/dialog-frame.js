@@ -2,11 +2,12 @@
 /** The window around a dialog's content. */
 
 import { Component, h } from '../preact.js';
+/** @import { Actions } from './actions.js' */
 
 /**
  * The browser's own dialog keeps the focus inside and closes on Escape.
  *
- * @extends {Component<{actions: any, problem: string}>}
+ * @extends {Component<{actions: Actions, problem: string}>}
  */
 export class Dialog extends Component {
   /** @type {HTMLDialogElement | null} */ box = null;

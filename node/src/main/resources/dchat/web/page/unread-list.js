@@ -3,11 +3,12 @@
 
 import { Component, h } from '../preact.js';
 import { Pages } from './forms.js';
+/** @import { Actions } from './actions.js' */
 
 /**
  * @typedef {object} Props
  * @prop {import('../state/model.js').Model} model
- * @prop {any} actions
+ * @prop {Actions} actions
  * @prop {number} count of the unread entries
  * @prop {number} revision the list is read again when it changes
  * @prop {(range: {unread?: boolean, before?: number}) => import('../api/calls.js').Call} call

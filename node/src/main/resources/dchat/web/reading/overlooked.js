@@ -30,7 +30,8 @@ export function overlookedIn(model, chat, { overlooked, screen, skippedTo = 0 },
     return first ? screen.from <= first.index && first.index <= screen.to : chat.live;
   }
   const left = overlooked && !isSeen(overlooked.after) ? overlooked : undefined;
-  const passes = marker > chat.marker && !(covers(chat, chat.marker) && newIn(model, chat, chat.marker)[0]?.index > marker);
+  const passes =
+    marker > chat.marker && !(covers(chat, chat.marker) && newIn(model, chat, chat.marker)[0]?.index > marker);
   if (!passes || isSeen(chat.marker)) return left;
   return { after: Math.min(left?.after ?? Infinity, chat.marker), isKnown: chat.marker < skippedTo };
 }

@@ -7,9 +7,10 @@ import { numberIn, threadsCalling } from '../state/model.js';
 import { covers } from './counts.js';
 import { newIn } from './overlooked.js';
 import { hasSkipped } from './screen.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /**
- * @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat,
+ * @typedef {{model: import('../state/model.js').Model, actions: Actions, chat: import('../state/model.js').Chat,
  *     pane: import('../state/panes.js').Pane}} Props
  */
 
@@ -34,7 +35,11 @@ export function UnreadBar({ model, actions, chat, pane }) {
           ? h(
               'button',
               { onClick: tell('first-unread') },
-              overlookedWords(model, chat, pane, isLeft) ?? ['↑ First', detail(' unread', 'filler'), detail(` (${count})`)],
+              overlookedWords(model, chat, pane, isLeft) ?? [
+                '↑ First',
+                detail(' unread', 'filler'),
+                detail(` (${count})`),
+              ],
             )
           : h('span', null, 'Marked', detail(' unread', 'filler')),
         isLeft
@@ -59,7 +64,10 @@ function overlookedWords(model, chat, { overlooked, screen }, isCrowded) {
   const at = covers(chat, overlooked.after) && lines[0]?.at;
   const since = at ? ` since ${dayOf(at) === dayOf(model.now) ? timeOf(at) : dayIn(at, model.now)}` : '';
   const arrow = screen && screen.to <= overlooked.after ? '↓' : '↑';
-  return [`${arrow} ${lines.length || 1}${at && chat.live ? '' : '+'} new`, detail(since, isCrowded ? 'detail' : 'since')];
+  return [
+    `${arrow} ${lines.length || 1}${at && chat.live ? '' : '+'} new`,
+    detail(since, isCrowded ? 'detail' : 'since'),
+  ];
 }
 
 /** A narrow pane leaves out details, and a very narrow one also fillers. @param {string} words */

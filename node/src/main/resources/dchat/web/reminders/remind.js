@@ -2,6 +2,7 @@
 /**
  * The dialog and the command that set the time of a saved message.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Key } from '../state/conversation.js'
  * @import { Model } from '../state/model.js'
  * @typedef {{id: string, index: number, text: string}} Message
@@ -58,7 +59,7 @@ export function remind(typed, model, actions, chat) {
   });
 }
 
-/** @extends {Component<{model: Model, actions: any, chat: Key, line: Message, problem?: string, busy?: boolean}, {typed?: string}>} */
+/** @extends {Component<{model: Model, actions: Actions, chat: Key, line: Message, problem?: string, busy?: boolean}, {typed?: string}>} */
 class Remind extends Component {
   /** @param {string | null} typed null removes the time */
   async set(typed) {

@@ -2,6 +2,7 @@
 /**
  * All rooms that the reader may read, to find, join and leave them.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Chat, Model } from '../state/model.js'
  */
 
@@ -23,7 +24,7 @@ export function roomsLike(model, filter) {
     .sort((a, b) => Number(has(b.name)) - Number(has(a.name)) || a.name.localeCompare(b.name));
 }
 
-/** @extends {Component<{model: Model, actions: any, filter?: string}, {filter: string}>} */
+/** @extends {Component<{model: Model, actions: Actions, filter?: string}, {filter: string}>} */
 class Directory extends Component {
   state = { filter: this.props.filter ?? '' };
 

@@ -2,7 +2,7 @@
 /**
  * Who is in a room.
  *
- * @typedef {{room: string, model: import('../state/model.js').Model, actions: any, all?: boolean}} Props
+ * @typedef {{room: string, model: import('../state/model.js').Model, actions: Actions, all?: boolean}} Props
  */
 
 import { h } from '../preact.js';
@@ -14,6 +14,7 @@ import { GENERAL, roomKey } from '../state/conversation.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { count, roomOwnerQuestion } from './questions.js';
 import { addedWords, isLimited, managesExternals, needsAdding } from '../accounts/limited.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** Keeps the room's dialog short. */
 const IN_SUMMARY = 6;

@@ -2,6 +2,7 @@
 /**
  * Slash commands for the reader's own rooms, for reading and for notifications.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Command } from '../composer/slash.js'
  * @import { Chat, Model } from '../state/model.js'
  */
@@ -15,7 +16,7 @@ import { isJoined } from '../state/model.js';
 import { presentKey } from './renaming.js';
 import { isLimited, needsAdding } from '../accounts/limited.js';
 
-/** Takes a conversation off the reader's list. Asks first if that ends the access. @param {Chat} chat @param {any} actions @param {Model} model */
+/** Takes a conversation off the reader's list. Asks first if that ends the access. @param {Chat} chat @param {Actions} actions @param {Model} model */
 export function leave(chat, actions, model) {
   if (needsAdding(model, chat)) actions.dialog({ kind: 'leave-room', room: chat.name });
   else actions.dispatch({ type: 'close', chat: chat.key });
@@ -27,7 +28,7 @@ export const showing = (panel) => (_, model, actions) => {
   queueMicrotask(() => globalThis.document?.querySelector('aside')?.focus());
 };
 
-/** Runs a command on the room that it names, or else on the open conversation. @param {(chat: Chat, actions: any, model: Model) => string | void} act @returns {Command['run']} */
+/** Runs a command on the room that it names, or else on the open conversation. @param {(chat: Chat, actions: Actions, model: Model) => string | void} act @returns {Command['run']} */
 const onRoom = (act) => (typed, model, actions, chat) => {
   const key = typed ? presentKey(model, roomKey(typed.replace(/^#/, ''))) : chat.key;
   if (model.chats[key]) return act(model.chats[key], actions, model);

@@ -42,7 +42,12 @@ export class Scroller extends Component {
       return length > 0 && h('button', button, `${'↑↓'[at]} ${length} unread`);
     });
     const { onPointer } = this.props;
-    const pointer = { onPointerMove: onPointer, onPointerDown: onPointer, onWheel: onPointer, onPointerLeave: onPointer };
+    const pointer = {
+      onPointerMove: onPointer,
+      onPointerDown: onPointer,
+      onWheel: onPointer,
+      onPointerLeave: onPointer,
+    };
     const list = h('div', { class: 'lists', ref: this.list, onScroll: this.measure, ...pointer }, this.props.children);
     const top = h('p', { class: 'edge' }, above || h('span', null, 'Conversations'), this.props.tools);
     return [top, list, h('p', { class: 'edge' }, below)];

@@ -2,8 +2,9 @@
 /**
  * The reader's conversations. Those with a mention or a direct message also have a shortcut at the top.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Chat, Model } from '../state/model.js'
- * @typedef {{model: Model, actions: any}} Props
+ * @typedef {{model: Model, actions: Actions}} Props
  */
 
 import { titleOf } from '../accounts/directory.js';
@@ -122,7 +123,7 @@ function drawSidebar({ model, actions }, { calling, hasStarred, starred, directs
   );
 }
 
-/** @param {any} actions @param {string[]} folded */
+/** @param {Actions} actions @param {string[]} folded */
 function fold(actions, folded) {
   keep('folded', folded);
   actions.set({ folded });

@@ -9,6 +9,7 @@ import { withForwardLabel } from '../messages/links.js';
 import { dayWords, momentOf, timeOf } from '../messages/text.js';
 import { conversationOf, isGroup, isNotes, keyIn } from '../state/conversation.js';
 import { excerpt, parts } from './excerpt.js';
+/** @import { Actions } from '../page/actions.js' */
 
 /** @param {import('./excerpt.js').Part[]} all */
 const marked = (all) => all.map(({ text, match }) => (match ? h('mark', null, text) : text));
@@ -22,7 +23,7 @@ export function placeOf(message, model) {
   return [link, h('bdi', null, isToReader ? 'you' : titleOf(model, chat)), message.thread && ', in a thread'];
 }
 
-/** @param {any} message @param {import('../state/model.js').Model} model @param {any} actions */
+/** @param {any} message @param {import('../state/model.js').Model} model @param {Actions} actions */
 export function hit(message, model, actions) {
   const { at, text, files = [], matches } = message;
   // After an edit, the positions belong to another text.

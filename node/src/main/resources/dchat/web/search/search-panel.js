@@ -2,7 +2,7 @@
 /**
  * The panel that searches all messages.
  *
- * @typedef {{model: import('../state/model.js').Model, actions: any}} Props
+ * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Props
  */
 
 import { Component, h } from '../preact.js';
@@ -10,6 +10,7 @@ import { searchStatus } from '../messages/text.js';
 import { isComposing } from '../page/input.js';
 import { suggestions } from './filters.js';
 import { hit } from './hit.js';
+/** @import { Actions } from '../page/actions.js' */
 
 const LABEL = 'Search all messages';
 

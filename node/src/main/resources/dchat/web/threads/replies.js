@@ -20,7 +20,8 @@ import { hasNew, isFollowing, summaryOf, withKnown, withSummary, withoutRead } f
 
 /** Returns a thread as a timeline and a composer need it. @param {Model} model @param {Thread} thread @returns {{chat: Chat, pane: Pane}} */
 export function viewOf(model, thread) {
-  const { id, root, older, live, loading, marker, newAfter, atEnd, jump, start, screen, held, overlooked, skippedTo } = thread;
+  const { id, root, older, live, loading, marker, newAfter, atEnd, jump, start, screen, held, overlooked, skippedTo } =
+    thread;
   const { chat: key } = model.pane;
   const lines = root && !older ? [root, ...thread.lines] : thread.lines;
   const own = { lines, older, live, loading, marker, newAfter, copied: thread.copied, typing: thread.typing ?? {} };

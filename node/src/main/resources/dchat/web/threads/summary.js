@@ -2,6 +2,7 @@
 /**
  * How threads show in a conversation: the line below a root, and the ways back into a thread.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Chat, Line, Model } from '../state/model.js'
  */
 
@@ -19,7 +20,7 @@ export const repliesWords = (count) => `${count.toLocaleString('en')} ${count ==
 export const stateTag = (state) =>
   state && h('span', { class: `alert-state ${state}` }, state === 'firing' ? 'Firing' : 'Resolved');
 
-/** Returns the parts of a root's line, or null if it has no thread. @param {Line} root @param {Model} model @param {any} actions */
+/** Returns the parts of a root's line, or null if it has no thread. @param {Line} root @param {Model} model @param {Actions} actions */
 export function summaryParts(root, model, actions) {
   const { replies = 0, repliedBy = [], lastReplyAt: at } = summaryOf(model, root);
   const state = root.thread ? undefined : alertState(model, root);
@@ -37,27 +38,27 @@ export function summaryParts(root, model, actions) {
   ];
 }
 
-/** @param {Line} root @param {Model} model @param {any} actions */
+/** @param {Line} root @param {Model} model @param {Actions} actions */
 export function summaryButton(root, model, actions) {
   const parts = !actions.thread && summaryParts(root, model, actions);
   return parts && h('button', { class: 'replies', onClick: () => actions.openThread(root.id) }, parts);
 }
 
-/** Stands above a reply that is in the room, too. @param {Line} line @param {Model} model @param {any} actions */
+/** Stands above a reply that is in the room, too. @param {Line} line @param {Model} model @param {Actions} actions */
 export function threadNote(line, model, actions) {
   if (!line.alsoInRoom) return null;
   if (actions.thread) return h('small', { class: 'in-thread' }, 'Also sent to the conversation');
   const text = line.root?.text;
   return h(
     'button',
-    { class: 'in-thread', onClick: () => actions.openThread(line.thread, line) },
+    { class: 'in-thread', onClick: () => line.thread && actions.openThread(line.thread, line) },
     stateTag(alertState(model, line)),
     'Replied in a thread: ',
     h('bdi', null, text === undefined ? h('em', null, 'deleted') : oneLine(text)),
   );
 }
 
-/** Leads to the drafts in closed threads, whose roots may be far away or gone. @param {{model: Model, chat: Chat, actions: any}} props */
+/** Leads to the drafts in closed threads, whose roots may be far away or gone. @param {{model: Model, chat: Chat, actions: Actions}} props */
 export function ThreadDrafts({ model, chat, actions }) {
   const buttons = Object.entries(model.drafts).flatMap(([key, { text, files }]) => {
     const id = threadOfDraft(key);

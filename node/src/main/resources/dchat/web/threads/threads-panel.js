@@ -2,8 +2,9 @@
 /**
  * The threads that the reader follows, the latest reply first.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Model } from '../state/model.js'
- * @typedef {{model: Model, actions: any}} Props
+ * @typedef {{model: Model, actions: Actions}} Props
  * @typedef {{root: any, unread: number, mentions: number, orMore?: boolean}} Entry
  */
 
@@ -40,7 +41,7 @@ export function ThreadsPanel({ model, actions }) {
   });
 }
 
-/** @param {Entry} entry @param {Model} model @param {any} actions */
+/** @param {Entry} entry @param {Model} model @param {Actions} actions */
 function row({ root, unread, mentions }, model, actions) {
   const chat = conversationOf(keyIn(root, model.me?.name));
   const isFresh = unread > 0 && (hasNew(model, root) || !model.threads.get(root.index)?.readTo);

@@ -1,0 +1,97 @@
+// @ts-check
+/**
+ * Attaching, uploading and saving files.
+ *
+ * @import { World } from '../page/requests.js'
+ * @import { SharedFile } from './files.js'
+ */
+
+import { POLICY } from '../accounts/directory.js';
+import { api } from '../api/calls.js';
+import { withoutBlock } from '../composer/long-text.js';
+import { MOST_FILES, attachedTo, draftOf } from '../composer/writing.js';
+import { requests } from '../page/requests.js';
+import { whoOf } from '../state/model.js';
+import { downloadWithRetries } from './downloads.js';
+import { enqueue, forget, prepared, upload } from './files.js';
+import { portrait } from './photos.js';
+import { saveFile } from './save.js';
+
+/** Adds files to a pane's next message, one after the other. @param {World} world @param {string} pane @param {File[]} files */
+export function attach(world, pane, files) {
+  const { model, dispatch } = world;
+  const { fail } = requests(world);
+  const { chat } = model().pane;
+  if (!model().me?.token) return fail('Sign in to send files.');
+  if (draftOf(model(), chat, pane).about?.act === 'edit')
+    return fail('Files can’t be added to a message that was sent. Finish editing, then send them.');
+  const who = whoOf(model().me);
+  for (const file of files) {
+    if (attachedTo(model(), chat, pane).length >= MOST_FILES)
+      return fail(`A message can have ${MOST_FILES} files. Send the others with the next one.`);
+    const change = { preparing: { pane, chat, name: file.name } };
+    const onStart = () => who === whoOf(model().me) && dispatch({ type: 'set', change });
+    const queued = enqueue(file, model().data[POLICY]?.['files.max-mib'], onStart);
+    if (typeof queued === 'string') {
+      fail(queued);
+      continue;
+    }
+    const { placeholder, ready } = queued;
+    dispatch({ type: 'attach', pane, chat, files: [placeholder] });
+    ready.then((result) => dispatch({ type: 'prepared', id: placeholder.id, result }));
+  }
+}
+
+/** @param {World} world */
+export function fileActions(world) {
+  const { nodes, model, dispatch } = world;
+  const { change, dialog, fail, notify } = requests(world);
+
+  /** The ids of the files that are being downloaded to be saved. */
+  const saving = new Set();
+
+  return {
+    /** Sends the long part of a refused text as a file. @param {import('../state/model.js').Outgoing} line */
+    async asFile(line) {
+      const { message: text, file: code } = withoutBlock(line.text);
+      const file = await prepared(new File([code], 'text.txt', { type: 'text/plain' }));
+      if (typeof file !== 'string') dispatch({ type: 'as-file', id: line.id, text, file });
+    },
+
+    /** Gives the reader's account a picture. @param {File} file */
+    async setPicture(file) {
+      const content = await portrait(file);
+      const ready = content ? await prepared(content) : `This browser can’t read ${file.name} as a picture.`;
+      if (typeof ready === 'string') return fail(ready);
+      const { ok, reason } = await upload(
+        nodes,
+        ready,
+        () => model().me?.token,
+        () => {},
+      );
+      if (!ok) return fail(reason);
+      await change(api.setPicture(ready.id), api.people());
+      return forget([ready]);
+    },
+
+    /** @param {SharedFile} file @param {import('./downloads.js').Options} [options] */
+    content: (file, options) => downloadWithRetries(world, file, options),
+
+    /** Continues after the reader has left the conversation. @param {SharedFile} file @param {(bytes: number) => void} [onProgress] */
+    async save(file, onProgress) {
+      if (saving.has(file.id)) return;
+      saving.add(file.id);
+      const who = whoOf(model().me);
+      const notice = `${file.name} will be saved when the connection returns.`;
+      const onOutage = () => who === whoOf(model().me) && notify(notice);
+      const content = await downloadWithRetries(world, file, { onProgress, onOutage });
+      saving.delete(file.id);
+      if (model().notice === notice) notify('');
+      if (who !== whoOf(model().me)) return;
+      if (!content) return fail(`${file.name} can’t be read at the moment, or its message was deleted.`);
+      const submit = async () =>
+        (await saveFile(content, file)) ? dialog(null) : fail('This device can’t save the file.');
+      if (!(await saveFile(content, file))) dialog({ kind: 'save', file, submit });
+    },
+  };
+}
