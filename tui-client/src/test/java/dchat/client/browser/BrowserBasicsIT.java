@@ -109,6 +109,9 @@ class BrowserBasicsIT {
     maya.locator(".latest").click();
     assertThat(maya.locator("[data-id=b150]")).isInViewport();
     assertThat(entry).hasClass("current");
+    assertThat(maya.locator(".overlooked")).containsText("new");
+    assertThat(maya.locator(".lines")).hasJSProperty("clientHeight", height);
+    DemoInBrowser.press(maya, "Dismiss");
     assertThat(maya.locator(".hints button")).hasCount(0);
     assertThat(maya.locator(".lines")).hasJSProperty("clientHeight", height);
 

@@ -3,6 +3,7 @@ package dchat.client.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dchat.client.browser.DemoInBrowser.lines;
 import static dchat.client.browser.DemoInBrowser.press;
+import static dchat.client.fake.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -60,7 +61,7 @@ class BrowserCodeIT {
 
   @BeforeAll
   void start(@TempDir Path data) throws Exception {
-    demo = DemoInBrowser.start(1, data, List.of("-Ddchat.http.max-text-length=16384"));
+    demo = DemoInBrowser.start(1, data);
   }
 
   @AfterEach
@@ -132,8 +133,8 @@ class BrowserCodeIT {
   void a_selection_of_several_messages_is_copied_as_a_transcript() {
     enter("emil");
     Locator first = post("skip `this` and\n- one\n- two");
-    String block = fenced("py", "if a:\n\tb()\n\nc()");
-    post(block).hover();
+    String code = "if a:\n\tb()\n\nc()";
+    post(fenced("py", code)).hover();
     press(page, "React with 👀");
     page.locator(".reactions").waitFor();
     BoundingBox to = post("**done**").boundingBox();
@@ -143,11 +144,83 @@ class BrowserCodeIT {
     page.mouse().move(to.x + 200, to.y + to.height / 2);
     page.mouse().up();
     assertThat(copySelection().replaceAll("\\(.*\\d:\\d\\d.*\\)", "(time)"))
-        .matches("(?s)emil \\(time\\)\n(- )?one\n- two\n\n.*")
-        .endsWith("two\n\nemil (time)\n" + block + "\n\nemil (time)\n**done**");
+        .matches("(?s)emil \\(time\\)\n• one\n• two\n\n.*")
+        .endsWith("two\n\nemil (time)\n" + code + "\n\nemil (time)\ndone");
 
     page.locator("[data-token=keyword]").dblclick();
     assertThat(copySelection()).isEqualTo("if");
+  }
+
+  @Test
+  void a_selection_has_no_hidden_markup() {
+    enter("gus");
+    Locator command = post("`git push --force-with-lease`").locator("code");
+    BoundingBox box = command.boundingBox();
+    drag(box.x - 3, box.y + box.height / 2, box.x + box.width + 40, box.y + box.height / 2);
+    assertThat(copySelection()).isEqualTo("git push --force-with-lease");
+    command.click(new Locator.ClickOptions().setClickCount(3));
+    assertThat(copySelection().strip()).isEqualTo("git push --force-with-lease");
+
+    String code = "SELECT\n\ta,\n\n  b\nFROM c";
+    box = post("```" + code + "\n```").locator("pre").boundingBox();
+    drag(box.x + 3, box.y + 10, box.x + box.width - 20, box.y + box.height - 15);
+    assertThat(copySelection()).isEqualTo(code);
+  }
+
+  private void drag(double fromX, double fromY, double toX, double toY) {
+    page.mouse().move(fromX, fromY);
+    page.mouse().down();
+    page.mouse().move(toX, toY);
+    page.mouse().up();
+  }
+
+  @Test
+  void a_wrapped_line_continues_right_of_its_indentation_and_only_then_offers_unwrap() {
+    enter("hal");
+    Locator message = post(fenced("py", "if a:\n\t\treturn " + "word + ".repeat(11) + "last"));
+    assertThat(message.locator("[data-token=keyword]")).hasCount(2);
+    assertThat(message.getByLabel("Unwrap")).hasCount(0);
+    page.setViewportSize(390, 763);
+    assertThat(message.getByLabel("Unwrap")).isVisible();
+    Object continuesRight =
+        message
+            .locator(".indented")
+            .evaluate(
+                """
+                (line) => {
+                  const range = new Range();
+                  range.selectNodeContents(line.lastChild);
+                  const first = line.querySelector('[data-token]').getBoundingClientRect();
+                  const last = [...range.getClientRects()].at(-1);
+                  return last.top > first.top && last.left > first.left;
+                }
+                """);
+    assertThat(continuesRight).isEqualTo(true);
+    Screenshots.takeIfWanted(page, Path.of("target", "code", "wrapped.png"));
+  }
+
+  @Test
+  void a_search_result_leads_to_its_word_in_a_long_log() {
+    enter("ida");
+    String frames = "\tat com.acme.checkout.Payments.charge(Payments.java:12)\n".repeat(140);
+    post(fenced("java", frames + "Caused by: zebra\n" + frames));
+    DemoInBrowser.say(page, "/search zebra");
+    eventually(
+        DemoInBrowser.TIMEOUT,
+        () -> {
+          page.getByLabel("Search all messages").press("Enter");
+          assertThat(page.locator(".hit mark").count()).isOne();
+        });
+    page.locator(".hit").click();
+    assertThat(page.locator(".found [data-token]").first()).isAttached();
+    page.waitForFunction(
+        """
+        () => [...CSS.highlights.get('match')].some((range) => {
+          const { top, bottom } = range.getBoundingClientRect();
+          return String(range) === 'zebra' && top > 50 && bottom < innerHeight - 100;
+        })
+        """);
+    Screenshots.takeIfWanted(page, Path.of("target", "code", "match.png"));
   }
 
   @Test

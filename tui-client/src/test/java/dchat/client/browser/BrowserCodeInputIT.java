@@ -45,6 +45,8 @@ class BrowserCodeInputIT {
       say(page, "[README.md](https://a.test/x) and [the plan](https://b.test)");
       assertThat(lines(page).last().locator("a")).hasText(new String[] {"README.md", "the plan"});
       assertThat(lines(page).last().locator(".host")).hasAttribute("data-host", "a.test");
+      assertFormatOffer(page);
+      assertOnlyTheBlockBecomesAFile(page, demo.member("omar"));
       assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
       assertThat(demo.browser.errors()).isEmpty();
     }
@@ -90,6 +92,50 @@ class BrowserCodeInputIT {
     page.keyboard().press("ControlOrMeta+z");
     assertThat(input).hasValue(code);
     input.clear();
+  }
+
+  private static void assertFormatOffer(Page page) {
+    Locator input = page.locator("#line");
+    String sql = "select *\nfrom a";
+    paste(page, sql);
+    Screenshots.takeIfWanted(page, Path.of("target", "code", "offer.png"));
+    page.getByText("Format as code").click();
+    assertThat(input).hasValue("```\n" + sql + "\n```\n");
+    page.keyboard().press("ControlOrMeta+e");
+    assertThat(input).hasValue(sql);
+    input.clear();
+
+    String standup = "Standup\n  today: deploy\n  next: tests\n  later: docs\ncc @omar";
+    paste(page, standup);
+    assertThat(page.locator(".offered")).containsText("Mentions in code notify nobody");
+    page.locator(".offered button").click();
+    page.keyboard().type("!");
+    assertThat(input).hasValue(standup + "!");
+    assertThat(page.locator(".offered")).hasCount(0);
+    input.clear();
+  }
+
+  private static void assertOnlyTheBlockBecomesAFile(Page page, Page omar) {
+    String frame = "\tat com.acme.checkout.Payments.charge(Payments.java:12)\n";
+    page.keyboard().type("@omar please roll back:");
+    paste(page, frame.repeat(280));
+    page.keyboard().press("Enter");
+    assertThat(omar.locator(".called .fold")).hasText("Show all 280 lines");
+
+    for (String button : List.of("Attach the long part as a file", "Send as a file")) {
+      page.keyboard().type("@omar " + button + ":");
+      paste(page, frame.repeat(500));
+      assertThat(page.locator(".too-long")).isVisible();
+      Screenshots.takeIfWanted(page, Path.of("target", "code", "too-long.png"));
+      if (button.startsWith("Send")) {
+        page.keyboard().press("Enter");
+      }
+      press(page, button);
+      page.keyboard().press("Enter");
+      assertThat(omar.locator(".called .typed").last()).hasText("@omar " + button + ":");
+      assertThat(omar.locator(".called").last().locator(".excerpt pre"))
+          .containsText("at com.acme");
+    }
   }
 
   private static void assertButtonAndShortcut(Page page) {

@@ -142,17 +142,19 @@ class BrowserEverydayIT {
   }
 
   @Test
-  void the_sidebar_holds_its_order_under_the_pointer_but_hides_nobody() {
+  void the_sidebar_holds_its_order_until_the_pointer_has_rested() {
     reader = demo.member("emil");
     Locator general = reader.locator("nav li").getByText("general");
     post(reader, "good morning");
+    long now = System.currentTimeMillis();
+    reader.clock().setFixedTime(now);
     general.hover();
     double top = general.boundingBox().y;
     bobWritesTo("emil");
     assertThat(reader.locator("nav li:has(.count)")).containsText("bob");
     assertThat(general.boundingBox().y).isEqualTo(top);
 
-    reader.locator("h1").hover();
+    reader.clock().setFixedTime(now + 2_000);
     assertThat(reader.locator("nav [data-chat='@bob']")).hasCount(2);
     assertThat(WebBrowser.accessibilityProblems(reader)).isEmpty();
     screenshot("sidebar");

@@ -177,7 +177,7 @@ class BrowserFilesIT {
           .hasBinaryContent(
               body(file(demo.page(""), message), HttpResponse.BodyHandlers.ofByteArray()));
 
-      String log = "a line of a long log\n".repeat(500);
+      String log = ("a line of a long log" + " and more".repeat(10) + "\n").repeat(200);
       DemoInBrowser.say(ann, log);
       ann.getByText("Send as a file").click();
       assertThat(ann.locator("[data-id] .file").last()).containsText("text.txt");

@@ -11,6 +11,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dchat.client.fake.FakePushService;
+import dchat.client.fake.WebBrowser;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -139,6 +140,76 @@ class BrowserSeenIT {
     showKeyboard(0);
     awaitRead();
     assertThat(reader.locator("#app").boundingBox().height).isEqualTo(763);
+  }
+
+  @Test
+  void messages_that_scrolled_by_stay_unread_on_leaving_and_otherwise_leave_a_bar() {
+    createRoom("gina");
+    arriveWhileAway("first");
+    reader.locator("nav li").getByText("general").click();
+    assertThat(reader.locator("h1")).hasText("#general");
+    reader.locator("nav li .unread").getByText("room-gina").click();
+    assertThat(lines(reader).getByText("first 1.")).isInViewport();
+    reader.keyboard().press("Escape");
+    reader.locator(".latest").click();
+
+    arriveWhileAway("second");
+    reader.keyboard().press("Shift");
+    reader.clock().setFixedTime(now() + 1_000);
+    assertThat(reader.locator(".overlooked")).containsText("25 new since");
+    assertThat(reader.locator("nav .unread")).hasCount(0);
+    assertThat(WebBrowser.accessibilityProblems(reader)).isEmpty();
+    screenshot("bar");
+    reader.setViewportSize(390, 700);
+    screenshot("bar-narrow");
+    reader.locator(".overlooked button").first().click();
+    assertThat(reader.locator(".day.new + .line")).containsText("second 1.");
+    assertThat(lines(reader).getByText("second 1.")).isInViewport();
+    assertThat(reader.locator(".overlooked")).hasCount(0);
+
+    reader.locator(".latest").click();
+    arriveWhileAway("third");
+    reader.keyboard().press("Alt+Shift+ArrowDown");
+    assertThat(lines(reader).getByText("third 1.")).isInViewport();
+  }
+
+  @Test
+  void a_mention_at_the_end_of_a_long_message_is_read_with_its_own_line() {
+    createRoom("hugo");
+    reader.locator("nav li").getByText("general").click();
+    say(bob, ("```\n" + "log\n".repeat(24) + "```\n").repeat(4) + "@hugo can you roll back?");
+    assertThat(badge()).hasText("1 unread");
+    reader.locator("nav li").getByText("room-hugo").click();
+    assertThat(reader.locator(".folded").first()).isInViewport();
+    assertThat(reader.locator(".mention.me")).not().isInViewport();
+    assertThat(badge()).hasText("1 unread");
+    screenshot("fold");
+    reader.locator(".lines").hover();
+    reader.mouse().wheel(0, 3_000);
+    assertThat(reader.locator(".mention.me")).isInViewport();
+    awaitRead();
+  }
+
+  private void createRoom(String name) {
+    reader = demo.member(name);
+    say(reader, "/create room-" + name);
+    press(reader, "Create room");
+    assertThat(reader.locator("h1")).hasText("#room-" + name);
+    bob.navigate(demo.page("room-" + name).toString());
+    assertThat(bob.locator("h1")).hasText("#room-" + name);
+  }
+
+  /** The page's clock stands still afterwards, so the reader's next input is a return. */
+  private void arriveWhileAway(String word) {
+    reader.clock().setFixedTime(now() + 130_000);
+    for (int i = 1; i <= 25; i++) {
+      say(bob, word + " " + i + ".\nmore");
+    }
+    assertThat(reader.locator(".skipped")).containsText("First unread (25)");
+  }
+
+  private long now() {
+    return ((Number) reader.evaluate("Date.now()")).longValue();
   }
 
   /** Imitates Safari, which keeps the layout and shows only its lower part. */
