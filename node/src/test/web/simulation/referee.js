@@ -148,7 +148,8 @@ export class Referee {
   /** What is read unseen leaves a bar, which stays until the reader sees that place, dismisses it or leaves. */
   checkOverlooked({ type }, commands, model, old, now) {
     const [was, is] = [old, now].map(({ pane }) => pane.overlooked?.after ?? Infinity);
-    const isHere = ({ do: what, thread }) => what === 'mark-read' && Boolean(thread) === (old.pane.id !== MAIN);
+    const isHere = ({ do: what, chat, thread }) =>
+      what === 'mark-read' && chat === old.chat.key && Boolean(thread) === (old.pane.id !== MAIN);
     const marker = commands.find(isHere)?.index ?? 0;
     if (/^(mark-read|mark-all-read|catch-up|dismiss)$/.test(type))
       return assert.ok(is >= was, `needless bar: after ${type}`);
