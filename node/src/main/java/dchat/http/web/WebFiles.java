@@ -88,7 +88,7 @@ final class WebFiles {
         .forEach(all::update);
     version = HexFormat.of().formatHex(all.digest(), 0, 6);
 
-    String style = STYLES.stream().map(WebFiles::text).collect(Collectors.joining());
+    String style = minified(STYLES.stream().map(WebFiles::text).collect(Collectors.joining()));
     String watchdog = text("watchdog.js");
     styleHash = Base64.getEncoder().encodeToString(Sha256.of(bytes(style)));
     scriptHash = Base64.getEncoder().encodeToString(Sha256.of(bytes(watchdog)));
@@ -153,6 +153,11 @@ final class WebFiles {
       throw new IOException(path + " isn't on the class path");
     }
     return file;
+  }
+
+  /** Removes comments, and the blanks around braces and semicolons. No string may contain those. */
+  private static String minified(String style) {
+    return style.replaceAll("(?s)/\\*.*?\\*/", "").replaceAll("\\s*([{};])\\s+", "$1");
   }
 
   private static byte[] compressed(byte[] content) {
