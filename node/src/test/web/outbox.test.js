@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { outcomeOf } from './api/client.js';
 import { Nodes } from './api/nodes.js';
 import { firstModel } from './state/model.js';
-import { Outbox } from './composer/outbox.js';
+import { Outbox, aheadOf } from './composer/outbox.js';
 import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed } from './sample.js';
 import { itemsOf } from './storage/keeper.js';
 import { update } from './state/update.js';
@@ -221,4 +221,9 @@ test('a message that may be stored is sent again after a reload, even if its fil
   const reloaded = { ...page, outbox: [itemsOf(page)[0][1]] };
   const again = await deliver(reloaded, () => ok, undefined, async () => outcomeOf(problem(507, 'The disk is full.')));
   assert.deepEqual(again.page.outbox, []);
+});
+
+test('texts that belong to no room wait only for those under the same name', () => {
+  const outbox = ['#ops', '#pets'].map((chat) => ({ who: 'ann', chat, conversationId: Number.MAX_SAFE_INTEGER, state: 'waiting' }));
+  assert.deepEqual(aheadOf(outbox, outbox[1]), []);
 });

@@ -68,7 +68,7 @@ const patienceFor = ({ files = [] }) =>
  */
 function lanesOf({ who, target, chat, conversationId, thread }) {
   if (target) return [`${who} ${target}`];
-  const hasId = conversationId !== undefined && conversationOf(chat).kind === 'room';
+  const hasId = Number(conversationId) < Number.MAX_SAFE_INTEGER && conversationOf(chat).kind === 'room';
   return (hasId ? [chat, conversationId] : [chat]).map((place) => `${who} ${place}/${thread ?? ''}`);
 }
 
