@@ -44,7 +44,7 @@ export function UnreadBar({ model, actions, chat, pane }) {
           : h('span', null, 'Marked', detail(' unread', 'filler')),
         isLeft
           ? h('button', { onClick: tell('mark-read') }, 'Mark', detail(' as', 'filler'), ' read')
-          : h('button', { 'aria-label': 'Dismiss', onClick: tell('dismiss') }, '×'),
+          : h('button', { 'aria-label': 'Hide this bar', onClick: tell('dismiss') }, '×'),
       ),
     mention,
     !(pane.atEnd && chat.live) &&

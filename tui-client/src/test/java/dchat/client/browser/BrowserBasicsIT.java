@@ -111,7 +111,7 @@ class BrowserBasicsIT {
     assertThat(entry).hasClass("current");
     assertThat(maya.locator(".overlooked")).containsText("new");
     assertThat(maya.locator(".lines")).hasJSProperty("clientHeight", height);
-    DemoInBrowser.press(maya, "Dismiss");
+    DemoInBrowser.press(maya, "Hide this bar");
     assertThat(maya.locator(".hints button")).hasCount(0);
     assertThat(maya.locator(".lines")).hasJSProperty("clientHeight", height);
 
