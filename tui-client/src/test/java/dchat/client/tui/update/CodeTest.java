@@ -116,7 +116,7 @@ class CodeTest {
     String script =
         Files.readString(Path.of("../node/src/main/resources/dchat/web/code/languages.js"));
     String lists =
-        script.replaceAll("(?s).*LANGUAGES = \\[(.*?)].*UNCOLOURED = `(.*?)`.*", "$1 $2");
+        script.replaceAll("(?s).*LANGUAGES = \\[(.*?)].*UNCOLOURED =\\s+`(.*?)`.*", "$1 $2");
     assertThat(
             Languages.PATTERN
                 .replace("\\", "")
