@@ -2,13 +2,15 @@
 /**
  * The reader's conversations. Those with a mention or a direct message also have a shortcut at the top.
  *
+ * @import { Actions } from '../page/actions.js'
  * @import { Chat, Model } from '../state/model.js'
- * @typedef {{model: Model, actions: any}} Props
+ * @typedef {{model: Model, actions: Actions}} Props
  */
 
 import { titleOf } from '../accounts/directory.js';
 import { faceOf, nameTag } from '../accounts/faces.js';
 import { AudioPlayer } from '../files/audio-player.js';
+import { isMouse } from '../messages/deeds.js';
 import { dayWords, spanWords, timeOf } from '../messages/text.js';
 import { isPaused, isQuiet } from '../notifications/levels.js';
 import { badge, icon, iconButton } from '../page/icons.js';
@@ -19,19 +21,23 @@ import { isBold, isMuted, mentionsInAll, numberOf, showsCluster } from '../state
 import { chatOfDraft } from '../state/panes.js';
 import { keep } from '../storage/storage.js';
 import { Scroller } from './scroller.js';
-import { FOLDABLE, heldSections, nextUnread, sections } from './sections.js';
+import { FOLDABLE, heldSections, nextUnread, sections, unseenAbove } from './sections.js';
 import { isLimited } from '../accounts/limited.js';
 
-/** Holds the order while the pointer is over the list, or a phone's drawer is open. @extends {Component<Props>} */
+/** The page is drawn every second, so rows move about two seconds after the pointer has stopped. */
+const HOLD = 1500;
+
+/** Holds the order while the pointer moves in the list, or a phone's drawer opens. @extends {Component<Props>} */
 export class Sidebar extends Component {
-  isPointing = false;
+  movedAt = 0;
   layout = '';
   /** @type {ReturnType<typeof sections> | undefined} */ shown;
 
-  /** @param {Event} event */
-  onPointer = ({ type }) => {
-    if (this.isPointing && type !== 'pointermove') this.forceUpdate();
-    this.isPointing = type === 'pointermove';
+  /** A finger leaves the list just before its tap arrives. @param {Event} event */
+  onPointer = (event) => {
+    const ends = event.type === 'keydown' || (event.type === 'pointerleave' && isMouse(event));
+    if (ends && this.movedAt) this.forceUpdate();
+    this.movedAt = ends ? 0 : Date.now();
   };
 
   /** People leave the pointer on the list while they type. */
@@ -42,7 +48,9 @@ export class Sidebar extends Component {
   render() {
     const { model } = this.props;
     const layout = String([model.me?.name, model.started, !model.countedAt, model.allDirects, model.folded]);
-    const holds = (model.narrow ? model.drawer : this.isPointing) && model.started && layout === this.layout;
+    const isHidden = model.narrow && !model.drawer;
+    if (isHidden) this.movedAt = Date.now();
+    const holds = !isHidden && Math.abs(Date.now() - this.movedAt) < HOLD && model.started && layout === this.layout;
     this.layout = layout;
     this.shown = holds && this.shown ? heldSections(model, this.shown) : sections(model);
     return drawSidebar(this.props, this.shown, this.onPointer);
@@ -115,7 +123,7 @@ function drawSidebar({ model, actions }, { calling, hasStarred, starred, directs
   );
 }
 
-/** @param {any} actions @param {string[]} folded */
+/** @param {Actions} actions @param {string[]} folded */
 function fold(actions, folded) {
   keep('folded', folded);
   actions.set({ folded });
@@ -156,7 +164,7 @@ function UnreadTools({ model, actions }) {
   const hides = FOLDABLE.every((section) => model.folded.includes(section));
   // People press an icon to find out what it does.
   const markAllRead = () => actions.markAllRead({ alwaysAsk: true });
-  const disabled = !nextUnread(model) && !model.unreadThreads.length;
+  const disabled = !unseenAbove(model) && !nextUnread(model) && !model.unreadThreads.length;
   const next = { title: 'Next unread (Alt Shift ↓)', 'aria-label': 'Next unread', disabled };
   return [
     model.personal && iconButton('read', 'Mark all read', markAllRead, { title: 'Mark all read (Shift Esc)' }),
