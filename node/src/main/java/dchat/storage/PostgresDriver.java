@@ -14,7 +14,8 @@ import org.postgresql.PGProperty;
 
 /**
  * PostgreSQL's driver with connections that consensus can rely on: their commits are durable, and
- * no other process uses the database. If a connection is refused, the reason is one line.
+ * no other process uses the database. A {@link ConnectionWatch} ends dead ones. If a connection is
+ * refused, the reason is one line.
  *
  * <p>Each connection holds a shared advisory lock with its process's number. It is refused while a
  * lock with another number exists. So a new process can connect only when all connections of the
@@ -57,10 +58,12 @@ public final class PostgresDriver extends Driver {
       return null;
     }
     try {
-      Connection connection = super.connect(url, info);
+      Properties watched = ConnectionWatch.watched(url, info);
+      Connection connection = super.connect(url, watched);
       try {
         try (Statement statement = connection.createStatement()) {
           statement.execute(all.getProperty(SESSION));
+          statement.execute(ConnectionWatch.mark(watched));
         }
         requireDurability(connection);
         int process = Integer.parseInt(all.getProperty(PROCESS));

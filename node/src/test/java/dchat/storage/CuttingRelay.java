@@ -1,17 +1,24 @@
 package dchat.storage;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Relays connections to a local port, and breaks one when it carries a given text. */
 final class CuttingRelay implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
   private final AtomicReference<Optional<String>> trigger = new AtomicReference<>(Optional.empty());
+
+  private final AtomicInteger generation = new AtomicInteger();
+  private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
   CuttingRelay(int target) throws IOException {
     Thread.startVirtualThread(() -> accept(target));
@@ -25,6 +32,11 @@ final class CuttingRelay implements AutoCloseable {
     trigger.set(Optional.of(text));
   }
 
+  /** Silently drops all further traffic of the open connections, even their end. */
+  void forgetConnections() {
+    generation.incrementAndGet();
+  }
+
   boolean hasCut() {
     return trigger.get().isEmpty();
   }
@@ -34,25 +46,37 @@ final class CuttingRelay implements AutoCloseable {
       while (true) {
         Socket client = listener.accept();
         var server = new Socket(InetAddress.getLoopbackAddress(), target);
-        Thread.startVirtualThread(() -> copy(client, server));
-        Thread.startVirtualThread(() -> copy(server, client));
+        sockets.addAll(List.of(client, server));
+        int born = generation.get();
+        Thread.startVirtualThread(() -> copy(client, server, born));
+        Thread.startVirtualThread(() -> copy(server, client, born));
       }
     } catch (IOException e) {
       // The relay was closed.
     }
   }
 
-  private void copy(Socket from, Socket to) {
+  private void copy(Socket from, Socket to, int born) {
     byte[] buffer = new byte[8192];
-    try (from;
-        to) {
+    try {
       int length = from.getInputStream().read(buffer);
       while (length >= 0 && !triggers(new String(buffer, 0, length, StandardCharsets.US_ASCII))) {
-        to.getOutputStream().write(buffer, 0, length);
+        to.getOutputStream().write(buffer, 0, born == generation.get() ? length : 0);
         length = from.getInputStream().read(buffer);
       }
     } catch (IOException e) {
       // One side has closed the connection.
+    }
+    if (born == generation.get()) {
+      List.of(from, to).forEach(CuttingRelay::close);
+    }
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -64,5 +88,6 @@ final class CuttingRelay implements AutoCloseable {
   @Override
   public void close() throws IOException {
     listener.close();
+    sockets.forEach(CuttingRelay::close);
   }
 }
