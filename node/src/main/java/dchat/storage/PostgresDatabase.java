@@ -1,6 +1,7 @@
 package dchat.storage;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.DriverDataSource;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
@@ -13,18 +14,8 @@ public final class PostgresDatabase implements Database {
   /** How long a caller waits for a connection, including the time to connect. */
   private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(3);
 
-  /**
-   * Commits are durable by default, but an operator may change the server's settings at any time.
-   * The server notices within half a minute if the node's machine has failed, so that the node can
-   * continue on another one.
-   */
-  private static final String EVERY_SESSION =
-      "SET synchronous_commit = on; SET tcp_keepalives_idle = 10; SET tcp_keepalives_interval = 5;"
-          + " SET tcp_keepalives_count = 3;";
-
-  private static final String READING =
-      " SET default_transaction_read_only = on;"
-          + " SET default_transaction_isolation = 'repeatable read';";
+  /** Shorter, so that a caller whose pooled connection is dead can still get another one. */
+  private static final Duration VALID_WITHIN = Duration.ofSeconds(2);
 
   private static final String WRITE_ISOLATION = "READ_COMMITTED";
   private static final String READ_ISOLATION = "REPEATABLE_READ";
@@ -47,11 +38,11 @@ public final class PostgresDatabase implements Database {
       String schema, PostgresSettings server, int process, int readers, Duration answersWithin) {
     this.schema = schema;
     this.server = server;
-    String session = "SET search_path = " + schema + "; " + EVERY_SESSION;
+    String session = PostgresSession.writing(schema);
     this.writingUrl = server.jdbcUrl(process, session, answersWithin);
     // A migration may copy all messages with one statement, so it has no time limit.
     this.migratingUrl = server.jdbcUrl(process, session, Duration.ZERO);
-    String readingUrl = server.jdbcUrl(process, session + READING, answersWithin);
+    String readingUrl = server.jdbcUrl(process, PostgresSession.reading(schema), answersWithin);
     // All pools open their first connection on first use.
     this.writer = pool("write", writingUrl, WRITE_ISOLATION, 1, 1);
     this.reader = pool("read", readingUrl, READ_ISOLATION, 1, readers);
@@ -135,7 +126,13 @@ public final class PostgresDatabase implements Database {
     schemaVersion =
         Migrations.apply(
             Flyway.configure(getClass().getClassLoader())
-                .dataSource(migratingUrl, server.user(), server.password().orElse(""))
+                .dataSource(
+                    new DriverDataSource(
+                        migratingUrl,
+                        PostgresDriver.class.getName(),
+                        server.credentials(),
+                        null,
+                        null))
                 .defaultSchema(schema),
             schema + "/postgresql",
             "schema %s of %s".formatted(schema, server));
@@ -158,6 +155,7 @@ public final class PostgresDatabase implements Database {
     pool.setMaximumPoolSize(size);
     pool.setMinimumIdle(idle);
     pool.setConnectionTimeout(CONNECTED_WITHIN.toMillis());
+    pool.setValidationTimeout(VALID_WITHIN.toMillis());
     pool.setMaxLifetime(0);
     // Don't fail if the server is unavailable now, because it could become unavailable later, too.
     pool.setInitializationFailTimeout(-1);

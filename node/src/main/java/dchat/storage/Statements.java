@@ -35,6 +35,16 @@ public record Statements(Connection connection, Guard guard) implements AutoClos
     return new Statements(source.getConnection());
   }
 
+  /**
+   * Returns what {@code lower} makes of a name in a column: only ASCII letters change. For a
+   * parameter, PostgreSQL would use the database's locale, and Turkish has another small I.
+   */
+  public static String lower(String name) {
+    var lower = new StringBuilder(name.length());
+    name.chars().forEach(c -> lower.append((char) (c >= 'A' && c <= 'Z' ? c + 'a' - 'A' : c)));
+    return lower.toString();
+  }
+
   /** Begins a transaction. It is rolled back if the connection is closed before {@link #commit}. */
   public void begin() throws SQLException {
     connection.setAutoCommit(false);

@@ -147,7 +147,7 @@ class MigratedReplicasAgreeTest {
   @MethodSource("fewerSeeds")
   void on_postgres_the_index_of_the_migration_makes_no_difference(long seed, @TempDir Path folder)
       throws Exception {
-    PostgresSettings database = POSTGRES.server().database("migrated" + seed);
+    PostgresSettings database = POSTGRES.server().ordinaryDatabase("migrated" + seed);
     try (var reference = new ChatFixture(folder)) {
       var history = new History(seed, reference);
       int cut = history.upgradeIndex() - new Random(-seed).nextInt(history.upgradeIndex() / 2);

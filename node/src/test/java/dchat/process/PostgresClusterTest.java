@@ -100,6 +100,7 @@ class PostgresClusterTest {
     String url = "jdbc:postgresql://127.0.0.1:%d/dchat_node2".formatted(POSTGRES.server().port());
     try (var sql =
         new Statements(DriverManager.getConnection(url, "dchat", POSTGRES.server().password()))) {
+      sql.execute("SET statement_timeout = 0; SET lock_timeout = 0");
       assertThat(sql.update("UPDATE chat.chat_event SET id = 'changed'")).isPositive();
     }
     admin.startVerification(witness);

@@ -46,7 +46,7 @@ class StuckClusterUpgradeTest {
   static void prepare() {
     assumeTrue(Files.isRegularFile(OLD), "no older version: -Ddchat.old.jar=FILE");
     for (int i = 0; i < 3; i++) {
-      POSTGRES.server().database("stuck_node" + i);
+      POSTGRES.server().ordinaryDatabase("stuck_node" + i);
     }
   }
 

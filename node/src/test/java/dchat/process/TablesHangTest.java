@@ -32,7 +32,7 @@ class TablesHangTest {
     NodeProcess onSqlite = cluster.node(0);
     NodeProcess onPostgres = cluster.node(1);
     var server = POSTGRES.server();
-    server.database("locked_tables");
+    server.ordinaryDatabase("locked_tables");
     onPostgres.setJvmOptions(
         "-Ddchat.storage.kind=postgres",
         "-Ddchat.node.data=",

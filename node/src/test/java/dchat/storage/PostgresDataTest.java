@@ -15,11 +15,13 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +72,50 @@ class PostgresDataTest {
                       : Connection.TRANSACTION_REPEATABLE_READ);
         }
       }
+    }
+  }
+
+  @Test
+  void no_connection_keeps_an_unfriendly_default() throws Exception {
+    try (NodeData data = PostgresData.open(database, NODE0)) {
+      for (DataSource pool : List.of(data.chat().writer(), data.chat().reader())) {
+        try (Connection connection = pool.getConnection();
+            Statement statement = connection.createStatement()) {
+          for (var setting : PostgresServer.UNFRIENDLY.entrySet()) {
+            assertThat(string(statement, "SHOW " + setting.getKey()))
+                .as(setting.getKey())
+                .isNotEqualTo(setting.getValue());
+          }
+        }
+      }
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void a_dead_connection_ends_with_its_locks_while_a_long_statement_finishes() throws Exception {
+    try (var relay = new CuttingRelay(database.port());
+        NodeData data = PostgresData.open(through(relay), NODE0);
+        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      String lock = "SELECT log_index FROM chat_applied FOR UPDATE";
+      try (var dead = Statements.open(data.chat().writer())) {
+        dead.execute("BEGIN; " + lock);
+        relay.forgetConnections();
+        // It waits for the dead session's lock, and then outlasts several rounds of the watch.
+        var waiting =
+            threads.submit(
+                () -> {
+                  try (var next = new Statements(SeparateConnection.to(data.chat()))) {
+                    next.execute(lock);
+                    return next.exists("SELECT pg_sleep(5)");
+                  }
+                });
+
+        assertThatExceptionOfType(SQLException.class).isThrownBy(() -> dead.execute("COMMIT"));
+
+        assertThat(waiting.get()).isTrue();
+      }
+      assertThat(string(data.chat(), "SELECT count(*) FROM chat_applied")).isEqualTo("1");
     }
   }
 

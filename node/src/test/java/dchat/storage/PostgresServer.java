@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -27,6 +28,31 @@ public final class PostgresServer implements AutoCloseable {
 
   /** PostgreSQL refuses to run as root. */
   private static final String USER = "postgres";
+
+  /** Each differs from the value that a node sets. */
+  static final Map<String, String> UNFRIENDLY =
+      Map.ofEntries(
+          Map.entry("statement_timeout", "2s"),
+          Map.entry("lock_timeout", "1ms"),
+          Map.entry("idle_in_transaction_session_timeout", "2s"),
+          Map.entry("idle_session_timeout", "10s"),
+          Map.entry("tcp_user_timeout", "5000"),
+          Map.entry("exit_on_error", "on"),
+          Map.entry("default_transaction_isolation", "serializable"),
+          Map.entry("synchronous_commit", "off"),
+          Map.entry("search_path", "nowhere"),
+          Map.entry("standard_conforming_strings", "off"),
+          Map.entry("transform_null_equals", "on"),
+          Map.entry("array_nulls", "off"),
+          Map.entry("bytea_output", "escape"),
+          Map.entry("quote_all_identifiers", "on"),
+          Map.entry("gin_fuzzy_search_limit", "1"),
+          Map.entry("jit", "on"),
+          Map.entry("plan_cache_mode", "force_generic_plan"),
+          Map.entry("enable_indexscan", "off"),
+          Map.entry("enable_indexonlyscan", "off"),
+          Map.entry("enable_bitmapscan", "off"),
+          Map.entry("enable_nestloop", "off"));
 
   private final Path programs;
   private final Path folder;
@@ -111,8 +137,25 @@ public final class PostgresServer implements AutoCloseable {
     return PASSWORD;
   }
 
-  /** Creates a database that is owned by the role that nodes use. */
+  /**
+   * Creates a database that is owned by the role that nodes use. Its locale and defaults are as
+   * unsuitable as possible, so that every test shows that a node doesn't depend on them.
+   */
   public PostgresSettings database(String name) {
+    boolean hasIcu = !outputOf(programs.resolve("initdb").toString(), "-V").contains(" 14.");
+    String locale = hasIcu ? " TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'tr-TR'" : "";
+    sql("postgres", "CREATE DATABASE \"" + name + "\" OWNER dchat" + locale);
+    String alter = "ALTER ROLE dchat IN DATABASE \"" + name + "\" SET ";
+    sql(
+        "postgres",
+        UNFRIENDLY.entrySet().stream()
+            .map(setting -> alter + setting.getKey() + " = '" + setting.getValue() + "'")
+            .toArray(String[]::new));
+    return settings(name);
+  }
+
+  /** Does the same with PostgreSQL's own defaults, for older releases and other programs. */
+  public PostgresSettings ordinaryDatabase(String name) {
     sql("postgres", "CREATE DATABASE \"" + name + "\" OWNER dchat");
     return settings(name);
   }

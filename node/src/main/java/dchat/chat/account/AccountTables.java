@@ -209,7 +209,8 @@ public record AccountTables(Statements sql) {
   /** An account with this name would hide the placeholder's conversations. */
   boolean isPlaceholder(String name) throws SQLException {
     return sql.exists(
-        "SELECT 1 FROM chat_account WHERE deleted_at = 0 AND lower(name) = lower(?)", name);
+        "SELECT 1 FROM chat_account WHERE deleted_at = 0 AND lower(name) = ?",
+        Statements.lower(name));
   }
 
   /** Returns whether there is or was any account. */

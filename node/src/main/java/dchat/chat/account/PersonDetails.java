@@ -83,7 +83,7 @@ public enum PersonDetails {
           + " 'private'), (SELECT c.name FROM chat_conversation c WHERE room = 'deleted:' || c.id),"
           + " room) AS \"room\", reason AS \"reason\", until_at AS \"untilAt\" FROM"
           + " chat_restriction WHERE subject = 'account' AND account = :account OR subject ="
-          + " 'guest' AND :account = 0 AND lower(value) = lower(:name) ORDER BY id";
+          + " 'guest' AND :account = 0 AND lower(value) = :lowerName ORDER BY id";
     }
   },
   /** Valid invitations that the person has made, without their codes. */

@@ -8,6 +8,7 @@ import dchat.chat.conversation.Visibility;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.moderation.ModerationHistory;
 import dchat.chat.moderation.ModerationHistory.AuditEntry;
+import dchat.storage.Statements;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -51,9 +52,9 @@ public final class PersonHistory {
             handle
                 .createQuery(
                     "SELECT id, name, created_at, deleted_at FROM chat_account"
-                        + " WHERE lower(name) = lower(:name) AND deleted_at IS NOT NULL"
+                        + " WHERE lower(name) = :lowerName AND deleted_at IS NOT NULL"
                         + " AND name <> 'account-' || id ORDER BY deleted_at DESC LIMIT 1")
-                .bind("name", name)
+                .bind("lowerName", Statements.lower(name))
                 .map(
                     (row, context) ->
                         new Person(
@@ -66,7 +67,7 @@ public final class PersonHistory {
 
   /** Restricts rows of {@code chat_event} to those of the person. */
   static final String BY_PERSON =
-      " (account = :account OR :account = 0 AND account IS NULL AND lower(author) = lower(:name))";
+      " (account = :account OR :account = 0 AND account IS NULL AND lower(author) = :lowerName)";
 
   /** Counts the person's messages under which somebody else has written. */
   private static final String ANSWERED_ROOTS =
@@ -81,6 +82,7 @@ public final class PersonHistory {
     return query
         .bind("account", person.account())
         .bind("name", person.name())
+        .bind("lowerName", Statements.lower(person.name()))
         .bind("me", reader.orElse(0));
   }
 
@@ -100,7 +102,7 @@ public final class PersonHistory {
             + " :account AND ";
     String guests =
         "(SELECT count(*) FROM chat_event WHERE type = 'chat' AND text IS NOT NULL"
-            + " AND account IS NULL AND lower(author) = lower(:name))";
+            + " AND account IS NULL AND lower(author) = :lowerName)";
     return reading.withHandle(
         handle ->
             handle
@@ -115,10 +117,11 @@ public final class PersonHistory {
                         + " CASE WHEN :account = 0 THEN 0 ELSE "
                         + guests
                         + " END, (SELECT count(*) FROM chat_reported WHERE account = :account"
-                        + " AND (:account > 0 OR lower(author) = lower(:name))), "
+                        + " AND (:account > 0 OR lower(author) = :lowerName)), "
                         + ANSWERED_ROOTS)
                 .bind("account", person.account())
                 .bind("name", person.name())
+                .bind("lowerName", Statements.lower(person.name()))
                 .map(
                     (row, context) ->
                         new Extent(
@@ -220,9 +223,9 @@ public final class PersonHistory {
     String visible = reader.isPresent() ? " AND" + ModerationHistory.ENTRY_IS_VISIBLE : "";
     String concernsPerson =
         person.account() == 0
-            ? "(account = 0 AND lower(actor) = '~' || lower(:name) OR subject = 0 AND"
-                + " (lower(target) = '~' || lower(:name) OR lower(substr(target, 1, length(:name)"
-                + " + 5)) = '~' || lower(:name) || ' in '))"
+            ? "(account = 0 AND lower(actor) = '~' || :lowerName OR subject = 0 AND"
+                + " (lower(target) = '~' || :lowerName OR lower(substr(target, 1, length(:name)"
+                + " + 5)) = '~' || :lowerName || ' in '))"
             : "(account = :account OR subject = :account)";
     return Page.of(
         reading.withHandle(

@@ -57,7 +57,7 @@ record ImportTables(Statements sql) {
 
   /** Returns whether an account has this name, or had it when it was deleted. */
   boolean isNameUsed(String name) throws SQLException {
-    return sql.exists("SELECT 1 FROM chat_account WHERE lower(name) = lower(?)", name);
+    return sql.exists("SELECT 1 FROM chat_account WHERE lower(name) = ?", Statements.lower(name));
   }
 
   // --- messages

@@ -14,6 +14,7 @@ import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.event.StreamScope;
 import dchat.chat.thread.UnreadThreads;
+import dchat.storage.Statements;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -350,14 +351,14 @@ public final class ConversationHistory {
         handle ->
             handle
                 .createQuery(
-                    "SELECT id FROM chat_account a WHERE (lower(name) = lower(:name)"
-                        + " OR deleted_at > 0 AND 'account-' || id = lower(:name))"
+                    "SELECT id FROM chat_account a WHERE (lower(name) = :lowerName"
+                        + " OR deleted_at > 0 AND 'account-' || id = :lowerName)"
                         + " AND (deleted_at IS NULL OR EXISTS (SELECT 1 FROM chat_membership m"
                         + " JOIN chat_conversation c ON c.id = m.conversation"
                         + " WHERE m.account = a.id AND c.last_index > 0 AND "
                         + Visibility.KNOWN
                         + ")) ORDER BY deleted_at IS NOT NULL, id DESC LIMIT 1")
-                .bind("name", name)
+                .bind("lowerName", Statements.lower(name))
                 .bind("me", me)
                 .map((row, context) -> new Conversation.With(row.getLong(1), name))
                 .findOne());

@@ -16,7 +16,7 @@ import java.util.Optional;
 public class PersonErasureTables {
   private static final String NAME = "(SELECT name FROM chat_account WHERE id = ?)";
 
-  private static final String BY_GUEST = "account IS NULL AND lower(author) = lower(?)";
+  private static final String BY_GUEST = "account IS NULL AND lower(author) = ?";
 
   private static final String IN_RANGE =
       " AND log_index > ? AND log_index <= ? AND type NOT LIKE 'room%'";
@@ -57,7 +57,7 @@ public class PersonErasureTables {
   long eraseMessages(Task task, long index) throws SQLException {
     boolean isGuest = task.guest().isPresent();
     String written = (isGuest ? BY_GUEST : "account = ?") + IN_RANGE;
-    Object person = isGuest ? task.guest().get() : task.account();
+    Object person = isGuest ? Statements.lower(task.guest().get()) : task.account();
     if (!isGuest && task.doneIndex() == 0) {
       eraseTopics(task.account());
     }
@@ -111,7 +111,12 @@ public class PersonErasureTables {
     String rename = "UPDATE chat_event SET author = ? WHERE log_index > ? AND log_index <= ? AND ";
     if (task.guest().isPresent()) {
       long end = Math.min(upTo, task.index());
-      sql.update(rename + BY_GUEST, "guest-" + task.index(), after, end, task.guest().get());
+      sql.update(
+          rename + BY_GUEST,
+          "guest-" + task.index(),
+          after,
+          end,
+          Statements.lower(task.guest().get()));
     } else {
       eraseNameInRooms(task.account(), after, upTo);
       sql.update(rename + "account = ?", "account-" + task.account(), after, upTo, task.account());

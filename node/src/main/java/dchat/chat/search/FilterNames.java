@@ -5,6 +5,7 @@ import dchat.chat.command.Conversation;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.conversation.VisiblePeople;
+import dchat.storage.Statements;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,8 +74,8 @@ final class FilterNames {
     }
     return handle
         .createQuery(
-            "SELECT id FROM chat_account a WHERE lower(name) = lower(:name) AND " + condition)
-        .bind("name", name)
+            "SELECT id FROM chat_account a WHERE lower(name) = :lowerName AND " + condition)
+        .bind("lowerName", Statements.lower(name))
         .bind("me", reader.orElse(0))
         .mapTo(Long.class)
         .list();
@@ -160,10 +161,10 @@ final class FilterNames {
         .createQuery(
             "SELECT id, name FROM chat_conversation c WHERE "
                 + Conversations.IS_ROOM
-                + " AND (lower(name) = lower(:name) OR id IN (SELECT conversation FROM"
-                + " chat_former_name WHERE lower(name) = lower(:name) AND redirects = 1)) AND "
+                + " AND (lower(name) = :lowerName OR id IN (SELECT conversation FROM"
+                + " chat_former_name WHERE lower(name) = :lowerName AND redirects = 1)) AND "
                 + Visibility.KNOWN)
-        .bind("name", name)
+        .bind("lowerName", Statements.lower(name))
         .bind("me", reader.orElse(0))
         .map((row, context) -> new Place(row.getLong(1), row.getString(2)))
         .list();

@@ -220,6 +220,19 @@ class ErasedThreadsTest {
     assertThat(node.rows("chat_event")).noneMatch(row -> row.contains("gus"));
   }
 
+  /** In a Turkish locale, I and i aren't the same letter. */
+  @Test
+  void a_guest_with_a_capital_i_is_erased_in_any_locale() throws SQLException {
+    people.accepted(post(Where.ROOM, "Ingrid", "asked"));
+    people.accepted(reply(Where.ROOM, "ann", "asked", "answer"));
+
+    people.accepted(new EraseGuest(People.ADMINISTRATOR, "INGRID"));
+    cleanUp();
+
+    assertThat(messages()).containsExactly("-", "answer");
+    assertThat(node.rows("chat_event")).noneMatch(row -> row.contains("Ingrid"));
+  }
+
   @Test
   @Tag("heavy")
   void a_long_thread_of_an_erased_person_goes_in_parts() throws SQLException {
