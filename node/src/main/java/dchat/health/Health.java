@@ -74,7 +74,10 @@ public record Health(
     return switch (state) {
       case OK -> "Everything works. " + margin;
       case ATTENTION -> "Something needs your attention. " + margin;
-      case AT_RISK -> "One more failure would stop the chat.";
+      case AT_RISK ->
+          spare < 0
+              ? "Too few nodes are working, so the chat has stopped or may stop at any moment."
+              : "One more failure would stop the chat.";
       case STOPPED ->
           "%s has no leader, so nobody can post through it. %d of %d voting nodes must be working."
               .formatted(

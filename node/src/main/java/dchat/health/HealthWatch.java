@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.ChatView;
 import dchat.chat.account.LinkQueries;
 import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.HealthCommand.Matter;
 import dchat.chat.command.HealthCommand.UpdateMatters;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
@@ -26,9 +27,11 @@ import dchat.service.Services;
 import dchat.verification.Difference.State;
 import dchat.verification.VerificationStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -50,12 +53,16 @@ public final class HealthWatch {
 
   private final Services services;
   private final Supplier<Machine> machine;
+  private final Supplier<Optional<String>> database;
   private final Map<String, String> settings;
   private final Periods periods;
   private final Observations seen;
   private final Findings findings;
+  private final List<CachedCheck> reading;
   private final Map<NodeId, NodeReport> arrived = new ConcurrentHashMap<>();
   private volatile Machine lastMachine = Machine.UNKNOWN;
+  private volatile Optional<String> databaseTrouble = Optional.empty();
+  private volatile HealthRecord lastStored = new HealthRecord(List.of(), Optional.empty());
   private volatile Map<String, Long> absentMillis = Map.of();
   private volatile List<Warning> consensusWarnings = List.of();
   private volatile long outageMillis;
@@ -67,28 +74,36 @@ public final class HealthWatch {
    * Creates the watch of one node. It does nothing until {@link #look} is called.
    *
    * @param machine may block on the disk
+   * @param database returns why a database server can't be used; may block
    * @param absence how long a node may be away before owners are warned
    * @param settings as in {@link NodeReport}
    */
   public HealthWatch(
       Services services,
       Supplier<Machine> machine,
+      Supplier<Optional<String>> database,
       Duration absence,
       Map<String, String> settings) {
     this.services = services;
     this.machine = machine;
+    this.database = database;
     this.settings = settings;
     periods = new Periods(absence);
     seen = new Observations(periods, services.consensus().status());
+    var holdings = new CachedCheck(new HoldingsCheck(services));
+    var provider =
+        new CachedCheck(
+            new SettingsChecks.NoProvider(
+                services.sso(), () -> new LinkQueries(services.history()).issuers()));
+    reading = List.of(holdings, provider);
     findings =
         new Findings(
             periods,
             services.sso(),
             services.names()::of,
-            new HoldingsCheck(services),
+            holdings,
             new LimitCheck(services),
-            new SettingsChecks.NoProvider(
-                services.sso(), () -> new LinkQueries(services.history()).issuers()));
+            provider);
   }
 
   /** Returns the pause between two calls of {@link #look}. */
@@ -110,19 +125,49 @@ public final class HealthWatch {
     return isAtRisk;
   }
 
-  /** Returns the health as of the last round. Blocks on the disk. */
-  public Health health() {
-    HealthRecord stored = HealthRecord.read(services.history());
-    synchronized (this) {
-      seen.update(services.consensus().status());
-      var facts = new Facts(seen, stored, services.clock().millis());
-      return Health.of(facts, findings.present(facts));
-    }
+  /** Returns why the database server couldn't be used in the last round. Cheap. */
+  public Optional<String> databaseTrouble() {
+    return databaseTrouble;
+  }
+
+  /** Reads what the health needs from the database. Blocks on the disk. */
+  public void refresh() {
+    lastStored = HealthRecord.read(services.history());
+    var facts = new Facts(seen, lastStored, services.clock().millis());
+    reading.forEach(check -> check.refresh(facts));
+  }
+
+  /**
+   * Returns the health as of the last round and the last {@link #refresh}.
+   *
+   * @param unready why this node's {@code /ready} refuses, if it does
+   */
+  public synchronized Health health(Optional<String> unready) {
+    seen.update(services.consensus().status());
+    var facts = new Facts(seen, lastStored, services.clock().millis());
+    List<Matter> matters = new ArrayList<>(findings.present(facts));
+    unready
+        .map(Finding::limited)
+        .filter(reason -> matters.stream().noneMatch(matter -> matter.text().contains(reason)))
+        .ifPresent(reason -> matters.addFirst(unready(seen.status().self(), reason)));
+    return Health.of(facts, matters);
+  }
+
+  /** Never stored, because most reasons pass within seconds. */
+  private static Matter unready(NodeId self, String reason) {
+    return Finding.of(
+            "unready:" + self.value(),
+            "%s isn't ready: %s".formatted(self.value(), reason),
+            "Load balancers skip a node that isn't ready. If this lasts, see `dchat manual"
+                + " operate/troubleshooting`.",
+            false)
+        .matter();
   }
 
   /** Ends a round and begins the next one. Blocks on the disk. */
   public void look() {
     lastMachine = machine.get();
+    databaseTrouble = database.get();
     RaftStatus status = services.consensus().status();
     services
         .consensus()
@@ -131,7 +176,10 @@ public final class HealthWatch {
         .thenAccept(answer -> answer.ifPresent(view -> consensusWarnings = view.warnings()));
     record(status);
     services.peers().reachable().stream().filter(member -> isUpgraded()).forEach(this::ask);
-    decide(status, HealthRecord.read(services.history()));
+    if (databaseTrouble.isEmpty()) {
+      refresh();
+      decide(status, lastStored);
+    }
   }
 
   /** Time is counted in rounds, so a node that was frozen doesn't take the others for absent. */
@@ -215,7 +263,7 @@ public final class HealthWatch {
     } else if (status.isCatchingUp()) {
       slow = "it is catching up.";
     }
-    return services.trouble(status).map(Finding::limited).orElse(slow);
+    return databaseTrouble.or(() -> services.trouble(status)).map(Finding::limited).orElse(slow);
   }
 
   private void decide(RaftStatus status, HealthRecord stored) {

@@ -123,7 +123,7 @@ final class Routes {
                     new TrustEndpoint(context).routes(),
                     new AddressEndpoint(context).routes(),
                     new BackupEndpoint(context).routes(),
-                    new WatchEndpoints(context, setup.watch()).routes(),
+                    new WatchEndpoints(context, setup.watch(), health).routes(),
                     new RecoveryEndpoint(context).routes(),
                     new ImportEndpoints(context).routes(),
                     new ImportMessageEndpoints(context).routes(),

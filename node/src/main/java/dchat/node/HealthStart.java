@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Starts the node's {@link HealthWatch}, and tells it about the disk and the certificates. */
@@ -31,9 +32,16 @@ final class HealthStart {
     Duration absence = settings.config().getDuration("dchat.node.warn-of-absence-after");
     var tables = new TableSize(data.chat());
     var shared = new SharedSettings(settings.config(), settings.accounts().oidc());
+    // A local disk is checked only on request, because each check writes to it.
+    Supplier<Optional<String>> server =
+        data.disk().isEmpty() ? data::writeTrouble : Optional::empty;
     var watch =
         new HealthWatch(
-            services, () -> machine(settings.data(), data, tables, tls), absence, shared.digests());
+            services,
+            () -> machine(settings.data(), data, tables, tls),
+            server,
+            absence,
+            shared.digests());
     watch.serve();
     services.jobs().every("health check", watch.pause(), blocking, watch::look);
     return watch;

@@ -191,6 +191,29 @@ class HealthTest extends HttpTest {
     assertProblem(reply, 503, "not-ready");
     assertThat(reply.json().path("detail").asText()).contains(reason);
     assertThat(reply.header("Retry-After")).hasValue("1");
+    if (probe.equals("/ready")) {
+      assertHealthSays(reply.json().path("detail").asText());
+    }
+  }
+
+  private void assertHealthSays(String reason) {
+    Reply health =
+        node.get(
+            "/v1/cluster/health",
+            "Authorization",
+            "Bearer " + node.adminToken.orElseThrow().text());
+    assertThat(health.json().path("state").asText()).isNotIn("ok", "");
+    assertThat(health.json().path("matters").findValuesAsText("text"))
+        .anyMatch(text -> text.contains(reason));
+  }
+
+  @Test
+  void the_health_names_a_database_that_doesnt_answer() {
+    node.databaseTrouble.set(Optional.of("can't use PostgreSQL database dchat_node0"));
+
+    node.watch.look();
+
+    assertHealthSays("can't use PostgreSQL database dchat_node0");
   }
 
   private static RaftStatus failing(Role role, String trouble) {

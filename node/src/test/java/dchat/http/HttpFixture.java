@@ -116,6 +116,7 @@ public final class HttpFixture implements AutoCloseable {
   volatile boolean diskIsAlmostFull;
   final AtomicInteger freeSpaceChecks = new AtomicInteger();
   final AtomicReference<Optional<String>> diskFailure = new AtomicReference<>(Optional.empty());
+  final AtomicReference<Optional<String>> databaseTrouble = new AtomicReference<>(Optional.empty());
 
   /** Requests to Raft about reads and members. The responses are set below; empty for none. */
   public final List<RaftActor.Request> asked = new CopyOnWriteArrayList<>();
@@ -233,7 +234,9 @@ public final class HttpFixture implements AutoCloseable {
             new Overload(),
             Optional::empty,
             clock);
-    watch = new HealthWatch(services, () -> Machine.UNKNOWN, Duration.ofMinutes(5), Map.of());
+    watch =
+        new HealthWatch(
+            services, () -> Machine.UNKNOWN, databaseTrouble::get, Duration.ofMinutes(5), Map.of());
     server = start(settings).toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 

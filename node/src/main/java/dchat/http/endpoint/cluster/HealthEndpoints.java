@@ -82,14 +82,18 @@ public final class HealthEndpoints extends Endpoint {
 
   /** Answers whether the node should get requests. */
   private CompletionStage<HttpResponse> ready(RaftStatus status) {
-    Optional<String> reason = unreadiness(status);
-    if (reason.isPresent()) {
-      return done(no(reason.get()));
-    }
-    return CompletableFuture.supplyAsync(services.diskFailure(), blocking)
+    return refusal(status)
         .thenApply(
-            trouble ->
-                trouble.map(HealthEndpoints::no).orElseGet(() -> yes("ready", describe(status))));
+            reason ->
+                reason.map(HealthEndpoints::no).orElseGet(() -> yes("ready", describe(status))));
+  }
+
+  /** Returns why {@code /ready} refuses, or empty if it doesn't. */
+  CompletableFuture<Optional<String>> refusal(RaftStatus status) {
+    Optional<String> reason = unreadiness(status);
+    return reason.isPresent()
+        ? CompletableFuture.completedFuture(reason)
+        : CompletableFuture.supplyAsync(services.diskFailure(), blocking);
   }
 
   /** Returns why the node shouldn't get requests, or empty if it should. Doesn't check the disk. */

@@ -22,17 +22,25 @@ import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
 import dchat.http.message.Responses;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** The cluster's health for owners, and the confirmation that a backup was stored. */
 public final class WatchEndpoints extends Endpoint {
+  private static final long READ_WITHIN_SECONDS = 3;
+
   private final HealthWatch watch;
+  private final HealthEndpoints probes;
 
   /** Creates the routes of this watch. */
-  public WatchEndpoints(Context context, HealthWatch watch) {
+  public WatchEndpoints(Context context, HealthWatch watch, HealthEndpoints probes) {
     super(context);
     this.watch = watch;
+    this.probes = probes;
   }
 
   @Override
@@ -62,7 +70,7 @@ public final class WatchEndpoints extends Endpoint {
   private HttpResponse health(Request request, Authority by) {
     request.parameters();
     require(Role.OWNER, by);
-    Health health = query(watch::health);
+    Health health = watch.health(refresh());
     ObjectNode body =
         Json.object().put("state", code(health.state())).put("summary", health.summary());
     ArrayNode matters = body.putArray("matters");
@@ -77,6 +85,23 @@ public final class WatchEndpoints extends Endpoint {
     health.nodes().forEach(node -> put(nodes.addObject(), node));
     return Json.response(
         body.put("lastBackup", health.lastBackupMillis().map(Json::time).orElse(null)));
+  }
+
+  /** Returns why this node isn't ready. Doesn't wait long for the database, which may be why. */
+  private Optional<String> refresh() {
+    if (watch.databaseTrouble().isPresent()) {
+      return probes.unreadiness(consensus.status()).or(watch::databaseTrouble);
+    }
+    var read = CompletableFuture.runAsync(watch::refresh, blocking);
+    var refusal = probes.refusal(consensus.status());
+    await(
+        CompletableFuture.allOf(read, refusal)
+            .orTimeout(READ_WITHIN_SECONDS, TimeUnit.SECONDS)
+            .handle((done, failure) -> true));
+    boolean hasRead = read.state() == Future.State.SUCCESS;
+    return refusal
+        .getNow(Optional.of("Its disk or database doesn't answer."))
+        .or(() -> Optional.of("Its database can't be read.").filter(reason -> !hasRead));
   }
 
   private static void put(ObjectNode json, Health.Node node) {
