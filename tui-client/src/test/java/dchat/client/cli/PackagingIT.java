@@ -19,6 +19,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -147,6 +148,51 @@ class PackagingIT {
     assertThat(folder.resolve("cache")).exists();
     assertThat(train("0", "").code()).isZero();
     assertThat(folder.resolve("cache")).doesNotExist();
+  }
+
+  /** A node's own training takes minutes. */
+  static final class Tiny {
+    private Tiny() {}
+
+    public static void main(String[] args) {
+      System.out.println("Tiny has run");
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  @EnabledForJreRange(minVersion = 25)
+  void a_trained_cache_loads_and_has_no_machine_code() throws Exception {
+    Path jar = folder.resolve("tiny.jar");
+    String entry = Tiny.class.getName().replace('.', '/') + ".class";
+    try (var out = new ZipOutputStream(Files.newOutputStream(jar));
+        InputStream in = Tiny.class.getResourceAsStream("/" + entry)) {
+      out.putNextEntry(new ZipEntry(entry));
+      in.transferTo(out);
+    }
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String cache = folder.resolve("cache").toString();
+    String classPath = "--class-path=" + jar;
+    String main = Tiny.class.getName();
+    run(
+        Map.of("DCHAT_TRAIN", "1"),
+        TOOLS + "/train",
+        cache,
+        folder + "/log",
+        java,
+        classPath,
+        main);
+
+    Result start =
+        run(
+            Map.of(),
+            java,
+            "-XX:AOTMode=on",
+            "-XX:AOTCache=" + cache,
+            "-Xlog:aot+codecache+init",
+            classPath,
+            main);
+    assertThat(start.output()).contains("Tiny has run", "AOT Code Cache is empty");
   }
 
   /** Trains with a JVM that writes its cache and then runs {@code script}. */
