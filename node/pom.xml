@@ -356,7 +356,7 @@
               <port>11000</port>
             </ports>
             <jvmFlags>
-              <!-- The next flag is unknown to JDKs before 23. -->
+              <!-- JDKs before 23 lack the next flag, and those from 28 on lack AlwaysActAsServerClassMachine. -->
               <jvmFlag>-XX:+IgnoreUnrecognizedVMOptions</jvmFlag>
               <jvmFlag>--sun-misc-unsafe-memory-access=allow</jvmFlag>
               <jvmFlag>--enable-native-access=ALL-UNNAMED</jvmFlag>

@@ -16,6 +16,7 @@ import dchat.node.setup.SetupCommand;
 import dchat.storage.StorageException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -136,6 +137,9 @@ final class Main implements Callable<Integer> {
     // Otherwise numbers in SQL, settings and messages would get local digits and separators.
     Locale.setDefault(Locale.US);
     ProxyRules.allowCredentials();
+    // The JDK's java.security sets this property, which takes precedence over the JVM option.
+    Optional.ofNullable(System.getProperty("sun.net.inetaddr.negative.ttl"))
+        .ifPresent(ttl -> Security.setProperty("networkaddress.cache.negative.ttl", ttl));
     System.exit(
         switch (args.length == 0 ? "" : args[0]) {
           case "inspect" -> tool(new InspectCommand(System.out), args);

@@ -136,6 +136,22 @@ class LauncherTest {
   }
 
   @Test
+  void java_27_gets_all_options_except_the_one_that_it_has_dropped() throws Exception {
+    Files.write(
+        home.resolve("node/jvm.options"), Files.readAllBytes(Path.of("../node/jvm.options")));
+    Scripts.write(home.resolve("jdk/bin/java"), "echo \"$@\"");
+    Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"27\"\n");
+    var builder = new ProcessBuilder("bash", home.resolve("dchat").toString(), "node");
+    builder.environment().put("DCHAT_JAVA_HOME", home.resolve("jdk").toString());
+    Path output = home.resolve("output");
+    assertThat(builder.redirectOutput(output.toFile()).start().waitFor(60, TimeUnit.SECONDS))
+        .isTrue();
+    assertThat(Files.readString(output))
+        .contains("-XX:MaxGCPauseMillis=50", "-Xss16m")
+        .doesNotContain("ServerClassMachine", "jvm.options", "#");
+  }
+
+  @Test
   void an_invalid_cache_is_silently_ignored() throws Exception {
     for (String cache : List.of("node/target/dchat-node.aot", "tui-client/target/dchat.aot")) {
       Files.writeString(home.resolve(cache), "made for another folder, or by another JVM");

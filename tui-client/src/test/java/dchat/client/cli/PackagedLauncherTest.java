@@ -44,6 +44,16 @@ class PackagedLauncherTest {
   }
 
   @Test
+  void java_27_gets_all_options_except_the_one_that_it_has_dropped() throws Exception {
+    Path options = Files.createDirectory(folder.resolve("my dchat/node")).resolve("jvm.options");
+    Files.copy(Path.of("../node/jvm.options"), options);
+    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("26")))).contains("@" + options.toRealPath());
+    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("27"), "DCHAT_JAVA_OPTS", "-XX:+UseZGC")))
+        .containsSubsequence("-XX:MaxGCPauseMillis=50", "-Xss16m", "-XX:+UseZGC -jar")
+        .doesNotContain("ServerClassMachine", "jvm.options", "#", "IgnoreUnrecognized");
+  }
+
+  @Test
   void an_old_java_home_is_passed_over_for_a_newer_java_on_the_path() throws Exception {
     script("tools/java", "exec " + java("25") + "/bin/java \"$@\"");
     assertThat(node(Map.of("JAVA_HOME", java("17.0.2"))))
