@@ -107,7 +107,7 @@ spec:
               containerPort: 10000
             - name: presence
               containerPort: 11000
-          # Allows five minutes for reading the journal, or for finding the cluster to join.
+          # Allows time for migrating the tables, reading the journal, or finding the cluster to join.
           startupProbe:
             httpGet:
               path: /started

@@ -5,6 +5,9 @@ replicas: 3
 # another one, and then return to RollingUpdate.
 updateStrategy: RollingUpdate
 
+# Kubernetes restarts a pod that hasn't opened its port by then. Raise it before an upgrade with a long migration.
+startupTimeoutSeconds: 300
+
 image:
   repository: dchat-node
   # Default: the chart's appVersion.
@@ -50,13 +53,17 @@ ingress:
   # Added to the chart's annotations for ingress-nginx, or replacing them.
   annotations: {}
 
-# An HTTPRoute and a BackendTLSPolicy. Needs Gateway API 1.4 or newer.
+# An HTTPRoute and a BackendTLSPolicy. Needs Gateway API 1.4 or newer, and a gateway that supports BackendTLSPolicy.
+# Unlike the Ingress, the route serves nothing while the cluster has no majority.
 route:
   enabled: false
   # The gateway's listener for HTTPS, such as [{name: public, namespace: gateways, sectionName: https}].
   parentRefs: []
   # A ConfigMap with the nodes' CA in ca.crt. Needed only if the chart doesn't generate the CA.
   caConfigMap: ""
+  # true: the route turns off the gateway's request timeout, which would cut event streams. Set it to false if your
+  # gateway doesn't support timeouts in routes, and raise the timeout there.
+  timeouts: true
 
 # Of the Services for clients. Some ingress controllers read their settings there.
 service:

@@ -81,7 +81,7 @@ spec:
           containerPort: 10000
         - name: presence
           containerPort: 11000
-      # Allows five minutes for reading the journal, or for finding the cluster to join.
+      # Allows time for migrating the tables, reading the journal, or finding the cluster to join.
       startupProbe:
         httpGet:
           path: /started
@@ -89,7 +89,7 @@ spec:
           scheme: HTTPS
         periodSeconds: 2
         timeoutSeconds: 2
-        failureThreshold: 150
+        failureThreshold: {{ div ($.Values.startupTimeoutSeconds | default 300 | add1) 2 }}
       readinessProbe:
         httpGet:
           path: /ready

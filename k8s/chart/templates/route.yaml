@@ -16,9 +16,12 @@ spec:
     - backendRefs:
         - name: {{ .Release.Name }}
           port: 9000
+      {{- /* With --reuse-values, a release of an earlier chart has no such value. */}}
+      {{- if dig "timeouts" true .Values.route }}
       # Event streams never end.
       timeouts:
         request: 0s
+      {{- end }}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: BackendTLSPolicy

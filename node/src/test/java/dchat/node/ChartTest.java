@@ -66,6 +66,29 @@ class ChartTest {
     assumeTrue(isOnPath("helm") && isOnPath("kubectl"), "helm and kubectl must be on the path");
   }
 
+  /** With {@code --reuse-values}, a release of an earlier chart lacks the value, as with null. */
+  @ParameterizedTest
+  @CsvSource({"1801, 1802", "1, 2", "null, 300"})
+  void nodes_and_observers_get_the_configured_time_to_start(String value, int seconds)
+      throws Exception {
+    Manifests manifests = render("chat", EVERYTHING + "startupTimeoutSeconds: " + value);
+    for (String name : List.of("chat", "chat-observer")) {
+      var pod = set(manifests, name).getSpec().getTemplate().getSpec();
+      var probe = pod.getContainers().getFirst().getStartupProbe();
+      assertThat(probe.getPeriodSeconds() * probe.getFailureThreshold()).isEqualTo(seconds);
+    }
+  }
+
+  @Test
+  void the_routes_timeout_can_be_left_out() throws Exception {
+    assertThat(helm("chat", EVERYTHING).output()).contains("request: 0s");
+    assertThat(helm("chat", EVERYTHING, "--set=route.timeouts=null").output())
+        .contains("request: 0s");
+    assertThat(helm("chat", EVERYTHING, "--set=route.timeouts=false").output())
+        .contains("kind: HTTPRoute")
+        .doesNotContain("timeouts:");
+  }
+
   @Test
   void the_kustomize_folders_are_generated_from_the_chart() throws Exception {
     Path generated = Files.createDirectory(temp.resolve("generated"));
