@@ -221,8 +221,11 @@ public final class BackupCommand implements Callable<Integer> {
     String chat = client.survey(LOOK).best().flatMap(best -> client.chatAt(best.from())).orElse("");
     Outcome<FileUsage> usage = client.call(FileUsage.call(), LOOK, progress -> {});
     long estimate =
-        rotation.neededBytes(
-            chat, usage instanceof Outcome.Done(FileUsage files) ? files.bytes() : 0);
+        rotation
+            .plan(chat)
+            .neededBytes(
+                rotation.isIncremental(),
+                usage instanceof Outcome.Done(FileUsage files) ? files.bytes() : 0);
     if (space.shortfall(estimate + estimate / 4) == 0) {
       try {
         return attempt(client, rotation, false);

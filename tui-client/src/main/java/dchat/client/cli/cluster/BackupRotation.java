@@ -38,7 +38,6 @@ final class BackupRotation implements AutoCloseable {
   static final String LOCK = ".lock";
 
   private static final String UNFINISHED = "unfinished";
-  private static final BackupRetention ONLY_NEWEST = new BackupRetention(1, 0, 0, 0);
 
   private final CommandSpec spec;
   private final Path folder;
@@ -111,14 +110,12 @@ final class BackupRotation implements AutoCloseable {
             .orElse(ifEmpty);
   }
 
-  private List<DatedBackup> backupsOf(String chat) throws IOException {
-    return BackupFolder.read(folder).dated().stream()
-        .filter(old -> old.chat().equals(chat))
-        .toList();
-  }
-
   static boolean isUnfinished(String name) {
     return name.startsWith(UNFINISHED + ".") && name.endsWith(".part");
+  }
+
+  boolean isIncremental() {
+    return isIncremental;
   }
 
   /** Returns where shared files go, or empty for a full backup. */
@@ -268,15 +265,21 @@ final class BackupRotation implements AutoCloseable {
     }
   }
 
-  private boolean isSpare(Path file) {
-    return store.filter(open -> open.isPlanned(file)).isEmpty();
+  /** Leaves out the files that the measured backup needs. */
+  private Stream<Path> spareWithout(List<Path> backups) {
+    return unusedWithout(backups)
+        .filter(file -> store.filter(open -> open.isPlanned(file)).isEmpty());
   }
 
-  /** Returns the space that the measured backup gains if these backups and all unused files go. */
-  private long gain(List<Path> backups) {
-    return Stream.concat(backups.stream(), unusedWithout(backups).filter(this::isSpare))
-        .mapToLong(file -> file.toFile().length())
-        .sum();
+  SpacePlan plan(String chat) throws IOException {
+    byte[] verified = Channels.newInputStream(lock.position(0)).readAllBytes();
+    return new SpacePlan(
+        folder,
+        chat,
+        new String(verified, StandardCharsets.UTF_8),
+        space,
+        damage,
+        this::spareWithout);
   }
 
   /**
@@ -287,70 +290,15 @@ final class BackupRotation implements AutoCloseable {
    */
   void makeRoom(long bytes, String chat, boolean mayDelete, BackupRetention retention)
       throws IOException {
-    long shortfall = space.shortfall(bytes);
-    if (shortfall == 0) {
+    if (space.shortfall(bytes) == 0) {
       return;
     }
-    if (gain(List.of()) < shortfall) {
-      // A sample isn't enough to delete anything, because no new backup exists yet.
-      damage.readRest(mayDelete && gain(expired(chat, retention)) >= shortfall);
-      List<Path> expired = mayDelete ? expired(chat, retention) : List.of();
-      if (gain(expired) < shortfall) {
-        throw refusal(bytes, chat, mayDelete);
-      }
+    List<Path> expired = plan(chat).backupsToDelete(bytes, mayDelete, retention);
+    if (!expired.isEmpty()) {
       warn("the disk is full, so expired backups are deleted first");
       delete(expired);
     }
-    deleteNow(unusedWithout(List.of()).filter(this::isSpare));
-  }
-
-  /** Returns what has expired even without a new backup, if the last verified one is intact. */
-  private List<Path> expired(String chat, BackupRetention retention) throws IOException {
-    List<DatedBackup> own = backupsOf(chat);
-    return damage.deletable(
-        own, lastVerified(chat).map(last -> retention.expired(own, last)).orElse(List.of()));
-  }
-
-  /** Later backups were local or unverified, so they can't replace any. */
-  private Optional<DatedBackup> lastVerified(String chat) throws IOException {
-    String name =
-        new String(
-            Channels.newInputStream(lock.position(0)).readAllBytes(), StandardCharsets.UTF_8);
-    return backupsOf(chat).stream()
-        .filter(old -> old.file().getFileName().toString().equals(name))
-        .filter(verified -> !damage.affects(verified.file()))
-        .findFirst();
-  }
-
-  /** Says what takes the space, and advises only what would free enough. */
-  private UnusableBackup refusal(long bytes, String chat, boolean mayDelete) throws IOException {
-    List<Path> own = backupsOf(chat).stream().map(DatedBackup::file).toList();
-    List<Path> others =
-        FolderDamage.backups(folder).stream().filter(file -> !own.contains(file)).toList();
-    long shortfall = space.shortfall(bytes);
-    String advice = "";
-    if (mayDelete && gain(expired(chat, ONLY_NEWEST)) >= shortfall) {
-      advice = ", or lower the --keep options";
-    } else if (gain(others) >= shortfall) {
-      advice =
-          ", or copy the folder to another disk and then delete these here: "
-              + others.stream().map(folder::relativize).toList();
-    } else if (lastVerified(chat).isEmpty() && gain(own) >= shortfall) {
-      advice =
-          ", or delete old backups by hand. None expire, as the last verified one is gone or"
-              + " broken";
-    }
-    long spare = gain(List.of());
-    return new UnusableBackup(
-        String.format(
-            Locale.ROOT,
-            "the disk is too full. %s. Apart from attachments that are still needed, this chat's"
-                + " backups take %,d bytes, and other backups %,d. Enlarge"
-                + " the disk%s",
-            space.describe(bytes),
-            gain(own) - spare,
-            gain(others) - spare,
-            advice));
+    deleteNow(spareWithout(List.of()));
   }
 
   /** Warns of damage, and returns the text for the owners, which is empty if there is none. */
@@ -402,19 +350,6 @@ final class BackupRotation implements AutoCloseable {
     if (space.shortfall(2 * needed) > 0) {
       warn(space.warning(needed, isIncremental));
     }
-  }
-
-  /** Estimates the next backup from the last one of its kind, and the size of the chat's files. */
-  long neededBytes(String chat, long fileBytes) throws IOException {
-    for (DatedBackup last : backupsOf(chat).reversed()) {
-      if (last.isIncremental() == isIncremental) {
-        long own = Files.size(last.file());
-        long stored =
-            BackupContent.of(last.file()).files().stream().mapToLong(StoredFile::bytes).sum();
-        return own + Math.max(0, fileBytes - (isIncremental ? stored : own));
-      }
-    }
-    return fileBytes;
   }
 
   private void warn(String text) {

@@ -325,6 +325,23 @@ class BackupAdviceTest extends BackupNights {
   }
 
   @Test
+  void in_a_folder_of_0_6_0_an_intact_newest_backup_counts_as_verified() throws Exception {
+    isIncremental = false;
+    nights(3);
+    Files.write(folder.resolve(".lock"), new byte[0]);
+    Path newest = backups().getLast();
+    byte[] intact = Files.readAllBytes(newest);
+    isIncremental = true;
+    leaveFree(0);
+    corrupt(newest);
+    refuse(1, "gone or broken");
+    Files.write(newest, intact);
+    succeed(1);
+    assertThat(output).contains("expired backups are deleted first");
+    assertThat(backups()).singleElement().matches(this::isRestorable);
+  }
+
+  @Test
   void without_the_last_verified_backup_deleting_by_hand_makes_room() throws Exception {
     isIncremental = false;
     nights(3);
