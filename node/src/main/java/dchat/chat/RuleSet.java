@@ -18,6 +18,7 @@ import dchat.chat.legacy.Rules040;
 import dchat.chat.legacy.Rules050;
 import dchat.chat.legacy.Rules060;
 import dchat.chat.legacy.Rules070;
+import dchat.chat.legacy.Rules080;
 import dchat.chat.message.MessageLookup;
 import dchat.chat.message.MessageRules;
 import dchat.chat.message.PostingRules;
@@ -36,7 +37,7 @@ import java.util.function.Supplier;
 
 /**
  * Creates today's rules. Entries from before an upgrade must have the effect that they had then, so
- * {@link Rules070} and its subclasses override the protected steps that those versions did
+ * {@link Rules080} and its subclasses override the protected steps that those versions did
  * differently. No other class asks for the version.
  */
 public class RuleSet {
@@ -46,8 +47,11 @@ public class RuleSet {
    * upgraded, so its rules apply to all commands from there on.
    */
   static RuleSet of(int highestFormat) {
-    if (highestFormat >= LogCommand.RULES_OF_0_8_0) {
+    if (highestFormat >= LogCommand.RULES_OF_0_9_0) {
       return new RuleSet();
+    }
+    if (highestFormat >= LogCommand.RULES_OF_0_8_0) {
+      return new Rules080();
     }
     if (highestFormat >= LogCommand.RULES_OF_0_7_0) {
       return new Rules070();
@@ -150,6 +154,21 @@ public class RuleSet {
 
   /** Returns whether only people who may register learn that a name is taken. */
   public boolean checksInvitationBeforeName() {
+    return true;
+  }
+
+  /** Returns whether a limited invitation that has lost all its rooms creates no account. */
+  public boolean refusesInvitationsWithoutRooms() {
+    return true;
+  }
+
+  /** Returns whether only its limited members see a private room that becomes public again. */
+  public boolean revealsOnlyToLimitedMembers() {
+    return true;
+  }
+
+  /** Returns whether erasure also replaces the inviter of an account that existed before. */
+  public boolean erasesEveryInviter() {
     return true;
   }
 

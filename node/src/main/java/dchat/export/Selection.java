@@ -38,7 +38,8 @@ final class Selection {
       """
       coalesce((SELECT 'invited by account-' || a.id
         FROM chat_erasure x JOIN chat_account a ON a.id = x.account
-        WHERE u.action = 'register' AND u.reason = 'invited by ' || a.name), u.reason)\
+        WHERE u.action IN ('register', 'accept-invitation')
+          AND u.reason = 'invited by ' || a.name), u.reason)\
       """;
 
   /** The last step adds the fewest milliseconds that make each time later than the one before. */

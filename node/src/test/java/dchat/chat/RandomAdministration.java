@@ -51,6 +51,7 @@ import dchat.chat.command.RetentionCommand.ConfirmTime;
 import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.RetentionCommand.EraseGuest;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand.ChangeRoom;
 import dchat.chat.command.RoomCommand.SetPosting;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
@@ -68,6 +69,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -179,12 +181,32 @@ final class RandomAdministration {
         () -> new RevokeInvitation(a.by(Role.MODERATOR), a.earlier(Invite.class).code()));
   }
 
-  /** A limited account accepts an invitation. */
+  /** A limited account accepts an invitation, and then loses its room and its inviter. */
   List<Supplier<? extends LogCommand>> story() {
     return List.of(
         () -> new SetLimited(People.ADMINISTRATOR, a.session().account(), true, Optional.empty()),
         all.example(InviteLimited.class),
-        all.example(AcceptInvitation.class));
+        all.example(AcceptInvitation.class),
+        () -> setHidden(true),
+        () -> new RegisterFrom(register(), Optional.of(invitation()), ADDRESS),
+        () -> setHidden(false),
+        () -> new EraseAccount(People.ADMINISTRATOR, inviter().account(), a.flag()),
+        all.example(CleanUp.class),
+        all.example(CleanUp.class));
+  }
+
+  private ChangeRoom setHidden(boolean hidden) {
+    return new ChangeRoom(
+        a.by(a.ownerOf(a.room())),
+        a.room().name(),
+        Optional.of(hidden),
+        OptionalInt.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private SessionRef inviter() {
+    return a.earlier(InviteLimited.class).origin().session().orElseThrow();
   }
 
   private String invitation() {

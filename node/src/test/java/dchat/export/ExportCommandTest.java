@@ -220,6 +220,7 @@ class ExportCommandTest {
     people.accepted(new RoomCommand.SetTopic("u", people.session("ann"), "general", "by ann"));
     chat.sql(
         "INSERT INTO chat_audit VALUES (1000, 1, 0, 'new', 'register', 0, 'new',"
+            + " 'invited by gone', '', NULL), (1001, 1, 0, 'new', 'accept-invitation', 0, 'new',"
             + " 'invited by gone', '', NULL)");
     long gone = people.account("gone");
     people.accepted(new RetentionCommand.EraseAccount(people.by("ann"), gone, true));

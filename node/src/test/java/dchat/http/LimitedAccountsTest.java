@@ -70,11 +70,17 @@ class LimitedAccountsTest extends HttpTest {
     return list.path("rooms").findValuesAsText("name");
   }
 
+  private static String registration(JsonNode invitation) {
+    return "POST /v1/accounts {'name':'carl','password':'%s','invitation':%s}"
+        .formatted(Person.PASSWORD, invitation.path("code"));
+  }
+
+  private JsonNode inviteToProjectAndGeneral() {
+    return done("olga", "POST /v1/invitations {'limited':true,'rooms':['project','general']}");
+  }
+
   private Person register(JsonNode invitation) {
-    done(
-        "guest",
-        "POST /v1/accounts {'name':'carl','password':'%s','invitation':%s}"
-            .formatted(Person.PASSWORD, invitation.path("code")));
+    done("guest", registration(invitation));
     return Person.signedIn(node, "carl");
   }
 
@@ -179,16 +185,43 @@ class LimitedAccountsTest extends HttpTest {
   }
 
   @Test
-  void an_invitation_still_limits_after_its_room_is_deleted() {
+  void an_invitation_whose_only_room_is_deleted_creates_no_account() {
     JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
     done("ann", "DELETE " + PROJECT);
 
-    assertThat(rooms(register(invitation).get("/v1/rooms").json())).isEmpty();
+    assertProblem(ask("guest", registration(invitation)), 403, "invitation-invalid");
+  }
+
+  @Test
+  void a_room_that_is_public_again_stays_hidden_until_the_customer_is_added() throws Exception {
+    long before = node.chat.lastAppliedIndex();
+    try (EventReader open = stream("")) {
+      next(open, "snapshot");
+      chat.makePrivate("ann", "project");
+      next(open, "room_delete");
+      done("ann", "PATCH " + PROJECT + " {'private':false}");
+      chat.post("ann", "project", "internal");
+      assertThat(rooms(done("eve", "GET /v1/rooms"))).isEmpty();
+      assertThat(done("ann", "GET /v1/people").findValuesAsText("by")).isEmpty();
+    }
+    try (EventReader resumed = stream("?after=" + before)) {
+      assertThat(rooms(next(resumed, "snapshot"))).isEmpty();
+    }
+    done("ann", "PUT " + PROJECT + "/members/eve");
+    assertThat(rooms(done("eve", "GET /v1/rooms"))).containsExactly("project");
+  }
+
+  @Test
+  void an_invitation_still_limits_after_its_room_is_deleted() {
+    JsonNode invitation = inviteToProjectAndGeneral();
+    done("ann", "DELETE " + PROJECT);
+
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).containsExactly("general");
   }
 
   @Test
   void neither_an_invitation_nor_the_end_of_a_ban_opens_a_room_that_became_private() {
-    JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
+    JsonNode invitation = inviteToProjectAndGeneral();
     chat.post("eve", "project", "hi");
     done("olga", "PUT /v1/restrictions/b {'kind':'ban','account':'eve','room':'project'}");
     assertProblem(ask("olga", "PUT " + LIMIT + " {'rooms':['project']}"), 403, "banned");
@@ -199,7 +232,7 @@ class LimitedAccountsTest extends HttpTest {
     assertThat(done("olga", "GET /v1/invitations").toString())
         .contains("lost a room")
         .doesNotContain("project");
-    assertThat(rooms(register(invitation).get("/v1/rooms").json())).isEmpty();
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).containsExactly("general");
   }
 
   @Test
@@ -495,13 +528,13 @@ class LimitedAccountsTest extends HttpTest {
 
   @Test
   void an_inviter_who_lost_the_room_is_warned_without_learning_its_new_name() {
-    JsonNode invitation = done("olga", "POST /v1/invitations {'limited':true,'rooms':['project']}");
+    JsonNode invitation = inviteToProjectAndGeneral();
     chat.makePrivate("ann", "project");
     done("ann", "PATCH " + PROJECT + " {'name':'merger'}");
     assertThat(done("olga", "GET /v1/invitations").toString())
         .contains("lost a room")
         .doesNotContain("merger");
-    assertThat(rooms(register(invitation).get("/v1/rooms").json())).isEmpty();
+    assertThat(rooms(register(invitation).get("/v1/rooms").json())).containsExactly("general");
   }
 
   @Test
@@ -548,7 +581,7 @@ class LimitedAccountsTest extends HttpTest {
     Map<String, String> values = Map.of("limited.add", "moderators", "two-factor", "owners");
     assertThat(LogCommand.formatOf(new ChangePolicy(PopulatedChat.ADMINISTRATOR, values).encoded()))
         .isEqualTo(12);
-    assertThat(new FoundPolicy(values).earlier())
+    assertThat(new FoundPolicy(values, 12).earlier())
         .contains(new FoundPolicy(Map.of("two-factor", "owners"), 11));
   }
 }

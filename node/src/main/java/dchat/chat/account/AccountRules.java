@@ -59,7 +59,9 @@ public class AccountRules {
             || codes.isLimited(invitation);
     boolean isUninvited =
         needsInvitation
-            && (invitation.isEmpty() || !codes.isInvitationValid(invitation.get(), now.atMillis()));
+            && (invitation.isEmpty()
+                || !codes.isInvitationValid(invitation.get(), now.atMillis())
+                || limits().hasLostAllRooms(invitation, now));
     return batch.once(
         RequestIds.registration(register.id()),
         register.name() + '\0' + register.phc(),

@@ -82,6 +82,16 @@ public record LimitRules(CommandBatch batch, AccountRules accounts, RoomMemberRu
         .map(id -> Reason.UNKNOWN_ROOM);
   }
 
+  /** Returns whether an invitation would create a limited account without any room. */
+  boolean hasLostAllRooms(Optional<String> code, Moment now) throws SQLException {
+    if (!batch.ruleSet().refusesInvitationsWithoutRooms()
+        || !batch.tables().codes().isLimited(code)) {
+      return false;
+    }
+    Optional<String> inviter = new PreparedAccess(batch).inviter(code.get(), now.atMillis());
+    return invitedRooms(code.get(), idOf(inviter)).isEmpty();
+  }
+
   /** Limits the account that this entry creates, with a valid invitation. */
   void applyInvitation(String code, Moment now) throws SQLException {
     OptionalLong inviter = idOf(new PreparedAccess(batch).inviter(code, now.atMillis()));

@@ -73,7 +73,9 @@ final class NewcomerRules {
   }
 
   private Optional<String> inviter(Newcomer person, Moment now) throws SQLException {
-    return person.invitation().isEmpty() || batch.policy().isRegistrationClosed()
+    return person.invitation().isEmpty()
+            || batch.policy().isRegistrationClosed()
+            || accounts.limits().hasLostAllRooms(person.invitation(), now)
         ? Optional.empty()
         : new PreparedAccess(batch).inviter(person.invitation().get(), now.atMillis());
   }

@@ -126,6 +126,8 @@ public sealed interface LogCommand extends Sent
       case Once once -> Optional.of(once.wrapped());
       case MessageCommand.MoveMarker move when move.hasConditions() ->
           Optional.of(move.withoutConditions());
+      case FoundPolicy found when found.rules() > RULES_OF_0_8_0 ->
+          Optional.of(new FoundPolicy(found.values(), rulesBefore(found.rules())));
       case FoundPolicy found when found.rules() > 0 ->
           Optional.of(
               new FoundPolicy(Policy.knownTo070(found.values()), rulesBefore(found.rules())));
@@ -144,7 +146,10 @@ public sealed interface LogCommand extends Sent
   }
 
   /** The highest format that this version can read. A released format gets no new commands. */
-  int LATEST_FORMAT = 12;
+  int LATEST_FORMAT = 13;
+
+  /** The format of 0.9.0. Its rules apply from its first command on. */
+  int RULES_OF_0_9_0 = 13;
 
   /** The format of 0.8.0. Its rules apply from its first command on. */
   int RULES_OF_0_8_0 = 12;

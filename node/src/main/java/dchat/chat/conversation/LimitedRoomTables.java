@@ -5,6 +5,7 @@ import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -72,6 +73,14 @@ public record LimitedRoomTables(Statements sql) {
       add(account, room);
     }
     new MembershipTables(sql).revokeBeyondLimit(account);
+  }
+
+  /** Returns the limited accounts that were added to a room, and may have lost it since. */
+  List<Long> addedTo(long room) throws SQLException {
+    return sql.list(
+        "SELECT account FROM chat_limited_room WHERE conversation = ? ORDER BY account",
+        row -> row.getLong(1),
+        room);
   }
 
   /** Keeps the limited members in a private room that becomes public. */

@@ -67,12 +67,12 @@ public class RoomVisibility {
     ChatEvent gone = event(ChatEvent.Type.ROOM_DELETE, actor, room, now);
     tables.hide(room, gone);
     batch.historyChanged(now);
-    batch.tell(forNonMembers(gone, room));
+    batch.tell(forNonMembers(gone, room, room.excluded()));
   }
 
-  private static PersonalEvent forNonMembers(ChatEvent event, Room room) {
+  private static PersonalEvent forNonMembers(ChatEvent event, Room room, Set<Long> excluded) {
     Set<Long> without = new HashSet<>(room.settings().members().orElseThrow());
-    without.addAll(room.excluded());
+    without.addAll(excluded);
     return new PersonalEvent.Addressed(event, Set.copyOf(without), true);
   }
 
@@ -96,7 +96,24 @@ public class RoomVisibility {
       tables.forgetTopics(room);
       tables.setTopic(revealed);
     }
+    if (batch.ruleSet().revealsOnlyToLimitedMembers()) {
+      excludeLimitedNonMembers(room.createdIndex(), now);
+    }
     publish(actor, known, revealed, forMembers, now);
+  }
+
+  /** They lost the room when it became private, and no list has shown them there since. */
+  private void excludeLimitedNonMembers(long room, Moment now) throws SQLException {
+    var limitedRooms = new LimitedRoomTables(batch.tables().sql());
+    for (long account : limitedRooms.addedTo(room)) {
+      if (!memberships.isAdmitted(room, OptionalLong.of(account))) {
+        limitedRooms.remove(account, room);
+        limitedRooms.forgetAddition(account, room);
+        // A client that was offline can no longer replay the loss, so it needs a snapshot.
+        batch.tables().moderation().limitChanged(account, now.index());
+        batch.change(batch.moderation().with(batch.tables().moderation().limited()));
+      }
+    }
   }
 
   /** Shows a room to everybody, with its topic. */
@@ -110,8 +127,9 @@ public class RoomVisibility {
     batch.tables().threads().detachPrivateReplies(room, now.index());
     batch.reloadRooms();
     batch.historyChanged(now);
-    batch.tell(forNonMembers(back, room));
-    batch.membersChanged(batch.room(room.name()).orElseThrow(), now);
+    Room published = batch.room(room.name()).orElseThrow();
+    batch.tell(forNonMembers(back, room, published.excluded()));
+    batch.membersChanged(published, now);
   }
 
   /** Called when a room is public again. */

@@ -1,9 +1,7 @@
 package dchat.chat.legacy;
 
-import dchat.chat.RuleSet;
-
-/** The rules of 0.7.0, for format 11, where they differ from today's. */
-public class Rules070 extends RuleSet {
+/** The rules of 0.7.0, for format 11, where they differ from those of 0.8.0. */
+public class Rules070 extends Rules080 {
   @Override
   public boolean recordsWhoAddsLimited() {
     return false;

@@ -238,7 +238,7 @@ public class ErasureRules {
       tasks.save(task, done + part);
     } else {
       people.renameInEvents(task, renamed, Long.MAX_VALUE);
-      people.eraseName(task);
+      people.eraseName(task, batch.ruleSet().erasesEveryInviter());
       tasks.finish(task, done);
       reloadNames();
       batch.historyChanged(now);

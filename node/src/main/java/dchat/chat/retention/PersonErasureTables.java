@@ -118,18 +118,24 @@ public class PersonErasureTables {
     }
   }
 
-  /** Replaces an account's name in everything else that stays. This is a task's last step. */
-  void eraseName(Task task) throws SQLException {
+  /**
+   * Replaces an account's name in everything else that stays. This is a task's last step.
+   *
+   * @param inAcceptances whether that includes the invitations that existing accounts have accepted
+   */
+  void eraseName(Task task, boolean inAcceptances) throws SQLException {
     if (task.guest().isPresent()) {
       return;
     }
     long account = task.account();
     FileTables.eraseUnsent(sql, account);
     eraseTraces(account);
+    String actions = inAcceptances ? "('register', 'accept-invitation')" : "('register')";
     for (String name :
         List.of(
             "chat_invitation SET made_by = ? WHERE made_by = " + NAME,
-            "chat_audit SET reason = 'invited by ' || ? WHERE action = 'register'"
+            "chat_audit SET reason = 'invited by ' || ? WHERE action IN "
+                + actions
                 + " AND reason = 'invited by ' || "
                 + NAME,
             "chat_room_notice SET author = ? WHERE author = " + NAME,

@@ -82,7 +82,8 @@ class OnceTest {
     assertThat(edit(4, "hi").once(KEY).earlier()).contains(edit(4, "hi"));
     assertThat(new CleanUp().encoded()[0]).isEqualTo((byte) LogCommand.LATEST_FORMAT);
     assertThat(new CleanUp(LogCommand.LATEST_FORMAT, 60_000).earlier())
-        .contains(new CleanUp(11, 60_000));
+        .contains(new CleanUp(12, 60_000));
+    assertThat(new CleanUp(12, 60_000).earlier()).contains(new CleanUp(11, 60_000));
     assertThat(new CleanUp(11, 60_000).earlier()).contains(new CleanUp(10, 60_000));
     assertThat(new CleanUp(10, 60_000).earlier()).contains(new CleanUp(9, 60_000));
     assertThat(new CleanUp(9, 60_000).earlier()).contains(new CleanUp(8, 60_000));
@@ -99,10 +100,18 @@ class OnceTest {
             .flatMap(LogCommand::earlier)
             .flatMap(LogCommand::earlier)
             .flatMap(LogCommand::earlier)
+            .flatMap(LogCommand::earlier)
             .orElseThrow();
     assertThat(of040.encoded()[0]).isEqualTo((byte) 8);
     assertThat(of040.earlier().orElseThrow().encoded()[0]).isEqualTo((byte) 7);
     assertThat(new String(of040.earlier().flatMap(LogCommand::earlier).orElseThrow().encoded()))
         .doesNotContain("rules");
+  }
+
+  @Test
+  void the_first_policy_loses_only_the_settings_that_the_oldest_node_lacks() {
+    var values = Map.of("limited.add", "moderators");
+    assertThat(new FoundPolicy(values, 13).earlier()).contains(new FoundPolicy(values, 12));
+    assertThat(new FoundPolicy(values, 12).earlier()).contains(new FoundPolicy(Map.of(), 11));
   }
 }

@@ -420,6 +420,7 @@ final class LeakModel {
 
   void makePublic(Place room) {
     room.isPrivate = false;
+    room.added.retainAll(room.members);
     room.members.stream().filter(limited::contains).forEach(room::addLimited);
     topicsOf(room)
         .filter(topic -> topic.isFromPrivateTime)
