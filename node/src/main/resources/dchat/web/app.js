@@ -285,7 +285,7 @@ else followCode();
 // The network and the store work while the first screen is drawn.
 world.markers.resume(model.me?.token ?? '', () => connection.run());
 watchAttention(world);
-if (demo?.sample) watcher.askDemo('input');
+if (demo) watcher.askDemo('input');
 keeper.follow(model, model);
 people();
 // Another tab may follow the chat for this one.

@@ -14,6 +14,7 @@ import dchat.chat.file.CheckedFiles;
 import dchat.chat.file.PartRecovery;
 import dchat.chat.search.SearchIndex;
 import dchat.chat.snapshot.Backup;
+import dchat.health.Health;
 import dchat.health.HealthWatch;
 import dchat.health.NodeReport.Machine;
 import dchat.http.api.AdminToken;
@@ -238,6 +239,11 @@ public final class HttpFixture implements AutoCloseable {
         new HealthWatch(
             services, () -> Machine.UNKNOWN, databaseTrouble::get, Duration.ofMinutes(5), Map.of());
     server = start(settings).toCompletableFuture().get(60, TimeUnit.SECONDS);
+  }
+
+  Health health() {
+    watch.refresh();
+    return watch.health(Optional.empty());
   }
 
   /** Starts another HTTP server for this node. */

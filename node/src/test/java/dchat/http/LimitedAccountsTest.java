@@ -368,10 +368,10 @@ class LimitedAccountsTest extends HttpTest {
         .contains("without signing in");
     done("olga", "PATCH /v1/policy {'guests':'deny'}");
     assertThat(done("olga", "PUT " + LIMIT).path("warning").asText()).contains("another account");
-    assertThat(node.watch.health().matters()).anyMatch(matter -> "limited".equals(matter.name()));
+    assertThat(node.health().matters()).anyMatch(matter -> "limited".equals(matter.name()));
     done("olga", "PATCH /v1/policy {'registration':'invite'}");
     assertThat(done("olga", "PUT " + LIMIT).has("warning")).isFalse();
-    assertThat(node.watch.health().matters()).noneMatch(matter -> "limited".equals(matter.name()));
+    assertThat(node.health().matters()).noneMatch(matter -> "limited".equals(matter.name()));
     assertThat(done("olga", "GET " + LIMIT).at("/rooms/0").asText()).isEqualTo("project");
     assertThat(done("olga", "PUT " + LIMIT + " {'rooms':['general']}").path("warning").asText())
         .contains("default room");

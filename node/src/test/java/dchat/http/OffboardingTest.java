@@ -55,7 +55,7 @@ class OffboardingTest extends SsoTest {
   }
 
   private List<String> warnings() {
-    return node.watch.health().matters().stream()
+    return node.health().matters().stream()
         .filter(matter -> matter.name().startsWith("holdings"))
         .map(matter -> matter.text())
         .toList();

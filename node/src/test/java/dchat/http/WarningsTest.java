@@ -22,7 +22,7 @@ class WarningsTest extends HttpTest {
         Duration.ofSeconds(30),
         () -> {
           node.watch.look();
-          return node.watch.health().toString().contains("it is stopping");
+          return node.health().toString().contains("it is stopping");
         });
   }
 
@@ -35,7 +35,7 @@ class WarningsTest extends HttpTest {
         () -> {
           node.services.overload().sample(Duration.ofSeconds(1), Duration.ZERO);
           node.watch.look();
-          return node.watch.health().matters().stream()
+          return node.health().matters().stream()
               .anyMatch(matter -> matter.text().matches("node0 is overloaded.*more CPU.*"));
         });
     assertThat(node.get("/live").status()).isEqualTo(200);
@@ -68,10 +68,7 @@ class WarningsTest extends HttpTest {
         Duration.ofSeconds(30),
         () -> {
           node.watch.look();
-          return node.watch.health().matters().stream()
-              .map(Matter::text)
-              .toList()
-              .containsAll(ofStatus);
+          return node.health().matters().stream().map(Matter::text).toList().containsAll(ofStatus);
         });
   }
 }

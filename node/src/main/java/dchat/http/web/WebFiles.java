@@ -97,7 +97,8 @@ final class WebFiles {
 
     String base = "/web/" + version + "/";
     String paths = ASSETS.stream().map(base::concat).collect(Collectors.joining(" "));
-    put("/worker.js", "worker.js", bytes(filled(text("worker.js"), Map.of("files", paths))), false);
+    String worker = filled(withoutComments(text("worker.js")), Map.of("files", paths));
+    put("/worker.js", "worker.js", bytes(worker), false);
     ASSETS.forEach(name -> put(base + name, name, read(name), true));
     ON_DEMAND.forEach(name -> put(base + name, name, read(name), true));
     put("/web/" + EMOJI, EMOJI, read(EMOJI), true);
@@ -158,6 +159,11 @@ final class WebFiles {
   /** Removes comments, and the blanks around braces and semicolons. No string may contain those. */
   private static String minified(String style) {
     return style.replaceAll("(?s)/\\*.*?\\*/", "").replaceAll("\\s*([{};])\\s+", "$1");
+  }
+
+  /** Removes the comments that begin a line. */
+  private static String withoutComments(String script) {
+    return script.replaceAll("(?m)^ *(//.*|/\\*(?s:.*?)\\*/)\n?", "");
   }
 
   private static byte[] compressed(byte[] content) {
