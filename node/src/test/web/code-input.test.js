@@ -113,6 +113,10 @@ test('only the block becomes a file, and the sentences around it stay a message'
     withoutBlock(paste(input(), `@omar see\n${log}\n`.padEnd(17_000, ' x')).value).message.slice(0, 5),
     '@omar',
   );
+  const told = paste(input(), `Hi @omar please:\n${log}\n`.padEnd(17_000, ' x')).value;
+  assert.match(withoutBlock(told).message, /^Hi @omar please:/);
+  assert.equal(withoutBlock(`@omar roll back: ${'{"a":1}'.repeat(20_000)}`).message, '@omar roll back:');
+  assert.equal(withoutBlock(`\`\`\`\n${'x'.repeat(3500)}\n\`\`\`\n`.repeat(5)).message, '');
   const prose = `@omar read this\n${'word '.repeat(4000)}`;
   assert.deepEqual(withoutBlock(prose), { message: '@omar read this', file: prose });
 });

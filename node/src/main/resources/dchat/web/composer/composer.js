@@ -71,7 +71,7 @@ export class Composer extends Component {
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
       model.preparing?.pane === pane.id && model.preparing.chat === chat.key && h('p', { class: 'about', role: 'status' }, h('span', null, `Preparing ${model.preparing.name} …`)),
       this.props.children,
-      h(TooLong, { text, onClick: model.me.token && about?.act !== 'edit' && files.length < MOST_FILES ? () => this.attachBlock() : undefined }),
+      h(TooLong, { text, onClick: model.me.token && about?.act !== 'edit' && files.length < MOST_FILES && !('name' in parse(text)) ? () => this.attachBlock() : undefined }),
       h(FormatOffer, { offer: switchOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(text),
       h('textarea', {
@@ -264,7 +264,7 @@ export class Composer extends Component {
 
   /** Returns a text as it is sent. @param {string} text */
   ready(text) {
-    return this.completion.finished(text.replace(/^\n+|\s+$/g, ''));
+    return this.completion.finished(text.replace(/^\n+/, '').trimEnd());
   }
 
   /** @param {ClipboardEvent} event */

@@ -13,6 +13,9 @@ const MAX_FIRST_LINE = 500;
 export const isTooLong = (text) =>
   text.length > 2 * MAX_CHARACTERS || (text.length > MAX_CHARACTERS && [...text].length > MAX_CHARACTERS);
 
+/** Whether a paste has its own fences, or mentions somebody in a short first line. @param {string} text */
+export const hasSentence = (text) => /```|^(?=.{0,500}\n).*(?<!\w)@\w/.test(text);
+
 /**
  * Takes out the longest block. If there is no long one, the file has everything, and the message repeats a short first
  * line.
@@ -27,5 +30,7 @@ export function withoutBlock(text) {
     return { message: around.join('\n').trim(), file: block.code };
   }
   const [first] = text.split('\n', 1);
-  return { message: first.length > MAX_FIRST_LINE ? '' : first, file: text };
+  // A paste may continue the line that mentions somebody.
+  const [mentions = ''] = first.slice(0, MAX_FIRST_LINE).match(/^@.*?:/) ?? [];
+  return { message: first.length > MAX_FIRST_LINE || first.includes('```') ? mentions : first, file: text };
 }

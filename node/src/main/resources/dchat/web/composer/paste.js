@@ -3,12 +3,12 @@
 
 import { firstLines, parts } from '../messages/text.js';
 import { languageOf } from './code-detection.js';
-import { isTooLong } from './long-text.js';
+import { hasSentence, isTooLong } from './long-text.js';
 import { blockAt, fenced } from './markup.js';
 import { formatsIn } from './rich-text.js';
 import { parse } from './writing.js';
 
-/** A longer text is sent as a file anyway. */
+/** A longer text isn't searched for links and formats, because it can't be a message. */
 const MAX_LENGTH = 20_000;
 
 /** Fences take two more edits of the input, which are slow for a whole file. */
@@ -112,7 +112,7 @@ export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text
   // A fence before "/dm" would post a private message in the room.
   if (isLiteral(value, from) || 'name' in parse(result)) return null;
   // Whatever such a paste is, fences keep it apart from the sentence when it becomes a file. It may bring its own sentence.
-  const isFile = isTooLong(result) && text.length > value.length && !/```|^@\w/m.test(text);
+  const isFile = isTooLong(result) && text.length > value.length && !hasSentence(text);
   const language = isFile ? '' : languageOf(text);
   if (language === null) return null;
   const edit = fenced(result, { from, to: from + text.length, code: text, language });

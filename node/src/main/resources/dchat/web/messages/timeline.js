@@ -192,12 +192,13 @@ export class Timeline extends Component {
     return (chat.loading && (pane.start || (pane.jump && this.jumped !== pane.jump))) || (!chat.lines.length && chat.older);
   }
 
-  toStart({ index, exact }) {
+  toStart({ index, exact, mention }) {
     const { chat, model } = this.props;
     const first = chat.lines.find((line) => line.index >= index && (exact || counts(model, line)));
     if (!first) return this.toEnd();
     const { top, height } = this.list.getBoundingClientRect();
     this.list.scrollTop += this.row(first.id).getBoundingClientRect().top - top - (exact ? 0 : Math.min(CONTEXT, height / 4));
+    if (mention) this.reveal(mentionIn(this.row(first.id)));
   }
 
   rows() {

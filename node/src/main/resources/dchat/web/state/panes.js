@@ -8,7 +8,7 @@
  * @prop {number} visit                 grows each time the pane turns to another conversation
  * @prop {boolean} atEnd                the newest message is on the screen
  * @prop {{id: string, quiet?: boolean} | null} jump   the message to which a search has led, a new object each time; quiet: it doesn't get the focus
- * @prop {{index: number, exact?: boolean} | null} start   where the unread messages begin, until the timeline has gone there; exact: the message for its top
+ * @prop {{index: number, exact?: boolean, mention?: boolean} | null} start   where the unread messages begin, until the timeline has gone there; exact: the message for its top
  * @prop {number} [top]                 the first message on the screen, or the one to which the pane is about to jump
  * @prop {number} [bottom]              the last message on the screen
  * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump

@@ -11,6 +11,7 @@ public final class Languages {
       log output md markdown csv ini conf properties php swift scala groovy gradle dart lua perl r
       elixir erlang haskell clojure objc objective-c powershell ps1 bat fish makefile cmake nginx
       nix zig http graphql proto protobuf scss less vue svelte json5 latex mermaid promql
+      env jinja make vim cmd
       """;
 
   /** Matches a language at the end of a line, or nothing. Any other first line is code. */

@@ -11,7 +11,8 @@ public record LongText(String message, String file) {
 
   private static final int MAX_FIRST_LINE = 500;
 
-  private static final Pattern SENTENCE = Pattern.compile("(?m)```|^@\\w");
+  /** Fences, or a mention in a short first line. */
+  private static final Pattern SENTENCE = Pattern.compile("```|^(?=.{0,500}\\R).*(?<!\\w)@\\w");
 
   /** Returns whether nodes refuse a message with this text. They count characters of Unicode. */
   public static boolean isTooLong(String text) {
@@ -19,17 +20,20 @@ public record LongText(String message, String file) {
   }
 
   /**
-   * Takes out the longest block. If the rest is still too long, the file has everything, and the
-   * message repeats a short first line.
+   * Takes out the longest block. If it is small, or the rest is still too long, the file has
+   * everything, and the message repeats a short first line.
    */
   public static LongText of(String text) {
     String first = text.lines().findFirst().orElse("");
     return Token.in(text, KnownNames.ANYBODY).stream()
         .filter(Token::isBlock)
         .max(Comparator.comparing(block -> block.text().length()))
+        .filter(block -> block.text().length() > text.length() / 4)
         .map(block -> new LongText(without(text, block), block.text()))
         .filter(parts -> !isTooLong(parts.message))
-        .orElse(new LongText(first.length() > MAX_FIRST_LINE ? "" : first, text));
+        .orElse(
+            new LongText(
+                first.length() > MAX_FIRST_LINE || first.contains("```") ? "" : first, text));
   }
 
   /** Makes a paste the file. Without other words, it may have brought its own sentence. */

@@ -6,10 +6,12 @@ import dchat.client.api.Progress;
 import dchat.client.api.Reply;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.ThreadSummary;
 import dchat.client.api.threads.Threading;
 import dchat.client.text.Formats;
+import dchat.client.tui.input.Slash;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Drafts;
@@ -17,11 +19,13 @@ import dchat.client.tui.model.EventChanges;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Link;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.PlaceState;
+import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.unicode.Grapheme;
@@ -35,6 +39,7 @@ import java.util.stream.Stream;
 /** Moves typed messages through the outbox to the cluster and into the timeline. */
 public final class Outgoing {
   private static final String ROOM_EXISTS = "room-exists";
+  private static final String TOO_LONG = "text-too-long";
   private static final String UNKNOWN_MESSAGE = "unknown-message";
 
   private Outgoing() {}
@@ -268,6 +273,21 @@ public final class Outgoing {
     return Grapheme.fit(Sanitizer.line(text), 40);
   }
 
+  /** Returns whether a message can return to the input that it came from. */
+  private static boolean canBeFile(Model model, Command.Say say) {
+    return model.identity() instanceof Identity.Member
+        && model.me().equals(Optional.of(say.user()))
+        && model.pane().mode() instanceof Mode.Typing
+        && model.pane().about().isEmpty()
+        && model.pane().editor().isEmpty()
+        && model
+            .chat()
+            .place()
+            .equals(new Place(say.conversation(), say.thread().map(ThreadRef::id)))
+        && say.replyTo().isEmpty()
+        && say.files().isEmpty();
+  }
+
   private static Step rejected(Model model, Pending pending, String code, String detail) {
     Command command = pending.command();
     if (command instanceof Command.AddRoom add && code.equals(ROOM_EXISTS)) {
@@ -284,6 +304,14 @@ public final class Outgoing {
     if (command instanceof Command.Say say && code.equals(Command.Say.CONVERSATION_CHANGED)) {
       return Step.of(
           say.conversation().isDirect() ? replaced(model, say) : readdressed(model, say));
+    }
+    if (command instanceof Command.Say say && code.equals(TOO_LONG) && canBeFile(model, say)) {
+      // The node's limit is lower than the default.
+      Model typed =
+          model
+              .outbox(model.outbox().without(say.id()))
+              .pane(model.pane().editor(Slash.escaped(say.text())));
+      return Step.of(Prompts.ask(typed, new Question.AsFile(typed.pane().editor().text())));
     }
     boolean deletes = command instanceof Command.Change c && c.method().equals("DELETE");
     if (code.equals(UNKNOWN_MESSAGE) && pending.mayBeCommitted() && deletes) {

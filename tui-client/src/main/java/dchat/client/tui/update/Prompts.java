@@ -210,7 +210,7 @@ final class Prompts {
         !isPaste
             ? LongText.of(typed.message())
             : stays ? new LongText("", text) : LongText.pasted(words, text);
-    Editor sent = isPaste && parts.message().isEmpty() ? Editor.EMPTY.paste(text) : typed;
+    Editor sent = isPaste && (stays || words.isEmpty()) ? Editor.EMPTY.paste(text) : typed;
     Pane pane =
         typing.pane().history(remembering(typing, sent)).editor(stays ? typed : typed.cleared());
     return Attachments.sendAsFile(typing.pane(pane), newId.get(), parts);

@@ -211,6 +211,32 @@ class AttachmentsTest {
   }
 
   @Test
+  void a_text_above_a_lower_limit_of_the_node_can_be_sent_as_a_file() {
+    String text = "x".repeat(6_000);
+    c.enter(text);
+
+    c.answered(
+        c.model.outbox().pending().getLast().id(),
+        new Outcome.Rejected<>("text-too-long", "Too long."));
+    c.enter("y");
+
+    assertThat(c.commands.getLast())
+        .isInstanceOfSatisfying(
+            Cmd.UploadText.class, cmd -> assertThat(cmd.text()).isEqualTo(text));
+  }
+
+  @Test
+  void a_document_with_a_small_block_becomes_one_file() {
+    String text = "Notes\n" + "word ".repeat(3_250) + "\n```\n" + "y".repeat(700) + "\n```";
+
+    c.send(new Msg.Pasted(text)).enter("y");
+
+    assertThat(c.commands.getLast())
+        .isInstanceOfSatisfying(
+            Cmd.UploadText.class, cmd -> assertThat(cmd.text()).isEqualTo(text));
+  }
+
+  @Test
   void a_long_trace_is_a_message_and_a_longer_one_leaves_its_sentence_a_message() {
     String frame = "\tat a.B.c(B.java:1)\n";
     c.type("@bob roll back:").send(new Msg.Pasted(frame.repeat(700))).press(Key.Name.ENTER);
