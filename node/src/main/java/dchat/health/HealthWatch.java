@@ -131,10 +131,12 @@ public final class HealthWatch {
   }
 
   /** Reads what the health needs from the database. Blocks on the disk. */
-  public void refresh() {
-    lastStored = HealthRecord.read(services.history());
-    var facts = new Facts(seen, lastStored, services.clock().millis());
+  public HealthRecord refresh() {
+    HealthRecord stored = HealthRecord.read(services.history());
+    var facts = new Facts(seen, stored, services.clock().millis());
     reading.forEach(check -> check.refresh(facts));
+    lastStored = stored;
+    return stored;
   }
 
   /**
@@ -176,9 +178,9 @@ public final class HealthWatch {
         .thenAccept(answer -> answer.ifPresent(view -> consensusWarnings = view.warnings()));
     record(status);
     services.peers().reachable().stream().filter(member -> isUpgraded()).forEach(this::ask);
-    if (databaseTrouble.isEmpty()) {
-      refresh();
-      decide(status, lastStored);
+    // A leader may still work on its open connections, and must keep warning the owners.
+    if (databaseTrouble.isEmpty() || status.isLeader()) {
+      decide(status, refresh());
     }
   }
 

@@ -58,9 +58,13 @@ final class ConnectionWatch implements Runnable {
     try {
       if (awaitDeath()) {
         socket.close();
-        // The session may hold locks that the next one needs.
+        // The session may hold locks that the next one needs. But ending a wait for a standby
+        // would reveal a commit that isn't replicated.
         try (Statements sql = connect()) {
-          sql.execute("SELECT pg_terminate_backend(pid)" + session);
+          sql.execute(
+              "SELECT pg_terminate_backend(pid)"
+                  + session
+                  + " AND wait_event IS DISTINCT FROM 'SyncRep'");
         }
       }
     } catch (IOException | SQLException e) {

@@ -30,8 +30,8 @@ public final class PostgresData implements NodeData {
 
   private PostgresData(PostgresSettings settings) {
     int process = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
-    // With those for writing and for snapshots, at most 19. So five nodes can share a server, which
-    // allows 100 by default.
+    // With those for writing and for snapshots, at most 19. So four nodes and their checks
+    // fit on a server, which allows 100 by default.
     journal = new PostgresDatabase("journal", settings, process, 1, JOURNAL_ANSWERS_WITHIN);
     chat = new PostgresDatabase("chat", settings, process, 6, TABLES_ANSWER_WITHIN);
     search = new PostgresDatabase("search", settings, process, 3, TABLES_ANSWER_WITHIN);

@@ -14,7 +14,7 @@ public final class PostgresDatabase implements Database {
   /** How long a caller waits for a connection, including the time to connect. */
   private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(3);
 
-  /** Shorter, so that a caller whose pooled connection is dead can still get another one. */
+  /** Shorter, so that a caller who gets one dead connection from the pool can still try another. */
   private static final Duration VALID_WITHIN = Duration.ofSeconds(2);
 
   private static final String WRITE_ISOLATION = "READ_COMMITTED";

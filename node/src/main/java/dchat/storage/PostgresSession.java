@@ -24,7 +24,7 @@ final class PostgresSession {
       SET tcp_keepalives_idle = 10;
       SET tcp_keepalives_interval = 5;
       SET tcp_keepalives_count = 3;
-      SET tcp_user_timeout = 0;
+      SET tcp_user_timeout = 25000;
       SET exit_on_error = off;
       """;
 

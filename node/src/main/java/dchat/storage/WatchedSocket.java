@@ -61,6 +61,10 @@ public final class WatchedSocket extends Socket {
         steps.incrementAndGet();
         try {
           out.write(bytes, offset, length);
+        } catch (IOException e) {
+          // After a failed write, the driver doesn't close the socket, so the watch wouldn't end.
+          WatchedSocket.this.close();
+          throw e;
         } finally {
           steps.incrementAndGet();
         }

@@ -45,7 +45,8 @@ final class WriteCheck {
     long now = nanos.getAsLong();
     if (checkedAtNanos.isEmpty() || now - checkedAtNanos.get() >= COUNTS_FOR.toNanos()) {
       trouble = write.get();
-      checkedAtNanos = Optional.of(now);
+      // Otherwise everyone who has waited for a slow check would repeat it.
+      checkedAtNanos = Optional.of(nanos.getAsLong());
     }
     return trouble;
   }

@@ -128,11 +128,10 @@ public final class DemoCluster implements AutoCloseable {
     Path jar = otherJar.isPresent() ? otherJar.get().toAbsolutePath() : nodeJar(home());
     Path defaults = home().resolve("node/jvm.options");
     List<String> options = new ArrayList<>();
-    if (Files.isReadable(defaults) && Runtime.version().feature() < 27) {
-      options.add("@" + defaults);
-    } else if (Files.isReadable(defaults)) {
+    if (Files.isReadable(defaults)) {
       Files.readAllLines(defaults).stream()
-          .filter(line -> line.startsWith("-") && !line.contains("ServerClassMachine"))
+          .filter(line -> line.startsWith("-"))
+          .filter(line -> Runtime.version().feature() < 27 || !line.contains("ServerClassMachine"))
           .forEach(options::add);
     }
     if (!System.getProperty("os.name").equals("Linux")) {

@@ -122,6 +122,13 @@ class BrowserCodeInputIT {
     page.keyboard().press("Enter");
     assertThat(omar.locator(".called .fold")).hasText("Show all 280 lines");
 
+    page.keyboard().type("/dm omar ");
+    paste(page, "secret".repeat(3_000));
+    assertThat(page.locator(".too-long")).isVisible();
+    assertThat(page.locator(".too-long button")).hasCount(0);
+    page.keyboard().press("ControlOrMeta+a");
+    page.keyboard().press("Backspace");
+
     for (String button : List.of("Attach the long part as a file", "Send as a file")) {
       page.keyboard().type("@omar " + button + ":");
       paste(page, frame.repeat(500));

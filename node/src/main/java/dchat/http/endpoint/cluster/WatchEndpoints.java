@@ -24,7 +24,6 @@ import dchat.http.message.Responses;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -98,10 +97,11 @@ public final class WatchEndpoints extends Endpoint {
         CompletableFuture.allOf(read, refusal)
             .orTimeout(READ_WITHIN_SECONDS, TimeUnit.SECONDS)
             .handle((done, failure) -> true));
-    boolean hasRead = read.state() == Future.State.SUCCESS;
-    return refusal
-        .getNow(Optional.of("Its disk or database doesn't answer."))
-        .or(() -> Optional.of("Its database can't be read.").filter(reason -> !hasRead));
+    if (read.isCompletedExceptionally() && refusal.getNow(Optional.empty()).isEmpty()) {
+      // Don't answer with an old result that says that all is well.
+      return Optional.of("Its database can't be read.");
+    }
+    return refusal.getNow(Optional.of("Its disk or database doesn't answer."));
   }
 
   private static void put(ObjectNode json, Health.Node node) {

@@ -158,6 +158,11 @@ final class BackupRotation implements AutoCloseable {
       throw new UnusableBackup(file + " already exists. Try again in a second");
     }
     content.requirePresent();
+    if (lock.size() == 0) {
+      // Otherwise this backup would count as verified, because it becomes the newest.
+      var verified = plan(chat.get()).lastVerified().map(last -> last.file().getFileName());
+      lock.write(StandardCharsets.UTF_8.encode(verified.map(Path::toString).orElse("none")), 0);
+    }
     afterStep.run();
     download.publishAs(file);
     isPublished = true;

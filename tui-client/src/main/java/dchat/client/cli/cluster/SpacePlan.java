@@ -87,7 +87,7 @@ record SpacePlan(
    * Later backups were local or unverified, so they can't replace any. 0.6.0 recorded no name, so
    * the newest backup counts in its folders.
    */
-  private Optional<DatedBackup> lastVerified() throws IOException {
+  Optional<DatedBackup> lastVerified() throws IOException {
     return backups().reversed().stream()
         .filter(
             old ->
