@@ -21,10 +21,10 @@ import { h } from '../preact.js';
 const TAGS = { bold: 'strong', italic: 'i', struck: 's' };
 
 /**
- * @param {{id: string, text: string, user?: string, member?: boolean, mentions?: string[]}} message @param {import('../state/model.js').Model} model
+ * @param {{id: string, text: string, user?: string, member?: boolean, mentions?: string[], called?: boolean}} message @param {import('../state/model.js').Model} model
  * @param {boolean} [found] whether the reader looks for something in it @param {any} [actions]
  */
-export function content({ id, text, user, member, mentions = [] }, model, found = false, actions = null) {
+export function content({ id, text, user, member, mentions = [], called }, model, found = false, actions = null) {
   const me = model.me?.name.toLowerCase();
   /** @type {Reader} */ const reader = {
     me,
@@ -38,7 +38,7 @@ export function content({ id, text, user, member, mentions = [] }, model, found 
   // An action (/me) is stored with the name of the account.
   const acts = user && member && text.startsWith(`* ${user} `);
   const lines = linesOf(acts ? `* ${shownName(model, user)}${text.slice(user.length + 2)}` : text, reader);
-  return sectionsOf(lines).map(({ lines: part, count }, at) => {
+  return sectionsOf(lines, called).map(({ lines: part, count }, at) => {
     const shown = grouped(part).map((group) => elementOf(group, reader));
     return count ? h(Folding, { key: `${id} ${at}`, id: `${id} ${at}`, found, count }, shown) : shown;
   });

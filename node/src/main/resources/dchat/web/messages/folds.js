@@ -19,8 +19,11 @@ const hasMention = ({ pieces }) => pieces.some(({ kind }) => kind === 'mention')
 /** @param {Line} line */
 const standsApart = (line) => line.kind === 'block' || hasMention(line);
 
-/** Divides a message. `count` is the number of lines of a part that is folded, and otherwise 0. @param {Line[]} lines */
-export function sectionsOf(lines) {
+/**
+ * Divides a message. `count` is the number of lines of a part that is folded, and otherwise 0.
+ * @param {Line[]} lines @param {boolean} [isCalled] whether the reader must see its mentions, even inside a log
+ */
+export function sectionsOf(lines, isCalled) {
   /** @type {{lines: Line[], count: number}[]} */ const sections = [];
   for (let from = 0, to = 1; to <= lines.length; to++) {
     if (to < lines.length && !standsApart(lines[to]) && !standsApart(lines[from])) continue;
@@ -28,7 +31,7 @@ export function sectionsOf(lines) {
     const { code } = part[0];
     const count = code?.trimEnd().split('\n').length ?? part.length;
     const length = code ? 0 : part.flatMap(({ pieces }) => pieces).reduce((sum, { text }) => sum + text.length, 0);
-    const folds = (count > MAX_LINES || length > MAX_CHARACTERS) && !hasMention(part[0]);
+    const folds = (count > MAX_LINES || length > MAX_CHARACTERS) && !(isCalled && hasMention(part[0]));
     const last = sections.at(-1);
     if (!folds && last && !last.count) last.lines.push(...part);
     else sections.push({ lines: part, count: folds ? count : 0 });

@@ -190,6 +190,20 @@ class BrowserSeenIT {
     awaitRead();
   }
 
+  @Test
+  void the_button_for_a_mention_reaches_the_end_of_a_tall_log() {
+    createRoom("ines");
+    reader.locator("nav li").getByText("general").click();
+    say(bob, "12:00:01 ERROR no luck\n".repeat(60) + "12:00:02 INFO paged @ines");
+    assertThat(bob.locator(".folded")).hasCount(1);
+    reader.locator("nav li").getByText("room-ines").click();
+
+    press(reader, "1 mention ↓");
+
+    assertThat(reader.locator(".mention.me")).isInViewport();
+    awaitRead();
+  }
+
   private void createRoom(String name) {
     reader = demo.member(name);
     say(reader, "/create room-" + name);
