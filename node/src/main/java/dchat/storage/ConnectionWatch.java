@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
  */
 final class ConnectionWatch implements Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(ConnectionWatch.class);
-  private static final Duration ROUND = Duration.ofSeconds(4);
+  private static final Duration ROUND = Duration.ofSeconds(2);
+  private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(4);
   private static final String URL = "dchatUrl";
   private static final String ID = "dchatConnection";
 
@@ -113,7 +114,7 @@ final class ConnectionWatch implements Runnable {
     var plain = new Properties();
     plain.putAll(connection);
     plain.remove(PGProperty.SOCKET_FACTORY.getName());
-    String url = connection.getProperty(URL) + "&socketTimeout=" + ROUND.toSeconds();
+    String url = connection.getProperty(URL) + "&socketTimeout=" + ANSWERS_WITHIN.toSeconds();
     return new Statements(new Driver().connect(url, plain));
   }
 }

@@ -14,8 +14,11 @@ public final class PostgresDatabase implements Database {
   /** How long a caller waits for a connection, including the time to connect. */
   private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(3);
 
-  /** Shorter, so that a caller who gets one dead connection from the pool can still try another. */
-  private static final Duration VALID_WITHIN = Duration.ofSeconds(2);
+  /** Shorter, so that a caller who gets a dead connection from the pool can still try others. */
+  private static final Duration VALID_WITHIN = Duration.ofSeconds(1);
+
+  /** How often idle connections are checked. HikariCP allows nothing shorter. */
+  private static final Duration KEEPALIVE = Duration.ofSeconds(30);
 
   private static final String WRITE_ISOLATION = "READ_COMMITTED";
   private static final String READ_ISOLATION = "REPEATABLE_READ";
@@ -156,6 +159,7 @@ public final class PostgresDatabase implements Database {
     pool.setMinimumIdle(idle);
     pool.setConnectionTimeout(CONNECTED_WITHIN.toMillis());
     pool.setValidationTimeout(VALID_WITHIN.toMillis());
+    pool.setKeepaliveTime(KEEPALIVE.toMillis());
     pool.setMaxLifetime(0);
     // Don't fail if the server is unavailable now, because it could become unavailable later, too.
     pool.setInitializationFailTimeout(-1);

@@ -27,7 +27,10 @@ export function withStart(model, onlyMentions = false) {
   const unread = chat.unread && !onlyMentions ? chat.marker + 1 : Infinity;
   const index = Math.min(unread, chat.firstMention || Infinity);
   if (index === Infinity) return model;
-  return withPane(withNewLine(model, chat.key), { ...readingFrom(index), ...(onlyMentions && { start: { index, mention: true } }) });
+  return withPane(withNewLine(model, chat.key), {
+    ...readingFrom(index),
+    ...(onlyMentions && { start: { index, mention: true } }),
+  });
 }
 
 /** Puts the line "New" above what is unread now. @param {Model} model @param {Key} key */
