@@ -74,7 +74,8 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
   const looks = Object.entries({ line: true, follows, called, editing, found, pending, root, opened });
   const { text: hinted, hint } = model.hints.get(line.id) ?? {};
   const text = ownText(line, model);
-  const typed = text && h('span', { class: 'typed' }, content({ ...line, text, called: Boolean(called) }, model, found, actions));
+  const typed =
+    text && h('span', { class: 'typed' }, content({ ...line, text, called: Boolean(called) }, model, found, actions));
   const showVersions = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
   return h(
     'article',
