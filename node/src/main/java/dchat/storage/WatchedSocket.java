@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
@@ -22,7 +25,19 @@ public final class WatchedSocket extends Socket {
 
   private volatile boolean hasTimedOut;
 
-  private WatchedSocket() {}
+  private WatchedSocket() {
+    super(Proxy.NO_PROXY);
+  }
+
+  /** If Java has a SOCKS proxy, the driver leaves the name for it to resolve. */
+  @Override
+  public void connect(SocketAddress address, int timeout) throws IOException {
+    super.connect(
+        address instanceof InetSocketAddress named && named.isUnresolved()
+            ? new InetSocketAddress(named.getHostString(), named.getPort())
+            : address,
+        timeout);
+  }
 
   /** Returns a number that identifies the current read or write, or 0 if there is none. */
   long currentWait() {

@@ -24,12 +24,16 @@ import dchat.http.message.Responses;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The cluster's health for owners, and the confirmation that a backup was stored. */
 public final class WatchEndpoints extends Endpoint {
+  private static final Logger LOG = LoggerFactory.getLogger(WatchEndpoints.class);
   private static final long READ_WITHIN_SECONDS = 3;
 
   private final HealthWatch watch;
@@ -93,10 +97,13 @@ public final class WatchEndpoints extends Endpoint {
     }
     var read = CompletableFuture.runAsync(watch::refresh, blocking);
     var refusal = probes.refusal(consensus.status());
-    await(
-        CompletableFuture.allOf(read, refusal)
-            .orTimeout(READ_WITHIN_SECONDS, TimeUnit.SECONDS)
-            .handle((done, failure) -> true));
+    try {
+      CompletableFuture.allOf(read, refusal)
+          .orTimeout(READ_WITHIN_SECONDS, TimeUnit.SECONDS)
+          .join();
+    } catch (CompletionException e) {
+      LOG.debug("the health can't be refreshed", e);
+    }
     if (read.isCompletedExceptionally() && refusal.getNow(Optional.empty()).isEmpty()) {
       // Don't answer with an old result that says that all is well.
       return Optional.of("Its database can't be read.");
