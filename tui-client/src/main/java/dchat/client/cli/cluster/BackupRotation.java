@@ -161,7 +161,7 @@ final class BackupRotation implements AutoCloseable {
     if (lock.size() == 0) {
       // Otherwise this backup would count as verified, because it becomes the newest.
       var verified = plan(chat.get()).lastVerified().map(last -> last.file().getFileName());
-      lock.write(StandardCharsets.UTF_8.encode(verified.map(Path::toString).orElse("none")), 0);
+      lock.write(StandardCharsets.UTF_8.encode(verified.map(Path::toString).orElse("none")));
     }
     afterStep.run();
     download.publishAs(file);
