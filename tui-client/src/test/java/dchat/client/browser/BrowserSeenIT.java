@@ -196,6 +196,7 @@ class BrowserSeenIT {
     reader.locator("nav li").getByText("general").click();
     say(bob, "12:00:01 ERROR no luck\n".repeat(60) + "12:00:02 INFO paged @ines");
     assertThat(bob.locator(".folded")).hasCount(1);
+    assertThat(badge()).hasText("1 unread");
     reader.locator("nav li").getByText("room-ines").click();
 
     press(reader, "1 mention ↓");
