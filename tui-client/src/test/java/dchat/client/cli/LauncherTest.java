@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,16 +141,27 @@ class LauncherTest {
   void java_27_gets_all_options_except_the_one_that_it_has_dropped() throws Exception {
     Files.write(
         home.resolve("node/jvm.options"), Files.readAllBytes(Path.of("../node/jvm.options")));
+    assertThat(nodeOptions("27"))
+        .contains("-XX:MaxGCPauseMillis=50", "-Xss16m")
+        .doesNotContain("ServerClassMachine", "jvm.options", "#");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void the_native_heap_is_trimmed_unless_java_may_refuse_the_option() throws Exception {
+    assertThat(nodeOptions("23")).contains("-XX:TrimNativeHeapInterval=5000");
+    assertThat(nodeOptions("22")).contains("-jar").doesNotContain("TrimNative");
+  }
+
+  private String nodeOptions(String javaVersion) throws IOException, InterruptedException {
     Scripts.write(home.resolve("jdk/bin/java"), "echo \"$@\"");
-    Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"27\"\n");
+    Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"" + javaVersion + "\"\n");
     var builder = new ProcessBuilder("bash", home.resolve("dchat").toString(), "node");
     builder.environment().put("DCHAT_JAVA_HOME", home.resolve("jdk").toString());
     Path output = home.resolve("output");
     assertThat(builder.redirectOutput(output.toFile()).start().waitFor(60, TimeUnit.SECONDS))
         .isTrue();
-    assertThat(Files.readString(output))
-        .contains("-XX:MaxGCPauseMillis=50", "-Xss16m")
-        .doesNotContain("ServerClassMachine", "jvm.options", "#");
+    return Files.readString(output);
   }
 
   @Test

@@ -40,7 +40,17 @@ class PackagedLauncherTest {
     assertThat(node(Map.of("DCHAT_JAVA_HOME", java("21.0.5"))))
         .startsWith("21.0.5 ")
         .contains("-jar " + folder.toRealPath() + "/my dchat/node/dchat-node.jar")
-        .doesNotContain("AOTCache", "sun-misc-unsafe", "IgnoreUnrecognized");
+        .doesNotContain("AOTCache", "sun-misc-unsafe", "IgnoreUnrecognized", "TrimNative");
+  }
+
+  @Test
+  void only_linux_trims_the_native_heap_and_users_can_turn_that_off() throws Exception {
+    var environment =
+        Map.of("DCHAT_JAVA_HOME", java("23"), "DCHAT_JAVA_OPTS", "-XX:TrimNativeHeapInterval=0");
+    assertThat(node(environment))
+        .containsSubsequence("-XX:TrimNativeHeapInterval=5000", "-XX:TrimNativeHeapInterval=0");
+    script("tools/uname", "echo Darwin arm64");
+    assertThat(node(environment)).contains("-jar").doesNotContain("Interval=5000");
   }
 
   @Test
