@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 class ClusterSimulationTest {
   /** {@link MoreSeedsTest} continues after these. */
-  static final long DEFAULT_RUNS = 15;
+  static final long DEFAULT_RUNS = 5;
 
   @Tag("search")
   @Test

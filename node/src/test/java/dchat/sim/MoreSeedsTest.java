@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 @Tag("gate")
 class MoreSeedsTest {
-  private static final long RUNS = 96;
+  private static final long RUNS = 106;
 
   @Test
   void every_seed_is_safe_and_recovers() {

@@ -85,6 +85,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -517,6 +518,7 @@ class CommandCodecTest {
   }
 
   /** Entries are committed before they are read, so nothing else may happen to any of them. */
+  @Tag("gate")
   @Test
   void damaged_bytes_are_either_decoded_or_refused() {
     var random = new Random(7);

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -242,6 +243,7 @@ class EventFeedTest {
   }
 
   /** Ring evictions, table reads and wake-ups race here; the readers must not notice. */
+  @Tag("gate")
   @Test
   void readers_of_every_speed_see_each_event_once_and_in_order_while_batches_are_applied()
       throws Exception {

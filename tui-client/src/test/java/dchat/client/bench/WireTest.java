@@ -12,12 +12,14 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WireTest {
   @TempDir private Path folder;
 
+  @Tag("gate")
   @Test
   void it_reads_records_that_arrive_in_parts_and_only_from_the_right_host() throws Exception {
     String body = Messages.text(300_000, 0);

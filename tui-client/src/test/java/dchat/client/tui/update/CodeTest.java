@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pasting, reading and copying code. */
@@ -50,6 +51,7 @@ class CodeTest {
     return code.substring(random.nextInt(2)) + "\n".repeat(random.nextInt(2));
   }
 
+  @Tag("gate")
   @Test
   void code_is_pasted_sent_and_copied_with_the_same_characters() {
     var random = new Random(1);
