@@ -1,4 +1,4 @@
-"""The servers that are compared. All listen on 127.0.0.1."""
+"""Clusters of DChat and etcd, with three members on 127.0.0.1."""
 
 import contextlib
 import functools
@@ -13,9 +13,9 @@ import socket
 import subprocess
 import time
 
-CHECKOUT = pathlib.Path(__file__).resolve().parents[4]
 HOST = "127.0.0.1"
 ADMIN_TOKEN = secrets.token_hex(32)
+PASSWORD = secrets.token_hex(16)
 
 
 class Failure(Exception):
@@ -39,7 +39,7 @@ def spawn(command, **options):
 
 
 class Server:
-    """One or three processes. They are frozen except inside `running`."""
+    """Three processes, which `running` freezes when it ends."""
 
     size = 3
     # After a pause, timers expire and may cause an election.
@@ -73,12 +73,12 @@ class Server:
             self._signal(signal.SIGCONT)
             time.sleep(self.settles_within)
         else:
-            self._start()
+            self.start()
         self.leader()
         yield
         self._signal(signal.SIGSTOP)
 
-    def _start(self):
+    def start(self):
         for port in self.ports:
             if is_open(port):
                 raise Failure(f"Port {port} is in use. Choose others with --port.")
@@ -111,22 +111,17 @@ def is_open(port):
 
 
 class DChat(Server):
-    protocol = "dchat"
     # A node refuses requests for two seconds after a long pause.
     settles_within = 2.2
 
-    def __init__(self, label, folder, port, jar, java_options):
+    def __init__(self, label, folder, port, launcher):
         super().__init__(label, folder, port)
-        home = subprocess.check_output([CHECKOUT / "dchat", "java-home"], text=True).strip()
-        options = [f"@{CHECKOUT}/node/jvm.options", "--enable-native-access=ALL-UNNAMED"]
-        # With more than two jars, the readers' connections are frozen for longer than the default.
-        options.append("-Ddchat.http.idle-timeout=1h")
-        self._java = [f"{home}/bin/java", *options, *java_options, "-jar", jar]
+        self._launcher = launcher
 
     def command(self, member):
         peers = ",".join(f"n{each}={HOST}:{port + 5}" for each, port in enumerate(self.ports) if each != member)
         return [
-            *self._java,
+            *self._launcher,
             *("--id", f"n{member}", "--data", self.folder / f"n{member}", "--peers", peers),
             *("--http-port", self.ports[member], "--raft-port", self.ports[member] + 5),
         ]
@@ -135,7 +130,7 @@ class DChat(Server):
         """Moves leadership to the first node, because only its JVM is warmed up for that role."""
         if not all(call(port, "GET", "/ready") for port in self.ports):
             return None
-        leader = next((port for port in self.ports if self._status(port).get("role") == "leader"), None)
+        leader = next((port for port in self.ports if self.status(port).get("role") == "leader"), None)
         if leader in self.ports[1:]:
             call(leader, "POST", "/v1/cluster/leader", '{"to":"n0"}', {"Authorization": f"Bearer {ADMIN_TOKEN}"})
             return None
@@ -143,7 +138,7 @@ class DChat(Server):
 
     @functools.cached_property
     def _token(self):
-        account = json.dumps({"name": "writer", "password": secrets.token_hex(16)})
+        account = json.dumps({"name": "writer", "password": PASSWORD})
         call(self.leader(), "POST", "/v1/accounts", account)
         if not (session := call(self.leader(), "POST", "/v1/session", account)):
             raise Failure(f"Can't sign in to {self.label}.")
@@ -158,9 +153,9 @@ class DChat(Server):
         return answered, failed, microseconds / 1e6
 
     def stored(self, port):
-        return self._status(port).get("appliedIndex", 0)
+        return self.status(port).get("appliedIndex", 0)
 
-    def _status(self, port):
+    def status(self, port):
         return call(port, "GET", "/v1/cluster")
 
 
@@ -203,26 +198,3 @@ class Etcd(Server):
 
     def _status(self, port):
         return call(port, "POST", "/v3/maintenance/status", "{}")
-
-
-class InspIRCd(Server):
-    protocol = "irc"
-    size = 1
-
-    def command(self, member):
-        config = self.folder / "inspircd.conf"
-        config.write_text(f"""
-            <server name="irc.localhost" description="comparison" network="comparison">
-            <bind address="{HOST}" port="{self.ports[0]}" type="clients">
-            <connect allow="*" timeout="60" pingfreq="3600" hardsendq="10M" softsendq="1M" recvq="1M" fakelag="no"
-                     threshold="1000000" commandrate="1000000000" localmax="9999" globalmax="9999" limit="9999"
-                     resolvehostnames="no" useident="no">
-            <dns server="{HOST}">
-            <options defaultmodes="t">
-            <performance softlimit="9999" somaxconn="4096">
-            <path datadir="{self.folder}" logdir="{self.folder}" runtimedir="{self.folder}">
-        """)
-        return ["inspircd", "--nofork", "--nopid", "--runasroot", f"--config={config}"]
-
-    def find_leader(self):
-        return self.ports[0] if is_open(self.ports[0]) else None

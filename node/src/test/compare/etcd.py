@@ -1,12 +1,8 @@
 #!/usr/bin/env python3
-"""Compares versions of DChat with etcd and InspIRCd on this machine.
+"""Compares the writes of versions of DChat with those of etcd on this machine.
 
-Needs Linux 5.11, Python 3.11, gcc, wrk, h2load, etcd and inspircd. Servers take turns, and the others
-are frozen meanwhile. The exit code is 1 if a request fails or a delivery is missing.
-
-trials:
-  fan     1,000 readers of one room get 50 messages a second; against InspIRCd
-  writes  1, 16, 64 and 256 clients write 200 bytes at the leader; against three members of etcd
+1, 16, 64 and 256 clients write 200 bytes at the leader of three members. Needs Linux 5.11, Python 3.11, wrk,
+h2load and etcd. Clusters take turns, and the others are frozen meanwhile. The exit code is 1 if a request fails.
 """
 
 import argparse
@@ -22,19 +18,16 @@ import subprocess
 import sys
 import tempfile
 
-from servers import HOST, DChat, Etcd, Failure, InspIRCd, spawn
+from servers import DChat, Etcd, Failure
 
-HERE = pathlib.Path(__file__).resolve().parent
+CHECKOUT = pathlib.Path(__file__).resolve().parents[4]
 CPU = "CPU µs/message"
 
 
 class Writes:
     """Sends each system's ordinary write to its leader."""
 
-    reference = Etcd
-    share_of_warmup = 0.25
-
-    def __init__(self, server, folder=None, cleanup=None):
+    def __init__(self, server):
         self._server = server
 
     def warm_up(self, seconds):
@@ -61,69 +54,27 @@ class Writes:
         return {"messages/s": answered / elapsed, CPU: cpu / answered * 1e6}
 
 
-class Fan:
-    """Keeps the readers connected, spread over all members, and posts at the leader."""
-
-    reference = InspIRCd
-    share_of_warmup = 0.6
-
-    def __init__(self, server, folder, cleanup):
-        self._server = server
-        program = folder / "fan"
-        if not program.exists():
-            subprocess.run(["gcc", "-O2", "-o", program, HERE / "fan.c"], check=True)
-        pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
-        self._fan = cleanup.enter_context(spawn([program, server.protocol, 1000, *server.ports], **pipes))
-        cleanup.callback(self._fan.kill)
-        self._answer()
-
-    def warm_up(self, seconds):
-        self.post(max(1, round(seconds)))
-
-    def measure(self, seconds):
-        yield "1,000 readers", self.post(seconds)
-
-    def post(self, seconds):
-        port = self._server.leader()
-        cpu = self._server.cpu_seconds()
-        print(port, 50, seconds, file=self._fan.stdin, flush=True)
-        messages, median, p99 = map(float, self._answer())
-        return {"median ms": median, "p99 ms": p99, CPU: (self._server.cpu_seconds() - cpu) / messages * 1e6}
-
-    def _answer(self):
-        if not (line := self._fan.stdout.readline()):
-            raise Failure(f"The readers of {self._server.label} have failed.")
-        return line.split()
-
-
-# In this order, because the search index works for a long time after many writes.
-TRIALS = {"fan": Fan, "writes": Writes}
-
-
 def number(value):
     return f"{value:,.0f}" if value >= 100 else f"{value:.1f}"
 
 
-def run(trial, servers, folder, options):
+def run(servers, options):
     """Returns the values of all rounds by case, unit and server."""
     results = collections.defaultdict(lambda: collections.defaultdict(list))
-    with contextlib.ExitStack() as cleanup:
-        loads = {}
-        for server in servers:
-            print(f"warming up {server.label}", flush=True)
+    for server in servers:
+        print(f"warming up {server.label}", flush=True)
+        with server.running():
+            # etcd has no JIT compiler.
+            Writes(server).warm_up(options.warmup if isinstance(server, DChat) else 0)
+    for turn in range(options.rounds):
+        first = turn % len(servers)
+        for server in servers[first:] + servers[:first]:
             with server.running():
-                loads[server] = trial(server, folder, cleanup)
-                # The references have no JIT compiler.
-                loads[server].warm_up(options.warmup * trial.share_of_warmup if isinstance(server, DChat) else 0)
-        for turn in range(options.rounds):
-            first = turn % len(servers)
-            for server in servers[first:] + servers[:first]:
-                with server.running():
-                    for case, figures in loads[server].measure(options.seconds):
-                        text = ", ".join(f"{number(value)} {unit}" for unit, value in figures.items())
-                        print(f"round {turn + 1}  {server.label:10} {case:14} {text}", flush=True)
-                        for unit, value in figures.items():
-                            results[case, unit][server.label].append(value)
+                for case, figures in Writes(server).measure(options.seconds):
+                    text = ", ".join(f"{number(value)} {unit}" for unit, value in figures.items())
+                    print(f"round {turn + 1}  {server.label:10} {case:14} {text}", flush=True)
+                    for unit, value in figures.items():
+                        results[case, unit][server.label].append(value)
     return results
 
 
@@ -145,7 +96,9 @@ def contestant(text):
     jar, *java_options = shlex.split(rest) or [""]
     if not pathlib.Path(jar).is_file():
         raise argparse.ArgumentTypeError(f"expected LABEL=JAR with an existing file: {text}")
-    return label, pathlib.Path(jar).resolve(), java_options
+    home = subprocess.check_output([CHECKOUT / "dchat", "java-home"], text=True).strip()
+    options = [f"@{CHECKOUT}/node/jvm.options", "--enable-native-access=ALL-UNNAMED", *java_options]
+    return label, [f"{home}/bin/java", *options, "-jar", pathlib.Path(jar).resolve()]
 
 
 def positive(text):
@@ -158,16 +111,15 @@ def parse_options():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     add = parser.add_argument
     add("nodes", nargs="+", type=contestant, metavar="LABEL=JAR", help="JVM options may follow, in the same argument")
-    add("--trial", action="append", choices=TRIALS, help="default: both")
     add("--rounds", type=positive, default=5, help="default: 5")
     add("--seconds", type=positive, default=3, help="length of one measurement; default: 3")
-    add("--warmup", type=positive, default=35, help="seconds for each jar, and a part again per trial; default: 35")
+    add("--warmup", type=positive, default=180, help="seconds for each jar; default: 180")
     add("--port", type=positive, default=21000, help="first port; each server takes ten; default: 21000")
     add("--data", default="/var/tmp", help="parent of the temporary folder, on a real disk; default: /var/tmp")
     options = parser.parse_args()
-    labels = [label for label, _, _ in options.nodes] + ["etcd", "inspircd"]
+    labels = [label for label, _ in options.nodes] + ["etcd"]
     if len(set(labels)) < len(labels):
-        parser.error("labels must differ from each other, and from etcd and inspircd")
+        parser.error("labels must differ from each other, and from etcd")
     return options
 
 
@@ -186,20 +138,11 @@ def main():
             return cleanup.enter_context(contextlib.closing(kind(label, folder / str(port), port, *more)))
 
         nodes = [server(DChat, *node) for node in options.nodes]
-        for node in nodes:
-            # Also for fan: at its rate, the JIT compiler would need minutes to reach the path of a write.
-            print(f"starting {node.label}", flush=True)
-            with node.running():
-                Writes(node).warm_up(options.warmup)
-        for name, trial in TRIALS.items():
-            if name in (options.trial or TRIALS):
-                reference = server(trial.reference, trial.reference.__name__.lower())
-                report(run(trial, [*nodes, reference], folder, options), reference.label)
-                reference.close()
+        report(run([*nodes, server(Etcd, "etcd")], options), "etcd")
 
 
 if __name__ == "__main__":
     try:
         main()
     except (Failure, OSError, subprocess.CalledProcessError) as failure:
-        sys.exit(f"compare.py: {failure}")
+        sys.exit(f"etcd.py: {failure}")
