@@ -137,9 +137,10 @@ public final class DemoCluster implements AutoCloseable {
     if (!System.getProperty("os.name").equals("Linux")) {
       // Only Linux has the option for huge pages in that file.
       options.add("-XX:+IgnoreUnrecognizedVMOptions");
-    } else if (Runtime.version().feature() >= 23) {
+    }
+    if (Runtime.version().feature() >= 23) {
       // As in the launchers, so that a benchmark measures an ordinary node.
-      options.add("-XX:TrimNativeHeapInterval=5000");
+      options.addAll(List.of("-XX:TrimNativeHeapInterval=5000", "-Xlog:trimnative=off"));
     }
     DemoCluster cluster = create(freeBlock(0, size), data, onDeath);
     if (https) {

@@ -22,8 +22,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -147,7 +145,6 @@ class LauncherTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
   void the_native_heap_is_trimmed_unless_java_may_refuse_the_option() throws Exception {
     assertThat(nodeOptions("23")).contains("-XX:TrimNativeHeapInterval=5000");
     assertThat(nodeOptions("22")).contains("-jar").doesNotContain("TrimNative");

@@ -44,13 +44,13 @@ class PackagedLauncherTest {
   }
 
   @Test
-  void only_linux_trims_the_native_heap_and_users_can_turn_that_off() throws Exception {
+  void the_native_heap_is_trimmed_unless_the_user_turns_that_off() throws Exception {
     var environment =
         Map.of("DCHAT_JAVA_HOME", java("23"), "DCHAT_JAVA_OPTS", "-XX:TrimNativeHeapInterval=0");
     assertThat(node(environment))
-        .containsSubsequence("-XX:TrimNativeHeapInterval=5000", "-XX:TrimNativeHeapInterval=0");
-    script("tools/uname", "echo Darwin arm64");
-    assertThat(node(environment)).contains("-jar").doesNotContain("Interval=5000");
+        .containsSubsequence("-XX:TrimNativeHeapInterval=5000", "-XX:TrimNativeHeapInterval=0")
+        .as("no warning without glibc")
+        .contains("-Xlog:trimnative=off");
   }
 
   @Test
