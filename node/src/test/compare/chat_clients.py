@@ -78,6 +78,7 @@ class Client:
         self.ready = asyncio.Event()
         self.turn = asyncio.Lock()
         self.cursor = ""
+        self.received = 0
         # The time of each delivery, by the message's number and the server's id for it.
         self.arrivals = {}
         # A dead node's clients spread over both survivors.
@@ -125,8 +126,10 @@ class DChatClient(Client):
     def take(self, frame):
         if frame.startswith(b"id: "):
             self.cursor = frame[4:frame.index(b"\n")].decode()
-            if self.records and b"\nevent: chat\n" in frame and (found := NUMBER.search(frame)):
-                self.arrivals.setdefault((int(found[1]), self.cursor), now())
+            if b"\nevent: chat\n" in frame:
+                self.received += 1
+                if self.records and (found := NUMBER.search(frame)):
+                    self.arrivals.setdefault((int(found[1]), self.cursor), now())
         return not frame.startswith(b"HTTP")
 
     async def attend(self, port):
@@ -159,6 +162,7 @@ class XmppClient(Client):
         if not frame.startswith(b"<message") or b"<error" in frame:
             return False
         if found := NUMBER.search(frame):
+            self.received += 1
             number, archived = int(found[1]), self.records and STANZA_ID.search(frame)
             if self.records:
                 self.arrivals.setdefault((number, archived[1].decode() if archived else ""), now())

@@ -22,7 +22,9 @@ class DChatCluster(DChat):
         # Signing in isn't compared.
         settings = ["argon2id.memory-kib=64", f"limits.registrations.at-once={accounts}"]
         options = " ".join([*java_options, *(f"-Ddchat.accounts.{setting}" for setting in settings)])
-        super().__init__(label, folder, port, ["env", f"DCHAT_JAVA_OPTS={options}", checkout / "dchat", "node"])
+        # If the launcher has to rebuild, it mustn't train a cache during the measurement.
+        environment = ["env", "DCHAT_TRAIN=0", f"DCHAT_JAVA_OPTS={options}"]
+        super().__init__(label, folder, port, [*environment, checkout / "dchat", "node"])
         cleanup.callback(self.close)
         self.start()
         self.pids = [process.pid for process in self.processes]
@@ -62,10 +64,9 @@ class Ejabberd:
 
     client = XmppClient
 
-    def __init__(self, label, folder, port, cleanup, accounts, erlang_options):
+    def __init__(self, folder, port, cleanup, accounts, erlang_options):
         if not (installed := glob.glob("/usr/lib/*/ejabberd-*")):
             raise Failure("Install the Debian packages ejabberd, erlang-p1-pgsql and postgresql.")
-        self.label = label
         self.ports = [port + node for node in range(3)]
         self.pids = []
         self._folder = folder

@@ -2,7 +2,7 @@
 """Gives three nodes of DChat and three of ejabberd the same work, one system at a time.
 
 Needs idle Linux, Python 3.11, built checkouts, and Debian 12's ejabberd, erlang-p1-pgsql and postgresql, whose
-services can stay off. The exit code is 1 if a confirmed message is lost or stored twice.
+services can stay off. The exit code is 1 if a message of step 2 or 4 is unconfirmed, lost or duplicated.
 
 steps:
   1. writers post as fast as they can, first in one room, then each in a room of their own
@@ -22,6 +22,7 @@ import os
 import pathlib
 import random
 import re
+import resource
 import shlex
 import signal
 import statistics
@@ -75,14 +76,14 @@ async def occupied(system, rooms, options, records):
         await client.leave()
 
 
-async def writes(system, options, rooms, warmup, seconds):
-    """Returns a report of the seconds after the warm-up."""
+async def writes(system, options, prefix, rooms, warmup, seconds):
+    """Writes in new rooms, and returns a report of the seconds after the warm-up."""
 
     async def write(client):
         while now() < end:
             confirmed.append(await client.say(next(numbers)))
 
-    names = [f"writes-{rooms}-{writer % rooms}" for writer in range(options.writers)]
+    names = [f"{prefix}-{rooms}-{writer % rooms}" for writer in range(options.writers)]
     async with occupied(system, names, options, records=False) as clients:
         numbers, confirmed, end = itertools.count(), [], now() + warmup + seconds
         writing = asyncio.gather(*map(write, clients))
@@ -90,14 +91,16 @@ async def writes(system, options, rooms, warmup, seconds):
         servers, own = await cores(system, end - now())
         await asyncio.wait_for(writing, TIMEOUT)
     rate = sum(end - seconds < moment <= end for moment in confirmed) / seconds
-    return f"{rate:,.0f} writes/s; servers {servers:.2f} cores, clients {own:.2f} cores"
+    # Unlike an XMPP client, a DChat client doesn't wait for its own message, so its stream might fall behind.
+    delivered = sum(client.received for client in clients) / (len(confirmed) * options.writers / rooms)
+    return f"{rate:,.0f} writes/s, {delivered:.1%} delivered; servers {servers:.2f} cores, clients {own:.2f} cores"
 
 
 async def throughput(system, options):
     # The JIT compiler must have seen both kinds of load.
-    await writes(system, options, options.writers, 0, options.warmup / 2)
+    await writes(system, options, "warmup", options.writers, 0, options.warmup / 2)
     for rooms, warmup in (1, options.warmup / 2), (options.writers, options.lead):
-        report = await writes(system, options, rooms, warmup, options.write_seconds)
+        report = await writes(system, options, "writes", rooms, warmup, options.write_seconds)
         print(f"  1. {options.writers} writers in {rooms} room(s): {report}")
     # DChat's search index catches up a few seconds after the load has ended.
     before, began = cpu(system), now()
@@ -147,12 +150,12 @@ class Conversation:
         return 1000 * max(b - a for a, b in itertools.pairwise([*self._confirmed.values(), self.end]) if b > self.start)
 
     def audit(self, history):
-        """Returns whether every reader and the history have each confirmed message under exactly one id."""
+        """Returns whether every reader and the history have each message under exactly one id."""
         copies = [*self._seen(), history]
         lost = sum(len(self._confirmed.keys() - set(copy)) for copy in copies)
         duplicated = sum(len(copy) - len(set(copy)) for copy in copies)
         print(f"     {len(self._confirmed)} of {self._count} confirmed; {lost} lost, {duplicated} duplicated")
-        return not lost and not duplicated
+        return len(self._confirmed) == self._count and not lost and not duplicated
 
     def _seen(self):
         return [[number for number, _ in reader.arrivals] for reader in self._readers]
@@ -241,6 +244,8 @@ def main():
     options = parse_options()
     for stop in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
         signal.signal(stop, lambda number, frame: sys.exit(128 + number))
+    _, files = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
     sys.stdout.reconfigure(line_buffering=True)
     gc.disable()  # Its pauses would count as latency.
     accounts = max(options.writers, PACED_WRITERS + options.readers, PACED_WRITERS + options.kill_readers)
@@ -249,8 +254,8 @@ def main():
         print(label)
         with contextlib.ExitStack() as cleanup:
             folder = cleanup.enter_context(tempfile.TemporaryDirectory(dir=options.data, prefix="compare"))
-            common = label, pathlib.Path(folder) / "servers", port, cleanup, accounts
-            system = DChatCluster(*common, *dchat) if dchat else Ejabberd(*common, options.erl.split())
+            common = pathlib.Path(folder) / "servers", port, cleanup, accounts
+            system = DChatCluster(label, *common, *dchat) if dchat else Ejabberd(*common, options.erl.split())
             intact &= asyncio.run(measure(system, options))
         gc.collect()
     return 0 if intact else 1

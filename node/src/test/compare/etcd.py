@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares the writes of versions of DChat with those of etcd on this machine.
 
-1, 16, 64 and 256 clients write 200 bytes at the leader of three members. Needs Linux 5.11, Python 3.11, wrk,
+1, 16, 64 and 256 clients write 200 bytes at the leader of three members. Needs Linux, Python 3.11, wrk,
 h2load and etcd. Clusters take turns, and the others are frozen meanwhile. The exit code is 1 if a request fails.
 """
 
@@ -10,7 +10,6 @@ import collections
 import contextlib
 import itertools
 import pathlib
-import resource
 import shlex
 import signal
 import statistics
@@ -127,8 +126,6 @@ def main():
     options = parse_options()
     for stop in signal.SIGINT, signal.SIGTERM, signal.SIGHUP:
         signal.signal(stop, lambda number, frame: sys.exit(128 + number))
-    _, files = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
     with contextlib.ExitStack() as cleanup:
         folder = pathlib.Path(cleanup.enter_context(tempfile.TemporaryDirectory(dir=options.data, prefix="compare")))
         ports = itertools.count(options.port, 10)

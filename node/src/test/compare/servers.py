@@ -41,14 +41,13 @@ def spawn(command, **options):
 class Server:
     """Three processes, which `running` freezes when it ends."""
 
-    size = 3
     # After a pause, timers expire and may cause an election.
     settles_within = 0
 
     def __init__(self, label, folder, port):
         self.label = label
         self.folder = folder
-        self.ports = [port + member for member in range(self.size)]
+        self.ports = [port + member for member in range(3)]
         self.processes = []
 
     def command(self, member):
@@ -84,7 +83,7 @@ class Server:
                 raise Failure(f"Port {port} is in use. Choose others with --port.")
         self.folder.mkdir()
         environment = os.environ | {"DCHAT_ADMIN_TOKEN": ADMIN_TOKEN}
-        for member in range(self.size):
+        for member in range(3):
             with (self.folder / f"{member}.log").open("wb") as log:
                 self.processes.append(spawn(self.command(member), env=environment, stdout=log, stderr=log))
 
