@@ -19,8 +19,8 @@ class DChatCluster(DChat):
     client = DChatClient
 
     def __init__(self, label, folder, port, cleanup, accounts, checkout, java_options):
-        # Signing in isn't compared.
-        settings = ["argon2id.memory-kib=64", f"limits.registrations.at-once={accounts}"]
+        # Signing in isn't compared. By default, every account would be in every new room.
+        settings = ["argon2id.memory-kib=64", f"limits.registrations.at-once={accounts}", "new-rooms=directory"]
         options = " ".join([*java_options, *(f"-Ddchat.accounts.{setting}" for setting in settings)])
         # If the launcher has to rebuild, it mustn't train a cache during the measurement.
         environment = ["env", "DCHAT_TRAIN=0", f"DCHAT_JAVA_OPTS={options}"]
