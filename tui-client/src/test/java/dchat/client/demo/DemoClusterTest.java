@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ class DemoClusterTest {
         .hasMessageContaining("install the whole release");
   }
 
+  @Tag("gate")
   @Test
   void https_replaces_no_certificate_in_the_folder_and_leaves_no_key() throws Exception {
     Path own = Files.writeString(home.resolve("node.pem"), "from dchat setup");

@@ -13,6 +13,7 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -335,6 +336,7 @@ class PeopleCommandsTest {
         .contains("for 10 people", "https://chat.example/#invite=K7QX", "/register NAME K7QX");
   }
 
+  @Tag("gate")
   @Test
   void an_invitation_says_when_browsers_will_warn(@TempDir Path folder) throws Exception {
     try (TlsServer chat = new TlsServer(folder)) {
