@@ -4,7 +4,7 @@ import { run } from './composer/slash.js';
 import { draftOf, obstacle, parse } from './composer/writing.js';
 import { MEMBER, after, kept, line, opened, receive, sent, snapshot, typed } from './sample.js';
 import { firstModel } from './state/model.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 const open = (chat, more) => ({ type: 'open', chat, ...more });
 const archived = (value) => ['room_change', { room: 'ops', archived: value }];

@@ -12,7 +12,7 @@ import { roomsLike } from './rooms/directory-dialog.js';
 import { FOLDABLE, inOrder, likeliest, nextUnread, sections } from './rooms/sections.js';
 import { AT, MEMBER, after, kept, line, receive, sent, shown, snapshot } from './sample.js';
 import { calls, firstModel, isBold, visitedRooms } from './state/model.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 const ROOMS = ['general', 'ops', 'pets', 'alerts'].map((name) => ({
   name,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { calls, conversations, firstModel, hasUnread, isModerator } from './state/model.js';
 import { AT, MEMBER, after, kept, line, opened, receive, sent, shown, snapshot, texts } from './sample.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 test('a line that arrives again appears once', () => {
   const [model] = receive(opened(), ['chat', line(3)], ['chat', line(3)], ['chat', line(2)]);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { PEOPLE, pictureOf, shownName } from './accounts/directory.js';
-import { onEvent } from './state/events.js';
+import { onEvent } from './app/events.js';
 import { firstModel, roleOf } from './state/model.js';
 import { observe } from './cluster/observe.js';
 import { deletingWords, erasingWords, hidingWords } from './rooms/questions.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { MEMBER, after, line, opened, receive, sent, shown, snapshot, texts, typed } from './sample.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 const rooms = [
   { name: 'general', conversationId: 0 },

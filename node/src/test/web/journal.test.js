@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { after, line, opened, receive, texts } from './sample.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 /** A response from the time of the snapshot. */
 const PAGE = { type: 'page', chat: '#general', place: 'latest', lines: [line(1), line(2)], more: false, since: 2 };

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { Keeper } from './storage/keeper.js';
 import { firstModel } from './state/model.js';
 import { GUEST, MEMBER, kept, sent, typed } from './sample.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 import { draftOf } from './composer/writing.js';
 
 /** A store that tabs share, in memory. */

@@ -10,7 +10,7 @@ import { run } from './composer/slash.js';
 import { copyOf } from './offline/copy.js';
 import { MEMBER, after, kept, line, opened, receive, snapshot, typed, wordsIn } from './sample.js';
 import { chatOf, firstModel } from './state/model.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 const OPS = { name: 'ops', topic: '', conversationId: 7 };
 const GUS = { name: 'gus', displayName: 'Gus', limited: true, conversationIds: [7] };

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { api } from './api/calls.js';
 import { requests } from './page/requests.js';
 import { MEMBER, after, opened, withLoader } from './sample.js';
-import { effects } from './state/effects.js';
+import { effects } from './app/effects.js';
 
 globalThis.navigator ??= {};
 const SAVED = api.saved();

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { after, line, opened, receive, sent, shown, texts } from './sample.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 const open = (chat, more = {}) => ({ type: 'open', chat, ...more });
 const page = (place, ...lines) => ({ type: 'page', chat: '#general', place, lines, more: true });

@@ -6,7 +6,7 @@ import { firstModel } from './state/model.js';
 import { Outbox, aheadOf } from './composer/outbox.js';
 import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed } from './sample.js';
 import { itemsOf } from './storage/keeper.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 // A long wait mustn't keep this process alive.
 const { setTimeout: realTimeout } = globalThis;

@@ -7,7 +7,7 @@ import { drawLine } from './messages/row.js';
 import { copyOf } from './offline/copy.js';
 import { AT, MEMBER, after, line, opened, receive, snapshot, wordsIn } from './sample.js';
 import { withChat } from './state/model.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 globalThis.location = { origin: 'https://chat.test' };
 

@@ -3,10 +3,10 @@ import { test } from 'node:test';
 import { Nodes } from './api/nodes.js';
 import { scrolledTo } from './reading/screen.js';
 import { MEMBER, after, line, opened, receive, snapshot, withLoader } from './sample.js';
-import { effects } from './state/effects.js';
+import { effects } from './app/effects.js';
 import { visitedRooms, withChat } from './state/model.js';
 import { withThread } from './state/panes.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 test('older messages come from a node that has them, also if the loaded ones are ahead of the stream', (t) => {
   const fetch = t.mock.method(globalThis, 'fetch', async () => Response.json({ root: line(1), messages: [] }));

@@ -4,7 +4,7 @@ import { Outbox } from './composer/outbox.js';
 import { draftOf } from './composer/writing.js';
 import { readingEffects } from './reading/reading-effects.js';
 import { MEMBER, after, line, opened, receive, sent, snapshot, texts, typed, withLoader } from './sample.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 const open = (chat) => ({ type: 'open', chat });
 const renamed = (renamedFrom, room) => ['room_change', { room, renamedFrom }];

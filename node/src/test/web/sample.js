@@ -1,7 +1,7 @@
 /** A small chat for the tests: two rooms, and two messages in #general. */
 
 import { firstModel } from './state/model.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 import { loader } from './state/loader.js';
 
 export const AT = '2026-11-20T12:00:00.000Z';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AT, line, opened } from './sample.js';
 import { searchStatus } from './messages/text.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 
 const NOW = Date.parse(AT) + 60_000;
 

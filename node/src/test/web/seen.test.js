@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { indicators } from './notifications/indicators.js';
 import { notifier } from './notifications/notify.js';
 import { isAttended, watchAttention, withAttention } from './page/attention.js';
-import { PeoplePanel } from './page/panels.js';
+import { PeoplePanel } from './app/panels.js';
 import { MEMBER, after, line, opened, receive, sent, shown, wordsIn } from './sample.js';
 import { isLooking } from './state/model.js';
 

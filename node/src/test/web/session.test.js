@@ -6,7 +6,7 @@ import { MEMBER, after, line, opened, withLoader } from './sample.js';
 
 globalThis.addEventListener = () => {};
 globalThis.navigator ??= {};
-const { effects } = await import('./state/effects.js');
+const { effects } = await import('./app/effects.js');
 
 const SECRETS = {
   messages: [line(9, { text: 'secret' })],

@@ -7,7 +7,7 @@ import { hashOf, routeOf } from './page/route.js';
 import { MEMBER, after, line, opened, receive, sent, shown, snapshot, texts, typed } from './sample.js';
 import { calls, mentionsInAll } from './state/model.js';
 import { openThread } from './state/panes.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 import { itemsOf, withItems } from './storage/keeper.js';
 import { IN_THREAD, viewOf } from './threads/replies.js';
 import { threadEffects } from './threads/thread-effects.js';

@@ -4,7 +4,7 @@ import { ActivityPanel } from './activity/activity-panel.js';
 import { readingEffects } from './reading/reading-effects.js';
 import { MEMBER, after, line, opened, receive, sent, shown, snapshot } from './sample.js';
 import { calls, isBold, withChat } from './state/model.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 import { IN_THREAD, markerIn } from './threads/replies.js';
 import { threadEffects } from './threads/thread-effects.js';
 import { isFollowing } from './threads/threads.js';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { conversations, firstModel } from './state/model.js';
 import { AT, GUEST, MEMBER, after, kept, line, opened, receive, sent, shown, snapshot, typed } from './sample.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 import { form } from './page/forms.js';
 import { attachedTo, changed, changesIn, draftOf, obstacle } from './composer/writing.js';
 

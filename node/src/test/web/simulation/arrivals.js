@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { onEvent } from '../state/events.js';
+import { onEvent } from '../app/events.js';
 import { chatIn } from '../state/lines.js';
 import { chatOf, isLooking } from '../state/model.js';
 import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';

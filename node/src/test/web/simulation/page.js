@@ -13,7 +13,7 @@ import { offline } from '../offline/offline.js';
 import { presented } from '../offline/reading.js';
 import { watchAttention, withAttention } from '../page/attention.js';
 import { requests } from '../page/requests.js';
-import { effects } from '../state/effects.js';
+import { effects } from '../app/effects.js';
 import { chatOf, firstModel } from '../state/model.js';
 import { MAIN, openThread } from '../state/panes.js';
 import { Keeper } from '../storage/keeper.js';

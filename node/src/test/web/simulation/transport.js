@@ -5,9 +5,9 @@ import { Nodes } from '../api/nodes.js';
 import { Reach } from '../api/reach.js';
 import { Outbox } from '../composer/outbox.js';
 import { MEMBER, kept, sent, typed, withLoader } from '../sample.js';
-import { effects } from '../state/effects.js';
+import { effects } from '../app/effects.js';
 import { firstModel, whoOf } from '../state/model.js';
-import { update } from '../state/update.js';
+import { update } from '../app/update.js';
 import { Dice } from './dice.js';
 import { BALANCER, NODES, Sockets } from './sockets.js';
 

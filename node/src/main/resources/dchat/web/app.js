@@ -3,7 +3,7 @@
 
 import { h, render } from './preact.js';
 import { Connection } from './api/connection.js';
-import { effects } from './state/effects.js';
+import { effects } from './app/effects.js';
 import { forget, forgetUnused, upload } from './files/files.js';
 import { settleFocus, watchFocus } from './page/focus.js';
 import { commandKey, isComposing, shortcutOf } from './page/input.js';
@@ -20,12 +20,12 @@ import { Outbox, newId } from './composer/outbox.js';
 import { pushes } from './notifications/push.js';
 import { keep, onKept, recall } from './storage/storage.js';
 import { onWritten, put, read, write } from './storage/store.js';
-import { update } from './state/update.js';
+import { update } from './app/update.js';
 import { endVisit } from './accounts/visits.js';
 import { Reach } from './api/reach.js';
 import { Watcher } from './cluster/watcher.js';
-import { actionsOf } from './page/actions.js';
-import { App } from './page/view.js';
+import { actionsOf } from './app/actions.js';
+import { App } from './app/view.js';
 import { GENERAL } from './state/conversation.js';
 import { openThread, startAt, threadPane, withPane } from './state/panes.js';
 import { demoOf } from './page/demo.js';
@@ -108,7 +108,7 @@ const connection = new Connection(world, (complete) => {
 const actions = actionsOf({ ...world, run, watcher, push });
 acceptFiles((files, pane, thread = openThread(model)) => actions.inPane(thread?.covers ? threadPane(thread.id) : pane).attachHere(files));
 
-/** @param {import('./state/update.js').Message} message @param {import('./state/update.js').Handlers} [handlers] */
+/** @param {import('./app/update.js').Message} message @param {import('./app/update.js').Handlers} [handlers] */
 function dispatch(message, handlers) {
   const before = model;
   const [next, commands] = copy.update(withAttention(model), { now: Date.now(), ...message }, handlers);

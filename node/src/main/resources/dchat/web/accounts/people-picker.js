@@ -21,7 +21,7 @@ import { Component, h } from '../preact.js';
 import { isCalled, isDeactivated, knownAccounts, shownName } from './directory.js';
 import { faceOf, nameWithAccount, statusTag } from './faces.js';
 import { isComposing } from '../page/input.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 const MAX_SUGGESTIONS = 5;
 

@@ -10,7 +10,7 @@ import { signInApi } from '../api/sign-in-calls.js';
 import { Quietly, Remote, codeField, field, form } from '../page/forms.js';
 import { isLimited } from './limited.js';
 import { roleOf } from '../state/model.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @param {Props['model']} model @returns {{enabled?: boolean, name?: string, passwords?: string, limitedPasswords?: boolean}} */
 export const providerOf = (model) => model.data[signInApi.provider().path] ?? {};

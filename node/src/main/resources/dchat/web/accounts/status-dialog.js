@@ -5,7 +5,7 @@ import { Component, h } from '../preact.js';
 import { api } from '../api/calls.js';
 import { choice, field, form } from '../page/forms.js';
 import { statusOf } from './directory.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 const HOUR = 3_600_000;
 const EXAMPLES = ['In a meeting', 'At lunch', 'On call', 'Off sick', 'On holiday'];

@@ -3,7 +3,7 @@
  * What dialogs show of two-factor authentication.
  *
  * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Props
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Change } from './two-factor-actions.js'
  */
 

@@ -2,7 +2,7 @@
 /**
  * Everything that was meant for the reader, newest first: mentions, replies, reminders, and being added to a room.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Model } from '../state/model.js'
  * @typedef {{model: Model, actions: Actions}} Props
  * @typedef {{index: number, cause: string, read: boolean, message: any}} Item

@@ -2,7 +2,7 @@
 /**
  * The administration: its menu, and the page that the URL names.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Props, Secret } from './parts.js'
  * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Outer
  * @typedef {{title: string, page: any, one?: any, owners?: boolean, folded?: boolean}} Place

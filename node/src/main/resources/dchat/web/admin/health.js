@@ -20,7 +20,7 @@
 import { Component, h } from '../preact.js';
 import { adminApi } from '../api/admin-calls.js';
 import { momentOf, spanWords } from '../messages/text.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 const REFRESH_MILLIS = 4000;
 const BACKUP_ADVICE = ' Make one every night, for example with `sudo dchat setup --backups FOLDER` on a server.';

@@ -22,7 +22,7 @@ import { dayIn, timeOf } from '../messages/text.js';
 import { Pages, Remote } from '../page/forms.js';
 import { isEnter } from '../page/input.js';
 import { roleOf } from '../state/model.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @param {Model} model */
 export const isOwner = (model) => roleOf(model) === 'owner';

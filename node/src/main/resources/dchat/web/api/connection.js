@@ -29,7 +29,7 @@ export class Connection {
    * @param {{
    *   nodes: import('./nodes.js').Nodes,
    *   model: () => import('../state/model.js').Model,
-   *   dispatch: (message: import('../state/update.js').Message) => void,
+   *   dispatch: (message: import('../app/update.js').Message) => void,
    * }} world
    * @param {(complete: boolean) => void} connected learns whether the stream replays every change that the page has missed
    */

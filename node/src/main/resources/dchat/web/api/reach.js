@@ -21,7 +21,7 @@ export class Reach {
    * @param {{
    *   nodes: import('./nodes.js').Nodes,
    *   model: () => import('../state/model.js').Model,
-   *   dispatch: (message: import('../state/update.js').Message) => void,
+   *   dispatch: (message: import('../app/update.js').Message) => void,
    *   wait?: (millis: number) => Promise<unknown>,
    * }} world
    */

@@ -2,7 +2,7 @@
 /**
  * What the writer should know, above the input.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Chat, Model } from '../state/model.js'
  * @import { Pane } from '../state/panes.js'
  * @typedef {{text: string, model: Model, actions: Actions}} Writing

@@ -83,7 +83,7 @@ export class Outbox {
   /**
    * @param {import('../api/nodes.js').Nodes} nodes
    * @param {() => import('../state/model.js').Model} model
-   * @param {(message: import('../state/update.js').Message) => void} dispatch
+   * @param {(message: import('../app/update.js').Message) => void} dispatch
    * @param {Pick<typeof import('../files/files.js'), 'upload' | 'forget'>} [files]
    * @param {Pick<LockManager, 'request'>} [locks] only secure pages have them
    */

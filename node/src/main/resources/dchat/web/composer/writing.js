@@ -23,7 +23,7 @@ import { homeOf } from '../accounts/limited.js';
  * @typedef {import('../state/model.js').Draft} Draft
  * @typedef {import('../state/model.js').Line} Line
  * @typedef {import('../state/model.js').Outgoing} Outgoing
- * @typedef {import('../state/update.js').Result} Result
+ * @typedef {import('../app/update.js').Result} Result
  */
 
 /** @param {Model} model @param {Key} [chat] @returns {Draft} */

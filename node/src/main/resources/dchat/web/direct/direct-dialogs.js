@@ -10,7 +10,7 @@ import { MAX_PARTICIPANTS, directWith, isGroup } from '../state/conversation.js'
 import { nameWithAccount } from '../accounts/faces.js';
 import { PeoplePicker } from '../accounts/people-picker.js';
 import { listButtons } from '../page/listing.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @type {Record<string, (props: any) => any>} */
 export const DIRECT_DIALOGS = {

@@ -9,7 +9,7 @@ import { iconButton } from '../page/icons.js';
 import { Component, h } from '../preact.js';
 import { durationWords } from './duration.js';
 import { playback } from './playback.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @extends {Component<{file?: import('./files.js').SharedFile, size?: string, compact?: boolean, actions: Actions}, {saved?: number}>} */
 export class AudioPlayer extends Component {

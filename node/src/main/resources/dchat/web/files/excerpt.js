@@ -2,7 +2,7 @@
 /**
  * The beginning of a text file, such as a log that was too long for a message.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { SharedFile } from './files.js'
  * @typedef {{file: SharedFile, actions: Actions}} Props
  */

@@ -5,7 +5,7 @@ import { Component, h } from '../preact.js';
 import { clean } from '../messages/text.js';
 import { backdropOf, playableType } from './formats.js';
 import { Source } from './source.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** A picture or video in the viewer, with its preview until it has arrived. @extends {Component<Props>} */
 export class Original extends Component {

@@ -2,7 +2,7 @@
 /** The page's one audio element. It is outside the document, so it keeps playing when its message leaves the page. */
 
 import { playableType } from './formats.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 class Playback extends EventTarget {
   /** @type {import('./files.js').SharedFile | null} */ file = null;

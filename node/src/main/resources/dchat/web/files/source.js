@@ -1,6 +1,6 @@
 // @ts-check
 import { playableType } from './formats.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** The blob URL of a component's file. An element can't load the file's own URL, which needs the session's token. */
 export class Source {

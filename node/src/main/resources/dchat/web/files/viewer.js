@@ -3,7 +3,7 @@
  * Steps through a conversation's pictures and videos. A tap, a click or two fingers zoom a picture,
  * and dragging or scrolling moves it.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Line, Model } from '../state/model.js'
  * @typedef {{file: import('./files.js').SharedFile, inThread: boolean, model: Model, actions: Actions}} Props
  * @typedef {{x: number, y: number}} Point

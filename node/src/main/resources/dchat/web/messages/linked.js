@@ -2,7 +2,7 @@
 /**
  * Shows the messages that a message forwards or links to.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Line, Model } from '../state/model.js'
  */
 

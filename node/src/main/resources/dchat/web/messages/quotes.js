@@ -50,7 +50,7 @@ export const quotesAfter = (quotes, event) =>
     ? new Map([...quotes].map(([index, quote]) => [index, quoteAfter(quote, event)]))
     : quotes;
 
-/** @type {import('../state/update.js').Handlers} */
+/** @type {import('../app/update.js').Handlers} */
 export const QUOTES = {
   'links-shown'(model, /** @type {{indexes: number[]}} */ { indexes }) {
     const loading = [...model.quotes.values()].filter(({ dueAt }) => dueAt === LOADING).length;

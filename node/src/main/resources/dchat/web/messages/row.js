@@ -2,7 +2,7 @@
 /**
  * One message in the timeline.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Line, Model } from '../state/model.js'
  */
 

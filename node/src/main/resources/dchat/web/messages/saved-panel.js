@@ -13,7 +13,7 @@ import { whenWords } from '../reminders/remind.js';
 import { placeOf } from '../search/hit.js';
 import { conversationOf, keyIn } from '../state/conversation.js';
 import { dayWords, momentOf, oneLine, timeOf } from './text.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @param {Props} props */
 export function SavedPanel({ model, actions }) {

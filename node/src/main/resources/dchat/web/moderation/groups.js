@@ -13,7 +13,7 @@ import { api } from '../api/calls.js';
 import { Remote, field, form } from '../page/forms.js';
 import { NAME_HINT } from '../page/input.js';
 import { isModerator } from '../state/model.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @param {Props & {only?: string}} props */
 export function Groups({ model, actions, only }) {

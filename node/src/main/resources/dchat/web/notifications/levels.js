@@ -50,7 +50,7 @@ export function isQuiet({ quietHours: quiet, now }, chat) {
  * Returns the command that notifies of a message, or none.
  *
  * @param {Model} model @param {Chat} chat @param {Line} line @param {boolean} calls whether it is meant for the reader
- * @returns {import('../state/update.js').Command[]}
+ * @returns {import('../app/update.js').Command[]}
  */
 export function notification(model, chat, { user, member, text, id, index, thread, cause }, calls) {
   const level = levelOf(model, chat);

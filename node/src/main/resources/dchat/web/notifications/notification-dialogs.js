@@ -10,7 +10,7 @@ import { LEVELS, isPaused, pauseEnd } from './levels.js';
 import { HOME_SCREEN, chosen, needsHomeScreen } from './push.js';
 import { QuietDialog } from './quiet-dialog.js';
 import { setSound, wantsSound } from './sound.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @typedef {{model: import('../state/model.js').Model, actions: Actions, chat: import('../state/conversation.js').Key}} Props */
 

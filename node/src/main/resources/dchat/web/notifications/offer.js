@@ -5,7 +5,7 @@ import { h } from '../preact.js';
 import { isWatching, numberOf } from '../state/model.js';
 import { keep, recall } from '../storage/storage.js';
 import { HOME_SCREEN, isSilent, needsHomeScreen } from './push.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @import { Model } from '../state/model.js' */
 

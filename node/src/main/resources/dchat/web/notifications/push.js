@@ -26,7 +26,7 @@ export const isSilent = () => Boolean(chosen().off);
  * @param {{
  *   nodes: import('../api/nodes.js').Nodes,
  *   model: () => import('../state/model.js').Model,
- *   dispatch: (message: import('../state/update.js').Message) => void,
+ *   dispatch: (message: import('../app/update.js').Message) => void,
  * }} world
  */
 export function pushes({ nodes, model, dispatch }) {

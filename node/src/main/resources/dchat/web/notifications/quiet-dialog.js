@@ -2,7 +2,7 @@
 /**
  * The dialog for quiet hours, and a person's local time. The node reads what is typed.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Model } from '../state/model.js'
  */
 

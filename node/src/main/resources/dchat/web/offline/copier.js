@@ -7,7 +7,7 @@
  * @typedef {Pick<typeof import('../storage/store.js'), 'read' | 'put'>} Store
  * @import { Part } from './copy.js'
  * @import { Chat, Model } from '../state/model.js'
- * @import { Message } from '../state/update.js'
+ * @import { Message } from '../app/update.js'
  */
 
 import { api } from '../api/calls.js';

@@ -4,7 +4,7 @@
  * conversation is slow to load.
  *
  * @import { Model } from '../state/model.js'
- * @import { Handlers, Message, Result } from '../state/update.js'
+ * @import { Handlers, Message, Result } from '../app/update.js'
  * @import { Store, World } from './copier.js'
  */
 

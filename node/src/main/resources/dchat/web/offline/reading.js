@@ -5,7 +5,7 @@
  *
  * @import { Copy } from './copy.js'
  * @import { Line, Model } from '../state/model.js'
- * @import { Handlers, Message, Result } from '../state/update.js'
+ * @import { Handlers, Message, Result } from '../app/update.js'
  */
 
 import { missingStart, withStart } from '../reading/screen.js';
@@ -13,7 +13,7 @@ import { followRenames } from '../rooms/renaming.js';
 import { isInRoom } from '../state/lines.js';
 import { NOTHING_UNREAD, chatOf, isShort, withChat, withoutLines } from '../state/model.js';
 import { MAIN, openThread, startAt, threadOf, withPane, withThread } from '../state/panes.js';
-import { update } from '../state/update.js';
+import { update } from '../app/update.js';
 
 const NEEDS_SNAPSHOT = /^(load|replies|find-room|find-quoted|unread)$/;
 

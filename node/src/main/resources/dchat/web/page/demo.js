@@ -5,7 +5,7 @@ import { Component, h } from '../preact.js';
 import { parse } from '../composer/writing.js';
 import { chatOf, whoOf } from '../state/model.js';
 
-/** @typedef {{model: import('../state/model.js').Model, actions: import('./actions.js').Actions}} Props */
+/** @typedef {{model: import('../state/model.js').Model, actions: import('../app/actions.js').Actions}} Props */
 
 /** Reads the demo's link. A demo runs only on loopback. @param {{hostname: string, hash: string}} url */
 export function demoOf({ hostname, hash }) {

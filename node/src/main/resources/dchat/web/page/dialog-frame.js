@@ -2,7 +2,7 @@
 /** The window around a dialog's content. */
 
 import { Component, h } from '../preact.js';
-/** @import { Actions } from './actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /**
  * The browser's own dialog keeps the focus inside and closes on Escape.

@@ -6,7 +6,7 @@
  * @prop {import('../api/nodes.js').Nodes} nodes
  * @prop {import('../state/loader.js').Load} load
  * @prop {() => import('../state/model.js').Model} model
- * @prop {(message: import('../state/update.js').Message, own?: import('../state/update.js').Handlers) => void} dispatch
+ * @prop {(message: import('../app/update.js').Message, own?: import('../app/update.js').Handlers) => void} dispatch
  * @import { Call } from '../api/calls.js'
  */
 

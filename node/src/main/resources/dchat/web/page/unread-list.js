@@ -3,7 +3,7 @@
 
 import { Component, h } from '../preact.js';
 import { Pages } from './forms.js';
-/** @import { Actions } from './actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /**
  * @typedef {object} Props

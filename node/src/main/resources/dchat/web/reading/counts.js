@@ -7,7 +7,7 @@
  * @import { Marker } from '../messages/markers.js'
  * @import { Key } from '../state/conversation.js'
  * @import { Chat, Line, Model } from '../state/model.js'
- * @import { Command, Result } from '../state/update.js'
+ * @import { Command, Result } from '../app/update.js'
  */
 
 import { notification } from '../notifications/levels.js';

@@ -4,7 +4,7 @@
  * conversation, and then to other rooms and threads. Pure.
  *
  * @import { Model } from '../state/model.js'
- * @import { Message } from '../state/update.js'
+ * @import { Message } from '../app/update.js'
  */
 
 import { following, nextUnread, unseenAbove } from '../rooms/sections.js';

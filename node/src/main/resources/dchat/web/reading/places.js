@@ -12,7 +12,7 @@
  * @import { Key } from '../state/conversation.js'
  * @import { Model } from '../state/model.js'
  * @import { Pane, Thread } from '../state/panes.js'
- * @import { Message, Result } from '../state/update.js'
+ * @import { Message, Result } from '../app/update.js'
  */
 
 import { chatOf, whoOf, withChat } from '../state/model.js';

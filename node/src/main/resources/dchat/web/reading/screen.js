@@ -5,7 +5,7 @@
  * @import { Key } from '../state/conversation.js'
  * @import { Chat, Model } from '../state/model.js'
  * @import { Pane } from '../state/panes.js'
- * @import { Command, Result } from '../state/update.js'
+ * @import { Command, Result } from '../app/update.js'
  */
 
 import { chatOf, isLooking, withChat } from '../state/model.js';

@@ -7,7 +7,7 @@ import { numberIn, threadsCalling } from '../state/model.js';
 import { covers } from './counts.js';
 import { newIn } from './overlooked.js';
 import { hasMentionAway, hasSkipped, hasUnreadFarBelow } from './screen.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /**
  * @typedef {{model: import('../state/model.js').Model, actions: Actions, chat: import('../state/model.js').Chat,

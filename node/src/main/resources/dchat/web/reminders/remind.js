@@ -2,7 +2,7 @@
 /**
  * The dialog and the command that set the time of a saved message.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Key } from '../state/conversation.js'
  * @import { Model } from '../state/model.js'
  * @typedef {{id: string, index: number, text: string}} Message

@@ -5,7 +5,7 @@
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Model } from '../state/model.js'
- * @import { Result } from '../state/update.js'
+ * @import { Result } from '../app/update.js'
  */
 
 import { api } from '../api/calls.js';

@@ -2,7 +2,7 @@
 /**
  * All rooms that the reader may read, to find, join and leave them.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Chat, Model } from '../state/model.js'
  */
 

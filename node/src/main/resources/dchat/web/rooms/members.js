@@ -14,7 +14,7 @@ import { GENERAL, roomKey } from '../state/conversation.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { count, roomOwnerQuestion } from './questions.js';
 import { addedWords, isLimited, managesExternals, needsAdding } from '../accounts/limited.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** Keeps the room's dialog short. */
 const IN_SUMMARY = 6;

@@ -7,7 +7,7 @@
  * @import { Call } from '../api/calls.js'
  * @import { Key } from '../state/conversation.js'
  * @import { ChatState, Model } from '../state/model.js'
- * @import { Result } from '../state/update.js'
+ * @import { Result } from '../app/update.js'
  */
 
 import { api } from '../api/calls.js';

@@ -2,7 +2,7 @@
 /**
  * Slash commands for the reader's own rooms, for reading and for notifications.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Command } from '../composer/slash.js'
  * @import { Chat, Model } from '../state/model.js'
  */

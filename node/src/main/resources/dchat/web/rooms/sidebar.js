@@ -2,7 +2,7 @@
 /**
  * The reader's conversations. In a list that scrolls, those with a mention or a direct message also have a shortcut at the top.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Chat, Model } from '../state/model.js'
  * @typedef {{model: Model, actions: Actions}} Props
  */

@@ -9,7 +9,7 @@ import { withForwardLabel } from '../messages/links.js';
 import { dayWords, momentOf, timeOf } from '../messages/text.js';
 import { conversationOf, isGroup, isNotes, keyIn } from '../state/conversation.js';
 import { excerpt, parts } from './excerpt.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 /** @param {import('./excerpt.js').Part[]} all */
 const marked = (all) => all.map(({ text, match }) => (match ? h('mark', null, text) : text));

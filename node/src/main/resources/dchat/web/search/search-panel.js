@@ -10,7 +10,7 @@ import { searchStatus } from '../messages/text.js';
 import { isComposing } from '../page/input.js';
 import { suggestions } from './filters.js';
 import { hit } from './hit.js';
-/** @import { Actions } from '../page/actions.js' */
+/** @import { Actions } from '../app/actions.js' */
 
 const LABEL = 'Search all messages';
 

@@ -254,7 +254,7 @@ export function withoutPast(model, key) {
 /**
  * Forgets the messages of a conversation. If it is open, the pane reads them again and keeps its place.
  *
- * @param {Model} model @param {Key} key @returns {import('./update.js').Result}
+ * @param {Model} model @param {Key} key @returns {import('../app/update.js').Result}
  */
 export function reloaded(model, key) {
   const chat = model.chats[key];

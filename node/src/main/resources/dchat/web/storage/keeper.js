@@ -69,7 +69,7 @@ const concerns = (model, [[part, ...place], value]) =>
 
 export class Keeper {
   /**
-   * @param {{model: () => Model, dispatch: (message: import('../state/update.js').Message) => void}} world
+   * @param {{model: () => Model, dispatch: (message: import('../app/update.js').Message) => void}} world
    * @param {{read: (...prefix: Key) => Promise<Item[]>, write: (items: Item[], strict?: boolean) => Promise<boolean>}} store
    */
   constructor({ model, dispatch }, store) {

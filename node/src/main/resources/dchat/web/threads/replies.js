@@ -5,14 +5,14 @@
  *
  * @import { Chat, Line, Model } from '../state/model.js'
  * @import { Pane, Thread } from '../state/panes.js'
- * @import { Result } from '../state/update.js'
+ * @import { Result } from '../app/update.js'
  */
 
 import { covers } from '../reading/counts.js';
 import { overlookedIn } from '../reading/overlooked.js';
 import { READING, goingTo, readableTo, readingFrom, scrolledTo, shownItems } from '../reading/screen.js';
 import { unreadSets } from '../reading/unread.js';
-import { withoutKnown } from '../state/events.js';
+import { withoutKnown } from '../app/events.js';
 import { counts, isInRoom, replayed } from '../state/lines.js';
 import { NOTHING_UNREAD, chatOf, isLooking, reloaded, withPage } from '../state/model.js';
 import { MAIN, draftKey, newPane, openThread, threadPane, withPane, withThread } from '../state/panes.js';
@@ -196,7 +196,7 @@ const HANDLERS = {
   },
 };
 
-/** The screen may be behind, so a message for a thread that was closed meanwhile changes nothing. @type {import('../state/update.js').Handlers} */
+/** The screen may be behind, so a message for a thread that was closed meanwhile changes nothing. @type {import('../app/update.js').Handlers} */
 export const IN_THREAD = Object.fromEntries(
   Object.entries(HANDLERS).map(([type, handle]) => [
     type,

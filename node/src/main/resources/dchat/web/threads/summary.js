@@ -2,7 +2,7 @@
 /**
  * How threads show in a conversation: the line below a root, and the ways back into a thread.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Chat, Line, Model } from '../state/model.js'
  */
 

@@ -31,7 +31,7 @@ export function threadEffects(world) {
       // A page or a link may be ahead of the stream, and a lagging node would deny that the thread exists.
       const known = thread.jump ?? thread.root ?? model().chats[chat]?.lines.find(({ id }) => id === thread.id);
       const mine = ++turn;
-      /** @param {import('../state/update.js').Message} message */
+      /** @param {import('../app/update.js').Message} message */
       const tell = (message) => mine === turn && dispatch({ pane: threadPane(thread.id), ...message }, IN_THREAD);
 
       /** @param {{before?: number, after?: number}} range */

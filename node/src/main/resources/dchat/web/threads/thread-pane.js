@@ -2,7 +2,7 @@
 /**
  * The open thread. It stands beside its conversation, or covers it if there isn't room for both.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Model } from '../state/model.js'
  * @import { Thread } from '../state/panes.js'
  * @typedef {{model: Model, thread: Thread, actions: Actions}} Props

@@ -2,7 +2,7 @@
 /**
  * The threads that the reader follows, the latest reply first.
  *
- * @import { Actions } from '../page/actions.js'
+ * @import { Actions } from '../app/actions.js'
  * @import { Model } from '../state/model.js'
  * @typedef {{model: Model, actions: Actions}} Props
  * @typedef {{root: any, unread: number, mentions: number, orMore?: boolean}} Entry

@@ -22,7 +22,7 @@
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Line, Model } from '../state/model.js'
- * @import { Result } from '../state/update.js'
+ * @import { Result } from '../app/update.js'
  */
 
 import { notification } from '../notifications/levels.js';

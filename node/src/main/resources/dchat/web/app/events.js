@@ -1,30 +1,30 @@
 // @ts-check
 /** What an event from a node changes. Pure: returns the next model and the commands to run. */
 
-import { MOST_LINES, MOST_LINES_IN_BACKGROUND, NO_SEARCH, aboutRoom, chatOf, isFollowed, newChat, numberOf, reloaded, withChat, withoutThreads } from './model.js';
+import { MOST_LINES, MOST_LINES_IN_BACKGROUND, NO_SEARCH, aboutRoom, chatOf, isFollowed, newChat, numberOf, reloaded, withChat, withoutThreads } from '../state/model.js';
 import { quotesAfter } from '../messages/quotes.js';
 import { roleWords } from '../messages/text.js';
 import { RECOUNT, countedHere, withArrival, withChange, withCounts } from '../reading/counts.js';
 import { withStart } from '../reading/screen.js';
 import { joined, withLocalSaved } from '../rooms/preferences.js';
 import { findMissing, goneWords, hasText, lost, placed, withConfirmation } from '../composer/writing.js';
-import { GENERAL, conversationOf, roomKey } from './conversation.js';
-import { recorded } from './journal.js';
-import { asLine, changedBy, chatIn, isInRoom } from './lines.js';
-import { isOpen, openThread, turned, withPane, withThread } from './panes.js';
+import { GENERAL, conversationOf, roomKey } from '../state/conversation.js';
+import { recorded } from '../state/journal.js';
+import { asLine, changedBy, chatIn, isInRoom } from '../state/lines.js';
+import { isOpen, openThread, turned, withPane, withThread } from '../state/panes.js';
 import { api } from '../api/calls.js';
 import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js';
 import { withArchived } from '../rooms/archiving.js';
 import { withEditedReply, withReply, withSummary } from '../threads/threads.js';
 import { PEOPLE } from '../accounts/directory.js';
 import { homeOf } from '../accounts/limited.js';
-/** @import { Key } from './conversation.js' */
+/** @import { Key } from '../state/conversation.js' */
 /** @import { StreamEvent } from '../api/stream.js' */
 
 /**
- * @typedef {import('./model.js').Model} Model
- * @typedef {import('./model.js').Chat} Chat
- * @typedef {import('./model.js').Line} Line
+ * @typedef {import('../state/model.js').Model} Model
+ * @typedef {import('../state/model.js').Chat} Chat
+ * @typedef {import('../state/model.js').Line} Line
  * @typedef {import('./update.js').Result} Result
  */
 

@@ -3,7 +3,7 @@
 
 import { h } from '../preact.js';
 import { faceOf, nameWithAccount } from '../accounts/faces.js';
-import { Pages, Remote } from './forms.js';
+import { Pages, Remote } from '../page/forms.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { Everyone } from '../accounts/people.js';
 import { hit } from '../search/hit.js';

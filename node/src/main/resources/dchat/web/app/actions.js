@@ -7,13 +7,13 @@
  *
  * @typedef {Parameters<typeof accounts>[0] & Parts} World
  * @typedef {object} Parts
- * @prop {(command: import('../state/update.js').Command) => void} run
+ * @prop {(command: import('./update.js').Command) => void} run
  * @prop {import('../cluster/watcher.js').Watcher} watcher
  * @prop {ReturnType<typeof import('../notifications/push.js').pushes>} push
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Line, Model } from '../state/model.js'
- * @import { Handlers, Message } from '../state/update.js'
+ * @import { Handlers, Message } from './update.js'
  */
 
 import { accounts } from '../accounts/accounts.js';
@@ -32,8 +32,8 @@ import { keyIn } from '../state/conversation.js';
 import { calls, isModerator } from '../state/model.js';
 import { MAIN, linesIn, openThread, threadOf, threadPane } from '../state/panes.js';
 import { IN_THREAD } from '../threads/replies.js';
-import { returnFocus } from './focus.js';
-import { requests } from './requests.js';
+import { returnFocus } from '../page/focus.js';
+import { requests } from '../page/requests.js';
 
 /** Returns the actions of the main pane. @param {World} world */
 export function actionsOf(world) {

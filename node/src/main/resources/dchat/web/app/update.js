@@ -2,12 +2,12 @@
 /** What the reader's actions and the nodes' answers change. Pure, like events.js and writing.js. */
 
 import { onEvent, withoutKnown } from './events.js';
-import { eventsAfter } from './journal.js';
-import { counts, isInRoom, replayed } from './lines.js';
-import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from './model.js';
+import { eventsAfter } from '../state/journal.js';
+import { counts, isInRoom, replayed } from '../state/lines.js';
+import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from '../state/model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
-import { conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
-import { MAIN, isOpen, openThread, turned, withPane } from './panes.js';
+import { conversationOf, isGroup, keyIn, roomKey } from '../state/conversation.js';
+import { MAIN, isOpen, openThread, turned, withPane } from '../state/panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
 import { RECOUNT, withCounts } from '../reading/counts.js';
 import { READING, withNewLine, withStart } from '../reading/screen.js';
@@ -21,8 +21,8 @@ import { PEOPLE } from '../accounts/directory.js';
 import { adminApi } from '../api/admin-calls.js';
 
 /**
- * @typedef {import('./model.js').Model} Model
- * @typedef {import('./model.js').Line} Line
+ * @typedef {import('../state/model.js').Model} Model
+ * @typedef {import('../state/model.js').Line} Line
  * @typedef {{do: string, [more: string]: any}} Command   run by effects.js
  * @typedef {[Model, Command[]]} Result
  * @typedef {{type: string, [more: string]: any}} Message
@@ -216,7 +216,7 @@ const HANDLERS = {
   },
 };
 
-/** @param {Model} model @param {import('./conversation.js').Conversation} conversation */
+/** @param {Model} model @param {import('../state/conversation.js').Conversation} conversation */
 function missingWords(model, { kind, key, name }) {
   if (isLimited(model)) return kind === 'room' ? `You aren’t in a room ${key}.` : 'You can only write to people in your rooms.';
   return kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`;
@@ -236,7 +236,7 @@ function shown(model, { chat, panel = model.panel, line = null, admin = null }) 
   return conversationOf(chat).kind === 'room' ? [opened, [...commands, { do: 'find-room', chat }]] : [withChat(opened, chat, {}), commands];
 }
 
-/** Turns a pane to another conversation. @param {Model} model @param {import('./conversation.js').Key} key @param {Line | null} line */
+/** Turns a pane to another conversation. @param {Model} model @param {import('../state/conversation.js').Key} key @param {Line | null} line */
 function entered(model, key, line) {
   const chat = chatOf(model, key);
   const { chat: left } = model.pane;

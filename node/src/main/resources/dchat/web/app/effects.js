@@ -2,7 +2,7 @@
 /** Does what update.js asks for: everything that touches the network or the browser. */
 
 import { PEOPLE } from '../accounts/directory.js';
-import { isShort, whoOf } from './model.js';
+import { isShort, whoOf } from '../state/model.js';
 import { notifier } from '../notifications/notify.js';
 import { isAttended } from '../page/attention.js';
 import { newId } from '../composer/outbox.js';
@@ -11,14 +11,14 @@ import { requests } from '../page/requests.js';
 import { keep } from '../storage/storage.js';
 import { readingEffects } from '../reading/reading-effects.js';
 import { missingStart } from '../reading/screen.js';
-import { conversationOf } from './conversation.js';
-import { isOpen, openThread } from './panes.js';
-import { PAGE, inLines, pageReader } from './pages.js';
+import { conversationOf } from '../state/conversation.js';
+import { isOpen, openThread } from '../state/panes.js';
+import { PAGE, inLines, pageReader } from '../state/pages.js';
 import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
-/** @import { Key } from './conversation.js' */
+/** @import { Key } from '../state/conversation.js' */
 
 /** After some events, the pages of all people read the same, so they spread their requests: milliseconds for each person. */
 const SPREAD = 10;
@@ -33,9 +33,9 @@ const NAMES_PAUSE = 5000;
  *   outbox: import('../composer/outbox.js').Outbox,
  *   markers: import('../messages/markers.js').Markers,
  *   reach: import('../api/reach.js').Reach,
- *   model: () => import('./model.js').Model,
+ *   model: () => import('../state/model.js').Model,
  *   dispatch: import('../page/requests.js').World['dispatch'],
- *   load: import('./loader.js').Load,
+ *   load: import('../state/loader.js').Load,
  *   restart: () => void,
  * }} world
  * @returns {(command: import('./update.js').Command) => void}
