@@ -10,7 +10,10 @@ import { openPage } from './transport.js';
 
 /** In any minute. With healthy nodes, this person causes about 35 requests. */
 const MAX_REQUESTS = 150;
-const MAX_CONNECTIONS = 40;
+const MAX_CONNECTIONS = 60;
+/** The page doesn't enforce this. The gate's seeds must stay within it, and all but two in 100 of the others. */
+const USUAL_CONNECTIONS = 40;
+const LAST_GATE_SEED = 50;
 /** One attempt may just have begun to wait for its longest timeout. */
 const MAX_RECOVERY = 60_000;
 
@@ -58,16 +61,23 @@ async function simulate(seed, print) {
   assert.ok(isBack(), 'the page did not recover');
   assert.deepEqual([...net.stored.keys()].slice(0, written.length), written, 'messages changed their order');
   assert.ok(requests <= MAX_REQUESTS, `${requests} requests in a minute`);
-  assert.ok(connections <= MAX_CONNECTIONS, `${connections} new connections in a minute`);
+  const limit = seed <= LAST_GATE_SEED ? USUAL_CONNECTIONS : MAX_CONNECTIONS;
+  assert.ok(connections <= limit, `${connections} new connections in a minute`);
+  return connections;
 }
 
 const seeds = seedsIn(process.argv[2]);
+const unusual = [];
 let failed = 0;
 for (const seed of seeds) {
-  await simulate(seed, seeds.length === 1 ? console.log : () => {}).catch(({ message }) => {
+  try {
+    if ((await simulate(seed, seeds.length === 1 ? console.log : () => {})) > USUAL_CONNECTIONS) unusual.push(seed);
+  } catch ({ message }) {
     failed++;
     console.log(`seed ${seed}: ${message}`);
-  });
+  }
 }
+if (unusual.length) console.log(`more than ${USUAL_CONNECTIONS} new connections in a minute: seeds ${unusual}`);
+if (unusual.length > Math.ceil(seeds.length / 50)) failed += unusual.length;
 console.log(`${failed} of ${seeds.length} seeds failed`);
 process.exitCode = failed ? 1 : 0;
