@@ -1,6 +1,8 @@
 package dchat.client;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -21,6 +23,7 @@ import java.util.List;
 @AnalyzeClasses(packages = "dchat.client", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("gate")
 class ArchitectureTest {
+  private static final String API = "dchat.client.api";
   private static final String TUI = "dchat.client.tui";
 
   /** Highest first. A package may only use those below it. */
@@ -48,7 +51,7 @@ class ArchitectureTest {
           TUI + ".text",
           "dchat.client.text",
           "dchat.client.local",
-          "dchat.client.api..",
+          API + "..",
           "dchat.client.unicode");
 
   @ArchTest
@@ -93,7 +96,26 @@ class ArchitectureTest {
           .orShould()
           .callMethodWhere(
               target(owner(type(ClusterClient.class)))
-                  .and(target(nameMatching("request|deliver|askAnyNode|get|http"))));
+                  .and(target(nameMatching("request|transport"))));
+
+  @ArchTest
+  static final ArchRule THE_TRANSPORT_KNOWS_NEITHER_THE_CLIENT_NOR_THE_FEATURES =
+      noClasses()
+          .that()
+          .resideInAPackage(API + ".transport")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage(API + "..")
+                  .and(resideOutsideOfPackages(API + ".transport", API + ".common")));
+
+  @ArchTest
+  static final ArchRule THE_COMMON_VALUES_USE_NO_OTHER_PART_OF_THE_API =
+      noClasses()
+          .that()
+          .resideInAPackage(API + ".common")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage(API + "..").and(resideOutsideOfPackages(API + ".common")));
 
   @ArchTest
   static final ArchRule THE_CLIENT_KNOWS_ONLY_THE_HTTP_API =

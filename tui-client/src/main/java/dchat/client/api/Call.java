@@ -1,6 +1,8 @@
 package dchat.client.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import java.util.Optional;
 
 /**

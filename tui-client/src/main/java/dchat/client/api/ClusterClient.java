@@ -3,8 +3,13 @@ package dchat.client.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.cluster.ClusterChange;
-import dchat.client.api.cluster.StateRequest;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Progress;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
+import dchat.client.api.common.Survey;
+import dchat.client.api.common.Timings;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.Records;
 import dchat.client.api.events.Scope;
@@ -15,36 +20,25 @@ import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.CommandRequest;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.messages.Library;
 import dchat.client.api.transport.Addresses;
-import dchat.client.api.transport.AdminTokens;
-import dchat.client.api.transport.AnyNode;
-import dchat.client.api.transport.ChatIds;
-import dchat.client.api.transport.Connections;
 import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Home;
-import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
-import dchat.client.api.transport.Problem;
 import dchat.client.api.transport.Request;
-import dchat.client.api.transport.Routes;
-import dchat.client.api.transport.TextBody;
+import dchat.client.api.transport.StateRequest;
+import dchat.client.api.transport.Transport;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -56,55 +50,22 @@ import java.util.stream.Collectors;
  * Thread-safe. Calls block and end early when interrupted.
  */
 public final class ClusterClient implements AutoCloseable {
-  private final ClientSettings settings;
-  private final Addresses addresses;
-  private final Routes routes;
-  private final Connections connections;
-  private final AdminTokens adminTokens;
-  private final AtomicReference<Optional<Session>> session =
-      new AtomicReference<>(Optional.empty());
-  private final ChatIds chats;
+  private final Transport transport;
   private final StateRequest states;
-  private final AtomicReference<Optional<String>> chat = new AtomicReference<>(Optional.empty());
-  private final AtomicLong seen = new AtomicLong();
-  private final AtomicLong written = new AtomicLong();
-  private volatile boolean unencryptedPasswords;
-  private volatile Optional<Home> home = Optional.empty();
 
   public ClusterClient(ClientSettings settings) {
-    this.settings = settings;
-    this.addresses = new Addresses(settings.seeds(), settings.publicAddress());
-    this.routes = new Routes(settings);
-    this.connections = new Connections(settings, routes);
-    this.chats = new ChatIds(this::http, settings.attemptTimeout());
-    this.adminTokens = new AdminTokens(settings.adminToken());
-    this.states = new StateRequest(this);
+    transport = new Transport(settings);
+    states = new StateRequest(transport);
   }
 
-  public HttpClient http() {
-    return connections.pool();
-  }
-
-  public Connections connections() {
-    return connections;
-  }
-
-  /** Stops using the open connections, because they may be dead. */
-  public void renewConnections() {
-    connections.renew();
-    addresses.forgetConnections();
-    home.ifPresent(Home::connectionsLost);
+  /** For the features in {@code dchat.client.api} only. */
+  public Transport transport() {
+    return transport;
   }
 
   /** Makes this a terminal's client, whose requests follow its only event stream. */
   public void followStream() {
-    home = Optional.of(new Home(addresses));
-    // A busy node queues new connections like requests.
-    connections.connectWithin(Timings.REQUEST_TIMEOUT);
-  }
-
-  public Optional<Home> home() {
-    return home;
+    transport.followStream();
   }
 
   /**
@@ -128,86 +89,46 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Uses this session from now on, or none. */
   public void use(Optional<Session> next) {
-    session.set(next);
-    next.ifPresent(s -> expect(s.chat()));
+    transport.use(next);
   }
 
   /** Returns the session in use. */
   public Optional<Session> session() {
-    return session.get();
-  }
-
-  public ChatIds chats() {
-    return chats;
+    return transport.session();
   }
 
   public ClientSettings settings() {
-    return settings;
-  }
-
-  public Addresses addresses() {
-    return addresses;
+    return transport.settings;
   }
 
   /** Sends the next command to this node first. */
   public void prefer(URI node) {
-    addresses.leaderIs(node);
-  }
-
-  public Routes routes() {
-    return routes;
-  }
-
-  public AdminTokens adminTokens() {
-    return adminTokens;
+    transport.addresses.leaderIs(node);
   }
 
   /** Returns the id of the chat that this client uses, or empty until a node has reported it. */
   public Optional<String> chat() {
-    return chat.get();
+    return transport.chat();
   }
 
   /** Returns the id of the chat in that node's latest answer. */
   public Optional<String> chatAt(URI node) {
-    return chats.of(node);
+    return transport.chats.of(node);
   }
 
   /** Accepts only nodes of this chat, unless the client already uses another one. */
   public void expect(Optional<String> id) {
-    chat.updateAndGet(known -> known.or(() -> id));
-  }
-
-  /** Switches to that chat. */
-  public void join(Optional<String> id) {
-    chat.set(id);
-    written.set(0);
-  }
-
-  /** Returns the chat of the current leader. */
-  public Optional<String> chatOfLeader() {
-    try {
-      Optional<URI> leader = addresses.leader();
-      return leader.isPresent() ? chats.ask(leader.get()) : chat();
-    } catch (IOException e) {
-      return chat();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return chat();
-    }
+    transport.expect(id);
   }
 
   /** Allows sending passwords over unencrypted connections. */
   public void allowUnencryptedPasswords() {
-    unencryptedPasswords = true;
-  }
-
-  public boolean mayHavePasswords(URI node) {
-    return unencryptedPasswords || Addresses.isPrivate(node);
+    transport.allowUnencryptedPasswords();
   }
 
   /** Returns access to accounts, with {@code budget} for each request. */
   public Accounts accounts(Duration budget) {
-    return new Accounts(this, budget);
+    return new Accounts(transport, budget);
   }
 
   public Library library() {
@@ -215,21 +136,12 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   public Downloads downloads() {
-    return new Downloads(this);
-  }
-
-  /** Remembers the last event, which the answers to later questions have to include. */
-  public void hasSeen(long index) {
-    seen.set(index);
+    return new Downloads(transport);
   }
 
   /** Returns the log index of the last command that this client has sent. */
   public long written() {
-    return written.get();
-  }
-
-  public long seen() {
-    return seen.get();
+    return transport.written.get();
   }
 
   /**
@@ -245,17 +157,11 @@ public final class ClusterClient implements AutoCloseable {
   public Outcome<Reply> send(
       Command command, Optional<Session> speaker, Duration budget, Consumer<Progress> progress) {
     Request request = CommandRequest.of(command).as(speaker).with(Request.Trait.MESSAGE);
-    Outcome<Reply> outcome = deliver(request, budget, progress);
-    outcome.answer().ifPresent(reply -> written.accumulateAndGet(reply.index(), Math::max));
+    Outcome<Reply> outcome = Delivery.send(transport, request, budget, progress);
+    outcome
+        .answer()
+        .ifPresent(reply -> transport.written.accumulateAndGet(reply.index(), Math::max));
     return outcome;
-  }
-
-  /** Moves a read marker. Gives up soon, because the next move makes up for it. */
-  public Outcome<Reply> markRead(String path, Map<String, Long> body) {
-    return deliver(
-        Request.command("PUT", path).json(body).as(session()),
-        settings.attemptTimeout(),
-        progress -> {});
   }
 
   /**
@@ -263,7 +169,7 @@ public final class ClusterClient implements AutoCloseable {
    * Follows the leader, and waits for elections and other changes to end.
    */
   public Outcome<Reply> change(ClusterChange change, Duration budget, Consumer<Progress> progress) {
-    return deliver(change.request(), budget, progress);
+    return Delivery.send(transport, change.request(), budget, progress);
   }
 
   /**
@@ -295,34 +201,11 @@ public final class ClusterClient implements AutoCloseable {
     if (!method.equals("GET")) {
       request.key(UUID.randomUUID().toString());
     }
-    return deliver(
-        isAdministrator() ? request.with(Request.Trait.ADMINISTRATIVE) : request.as(session()),
-        budget,
-        progress);
-  }
-
-  /** Returns whether requests that need authority use an admin token instead of the session. */
-  public boolean isAdministrator() {
-    return adminTokens.isGiven() || session().isEmpty();
-  }
-
-  public Outcome<Reply> deliver(Request request, Duration budget, Consumer<Progress> progress) {
-    try {
-      return new Delivery(this, request, budget, progress).run();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new Outcome.Unknown<>("interrupted");
-    }
-  }
-
-  /** Sends a request that changes nothing to the first node that answers. */
-  public Outcome<Reply> askAnyNode(Request request) {
-    try {
-      return AnyNode.ask(this, request);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return new Outcome.Unavailable<>("interrupted");
-    }
+    Request authorized =
+        transport.isAdministrator()
+            ? request.with(Request.Trait.ADMINISTRATIVE)
+            : request.as(session());
+    return Delivery.send(transport, authorized, budget, progress);
   }
 
   /**
@@ -350,20 +233,20 @@ public final class ClusterClient implements AutoCloseable {
    * answers.
    */
   public Survey survey(Duration patience) {
-    return survey(addresses.all(), patience);
+    return survey(transport.addresses.all(), patience);
   }
 
   private Survey survey(List<URI> nodes, Duration patience) {
     List<CompletableFuture<Survey>> asked =
-        nodes.stream().map(node -> states.ask(node, patience)).toList();
+        nodes.stream().map(node -> state(node, patience)).toList();
     Survey survey = Survey.of(asked.stream().map(CompletableFuture::join).toList());
     // Use the best of several answers, because a node that lags behind or was removed reports an
     // old state.
-    survey.best().ifPresent(reply -> addresses.learn(reply.status()));
+    survey.best().ifPresent(reply -> transport.addresses.learn(reply.status()));
     survey
         .best()
         .filter(reply -> reply.status().isOfLeader())
-        .ifPresent(reply -> addresses.leaderIs(reply.from()));
+        .ifPresent(reply -> transport.addresses.leaderIs(reply.from()));
     return survey;
   }
 
@@ -374,31 +257,25 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Asks only the stream's node, unless it is busy. Keeps a connection to the standby open. */
   public Survey surveyHome() {
-    List<URI> own = home.filter(h -> !h.isBusy()).flatMap(Home::node).stream().toList();
+    List<URI> own = transport.home().filter(h -> !h.isBusy()).flatMap(Home::node).stream().toList();
     Survey survey = survey(own, Timings.REQUEST_TIMEOUT);
-    survey.best().ifPresent(reply -> home.get().checkStandby(survey, states));
+    survey.best().ifPresent(reply -> transport.home().get().checkStandby(survey, states::ask));
     return survey;
   }
 
   /** Returns the cluster's state as reported by {@code node}, or empty if it doesn't answer. */
   public Optional<Survey.Reply> refresh(URI node) {
-    CompletableFuture<Survey> answer = states.ask(node, settings.attemptTimeout());
-    try {
-      Optional<Survey.Reply> reply = answer.get().best();
-      reply.ifPresent(r -> addresses.learn(r.status()));
-      return reply;
-    } catch (ExecutionException e) {
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      answer.cancel(true);
-      Thread.currentThread().interrupt();
-      return Optional.empty();
-    }
+    return states.refresh(node);
+  }
+
+  /** Asks one node for the cluster's state in the background, and learns no members from it. */
+  public CompletableFuture<Survey> state(URI node, Duration patience) {
+    return states.ask(node, patience);
   }
 
   /** Returns why no known node answers, each in a few words. */
   public String reasons() {
-    return addresses.all().stream()
+    return transport.addresses.all().stream()
         .map(node -> Failures.show(node) + " " + states.obstacle(node))
         .collect(Collectors.joining(", "));
   }
@@ -410,19 +287,7 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Returns why {@code node} can't serve requests, or empty if it can. */
   public Optional<String> whyNotReady(URI node) {
-    try {
-      HttpRequest request = get(node, "/ready").timeout(settings.attemptTimeout()).build();
-      var response = Failures.requireTunnel(http().send(request, TextBody.of(request)));
-      int status = response.statusCode();
-      return status == 200
-          ? Optional.empty()
-          : Optional.of(Problem.of(status, response.body()).detail(Failures.answered(status)));
-    } catch (IOException e) {
-      return Optional.of(Failures.describe(e));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.of("interrupted");
-    }
+    return states.whyNotReady(node);
   }
 
   /**
@@ -450,8 +315,8 @@ public final class ClusterClient implements AutoCloseable {
    */
   public EventStream events(OptionalLong after, Records records, Consumer<StreamEvent> listener) {
     return new EventStream(
-        this,
-        addresses,
+        transport,
+        transport.addresses,
         EventStream.Settings.standard(),
         after,
         new Scope.All(),
@@ -461,28 +326,16 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Returns what a record means, or empty if this client doesn't know its type. */
   public Optional<ChatEvent> event(JsonNode record) {
-    return Json.event(record, session().map(Session::name).orElse(""));
+    return EventJson.event(record, session().map(Session::name).orElse(""));
   }
 
   /** Returns every known node, the configured ones first. */
   public List<URI> nodes() {
-    return addresses.all();
+    return transport.addresses.all();
   }
 
   @Override
   public void close() {
-    connections.close();
-    routes.close();
-  }
-
-  /** Starts a request to one node. */
-  public HttpRequest.Builder get(URI node, String path) {
-    // Send the session, because clusters without guests answer only signed-in users.
-    return new Request("GET", path).as(sessionAt(node)).to(node);
-  }
-
-  /** Returns the session if {@code node} is known to serve its chat. */
-  public Optional<Session> sessionAt(URI node) {
-    return session().filter(s -> chats.isHome(s, node));
+    transport.close();
   }
 }

@@ -1,9 +1,8 @@
 /**
- * The client's side of the HTTP API: finds the leader, follows redirects, repeats commands until
- * their outcome is known, and resumes event streams on other nodes.
+ * The client's side of the HTTP API. Start with {@link dchat.client.api.ClusterClient} and {@link
+ * dchat.client.api.Call}.
  *
- * <p>Start with {@link dchat.client.api.ClusterClient}, {@link dchat.client.api.Call} and {@link
- * dchat.client.api.Outcome}. {@link dchat.client.api.transport.Delivery} shows how a request
- * reaches the leader, or any node.
+ * <p>This package and the features, such as {@code rooms}, may use each other. Below them is {@code
+ * transport}, and below that {@code common}.
  */
 package dchat.client.api;

@@ -1,7 +1,7 @@
 package dchat.client.bench;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.common.ClientSettings;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.DurationConverter;
 import dchat.client.cli.common.ExitCode;

@@ -1,7 +1,7 @@
 package dchat.client.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.Timings;
+import dchat.client.api.common.Timings;
 import dchat.client.bench.Connection.Response;
 import java.io.IOException;
 import java.util.List;

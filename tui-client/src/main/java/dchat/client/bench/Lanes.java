@@ -1,6 +1,6 @@
 package dchat.client.bench;
 
-import dchat.client.api.Timings;
+import dchat.client.api.common.Timings;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;

@@ -1,7 +1,7 @@
 package dchat.client.bench;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Survey;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;

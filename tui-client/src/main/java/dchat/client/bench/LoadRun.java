@@ -2,9 +2,9 @@ package dchat.client.bench;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Survey;
 import dchat.client.api.messages.Command;
 import java.io.IOException;
 import java.net.URI;

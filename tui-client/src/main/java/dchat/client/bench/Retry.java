@@ -1,6 +1,6 @@
 package dchat.client.bench;
 
-import dchat.client.api.Timings;
+import dchat.client.api.common.Timings;
 import dchat.client.bench.Connection.Response;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dchat.client.bench;
 
-import dchat.client.api.Timings;
+import dchat.client.api.common.Timings;
 import dchat.client.api.events.ReconnectPause;
 import dchat.client.api.events.SilenceLimit;
 import dchat.client.bench.Connection.Response;

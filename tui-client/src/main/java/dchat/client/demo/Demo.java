@@ -1,7 +1,7 @@
 package dchat.client.demo;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.common.ClientSettings;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NameOption;
 import dchat.client.local.NameFile;

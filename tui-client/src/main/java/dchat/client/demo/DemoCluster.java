@@ -1,9 +1,8 @@
 package dchat.client.demo;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.StateRequest;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.ClusterStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -220,11 +219,10 @@ public final class DemoCluster implements AutoCloseable {
 
   /** Returns the state of each node that is running and answers. */
   List<ClusterStatus> states(ClusterClient client) {
-    var request = new StateRequest(client);
     var answers =
         nodes.stream()
             .filter(n -> n.isRunning() && !n.isPaused())
-            .map(node -> request.ask(node.url(), QUESTION_PATIENCE))
+            .map(node -> client.state(node.url(), QUESTION_PATIENCE))
             .toList();
     return answers.stream().flatMap(answer -> answer.join().states()).toList();
   }

@@ -1,8 +1,8 @@
 package dchat.client.demo;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.demo.Faults.Verb;
 import dchat.client.tui.Host;
 import dchat.client.tui.model.Cmd;

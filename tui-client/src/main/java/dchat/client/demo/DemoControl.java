@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.demo.Faults.Verb;
 import dchat.client.tui.model.Cmd;
 import java.io.IOException;

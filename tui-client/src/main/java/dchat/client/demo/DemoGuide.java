@@ -1,7 +1,7 @@
 package dchat.client.demo;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.tui.model.Msg;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dchat.client.demo;
 
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClusterStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dchat.client.demo;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClusterStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

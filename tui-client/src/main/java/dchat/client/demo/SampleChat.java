@@ -9,7 +9,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.api.files.FileUpload;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;

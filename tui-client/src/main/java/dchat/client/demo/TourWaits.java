@@ -1,6 +1,6 @@
 package dchat.client.demo;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dchat.client.demo;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.Command;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dchat.client.demo;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Msg;
 import java.time.Duration;

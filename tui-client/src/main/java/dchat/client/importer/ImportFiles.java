@@ -2,8 +2,8 @@ package dchat.client.importer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.importer.exports.Attachment;
 import dchat.client.importer.exports.Export;
 import dchat.client.importer.exports.Omitted;

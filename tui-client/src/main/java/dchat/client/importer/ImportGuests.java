@@ -1,8 +1,8 @@
 package dchat.client.importer;
 
-import dchat.client.api.Outcome;
 import dchat.client.api.accounts.AccountCalls.Account;
 import dchat.client.api.accounts.LimitCalls;
+import dchat.client.api.common.Outcome;
 import dchat.client.importer.exports.People;
 import dchat.client.importer.exports.Room;
 import java.io.PrintWriter;

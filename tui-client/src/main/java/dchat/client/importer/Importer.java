@@ -2,11 +2,11 @@ package dchat.client.importer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.AccountCalls.Account;
 import dchat.client.api.admin.ImportCalls;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.cli.common.Answers;
 import dchat.client.importer.ImportTarget.Gaps;
 import dchat.client.importer.exports.People;

@@ -2,7 +2,7 @@ package dchat.client.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.files.SharedFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dchat.client.local;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.unicode.Sanitizer;
 import java.io.IOException;

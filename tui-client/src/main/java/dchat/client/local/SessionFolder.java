@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Names;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

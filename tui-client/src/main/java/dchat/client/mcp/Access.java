@@ -4,8 +4,8 @@ import static dchat.client.mcp.ToolException.require;
 import static dchat.client.mcp.ToolException.unwrap;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Session;
 import dchat.client.api.cluster.RememberedNodes;
+import dchat.client.api.common.Session;
 import dchat.client.api.rooms.Room;
 import dchat.client.local.StateFolder;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import static dchat.client.mcp.ToolException.unwrap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;

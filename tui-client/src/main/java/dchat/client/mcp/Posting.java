@@ -6,7 +6,7 @@ import static dchat.client.mcp.ToolException.unwrap;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command.Say;

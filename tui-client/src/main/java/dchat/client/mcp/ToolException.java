@@ -1,6 +1,6 @@
 package dchat.client.mcp;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 
 /** A failed tool call. The message tells the assistant what to do. */
 final class ToolException extends RuntimeException {

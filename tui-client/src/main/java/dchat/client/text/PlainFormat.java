@@ -1,7 +1,7 @@
 package dchat.client.text;
 
-import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Survey;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.unicode.Grapheme;

@@ -1,8 +1,8 @@
 package dchat.client.text;
 
-import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.Survey;
-import dchat.client.api.cluster.Timing;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Survey;
+import dchat.client.api.common.Timing;
 import dchat.client.unicode.Sanitizer;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.local.NameFile;
 import dchat.client.local.SessionFolder;
 import dchat.client.tui.files.OutboxFolder;

@@ -1,8 +1,8 @@
 package dchat.client.tui;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.DeviceCodes;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.text.CodeText;
 import dchat.client.tui.model.Msg;
 import dchat.client.unicode.Sanitizer;

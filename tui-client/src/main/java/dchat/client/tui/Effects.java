@@ -2,12 +2,12 @@ package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.DeviceCodes;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
+import dchat.client.api.common.Survey;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.Scope;
 import dchat.client.api.events.StreamEvent;

@@ -1,9 +1,9 @@
 package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Progress;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Progress;
+import dchat.client.api.common.Reply;
 import dchat.client.api.files.SharedFile;
 import dchat.client.local.DownloadFolder;
 import dchat.client.local.LocalFile;

@@ -2,8 +2,8 @@ package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageLink;

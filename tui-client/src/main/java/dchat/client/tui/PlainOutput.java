@@ -1,7 +1,7 @@
 package dchat.client.tui;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;

@@ -2,9 +2,13 @@ package dchat.client.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.Survey;
-import dchat.client.api.cluster.VerificationStatus;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Progress;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Survey;
+import dchat.client.api.common.VerificationStatus;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.fake.FakeCluster;

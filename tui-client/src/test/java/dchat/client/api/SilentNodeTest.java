@@ -2,10 +2,13 @@ package dchat.client.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Survey;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Request;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
@@ -67,7 +70,8 @@ class SilentNodeTest {
     // On a busy machine, the first connection may time out.
     cluster.node(1).stallAt("/chat");
 
-    assertThat(client.deliver(once, LONG, progress -> {})).isInstanceOf(Outcome.Unknown.class);
+    assertThat(Delivery.send(client.transport(), once, LONG, progress -> {}))
+        .isInstanceOf(Outcome.Unknown.class);
     assertThat(cluster.nodes()).flatMap(FakeNode::requests).hasSizeLessThan(2);
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dchat.client.api.cluster.ClusterChange;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.Command;
 import dchat.client.api.transport.Addresses;
 import dchat.client.fake.ClosedPort;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.common.ClientSettings;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode.Behavior;

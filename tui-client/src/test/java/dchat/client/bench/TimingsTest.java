@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.Timings;
+import dchat.client.api.common.Pauses;
+import dchat.client.api.common.Timings;
 import dchat.client.api.events.SilenceLimit;
-import dchat.client.api.transport.Pauses;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Field;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.common.ClientSettings;
 import dchat.client.demo.DemoCluster;
 import dchat.client.fake.ChatInTmux;
 import dchat.client.fake.RealNodes;

@@ -9,12 +9,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
 import dchat.client.api.cluster.ClusterChange;
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Command;
@@ -263,7 +263,11 @@ class OneNameIT {
         typist.type(mark + "terminal");
         DemoInBrowser.type(writing, mark + "browser");
         eventually(
-            TIMEOUT, () -> Assertions.assertThat(healthy.seen()).as("%s", stored).isPositive());
+            TIMEOUT,
+            () ->
+                Assertions.assertThat(healthy.transport().seen.get())
+                    .as("%s", stored)
+                    .isPositive());
 
         long began = fail(fault);
         CompletableFuture<?> incoming = post(healthy, mark + "incoming");
@@ -290,7 +294,10 @@ class OneNameIT {
   /** A node compresses its pages for the first browser, which a busy machine doesn't do in time. */
   private void loadPages() throws IOException, InterruptedException {
     for (URI node : nodes) {
-      administrator.http().send(HttpRequest.newBuilder(node).build(), BodyHandlers.discarding());
+      administrator
+          .transport()
+          .http()
+          .send(HttpRequest.newBuilder(node).build(), BodyHandlers.discarding());
     }
   }
 

@@ -3,9 +3,9 @@ package dchat.client.browser;
 import static dchat.client.fake.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Trust;
+import dchat.client.api.common.ClientSettings;
 import dchat.client.demo.DemoNode;
 import dchat.testing.Hosts;
 import java.io.IOException;

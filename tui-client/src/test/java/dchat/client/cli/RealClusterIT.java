@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;

@@ -5,9 +5,9 @@ import static dchat.client.fake.Eventually.found;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.ClusterStatus;
 import dchat.client.demo.DemoCluster;
 import dchat.client.demo.DemoNode;
 import dchat.client.fake.ChatInTmux;

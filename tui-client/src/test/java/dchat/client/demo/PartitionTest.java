@@ -3,7 +3,7 @@ package dchat.client.demo;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package dchat.client.fake;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.common.ClientSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.cli.Main;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.demo.DemoCluster;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.demo.DemoCluster;
 import dchat.client.demo.LocalNodes;
 import dchat.client.fake.Cli;

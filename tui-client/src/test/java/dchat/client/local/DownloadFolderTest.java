@@ -3,7 +3,7 @@ package dchat.client.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.files.SharedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package dchat.client.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.api.transport.Json;
 import dchat.client.fake.PatientClient;

@@ -3,8 +3,8 @@ package dchat.client.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.Reply;
 import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.common.Reply;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.cluster.Survey;
-import dchat.client.api.transport.Json;
+import dchat.client.api.common.Survey;
+import dchat.client.api.transport.StateRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ class RoundTripTableTest {
   private static Survey.Reply reply(String json) throws JsonProcessingException {
     return new Survey.Reply(
         URI.create("http://127.0.0.1:1"),
-        Json.status(new ObjectMapper().readTree(json)),
+        StateRequest.status(new ObjectMapper().readTree(json)),
         Duration.ZERO);
   }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Session;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Session;
+import dchat.client.api.common.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
@@ -122,7 +122,7 @@ class EffectsTest {
   @Test
   void use_is_reported_after_a_key_but_not_after_every_one() throws Exception {
     cluster.node(0).respond("/v1/users/active", "{}");
-    client.join(client.chats().ask(cluster.urls().getFirst()));
+    client.transport().join(client.transport().chats.ask(cluster.urls().getFirst()));
     client.use(Optional.of(new Session("ann", "token", client.chat())));
     try (Effects effects = new Effects(session(), posted::add)) {
       assertThat(reportsAfterPolling(effects)).isZero();
@@ -167,7 +167,7 @@ class EffectsTest {
 
   @Test
   void a_draft_is_stored_after_a_pause_and_numbers_after_a_snapshot() throws Exception {
-    client.join(client.chats().ask(cluster.urls().getFirst()));
+    client.transport().join(client.transport().chats.ask(cluster.urls().getFirst()));
     ChatSession session = session();
     try (Effects effects = new Effects(session, posted::add)) {
       Model model = session.model(Optional.of("ann"), 80, 24);
@@ -187,7 +187,7 @@ class EffectsTest {
 
   @Test
   void what_was_read_offline_is_marked_at_the_next_start() throws Exception {
-    client.join(client.chats().ask(cluster.urls().getFirst()));
+    client.transport().join(client.transport().chats.ask(cluster.urls().getFirst()));
     Session ann = new Session("ann", "token", client.chat());
     TestClient c = TestClient.live(80, 24).signedIn(ann).connect().snapshot(Map.of());
     c.press(Key.Name.END).said("bob", "general", "read me");
@@ -208,7 +208,7 @@ class EffectsTest {
 
   @Test
   void stored_markers_are_sent_when_their_reader_signs_in() throws Exception {
-    client.join(client.chats().ask(cluster.urls().getFirst()));
+    client.transport().join(client.transport().chats.ask(cluster.urls().getFirst()));
     Session ann = new Session("ann", "token", client.chat());
     TestClient c = TestClient.live(80, 24).signedIn(ann).connect().snapshot(Map.of());
     c.press(Key.Name.END).said("bob", "general", "read me");
@@ -245,7 +245,7 @@ class EffectsTest {
   void the_largest_file_is_sent_first_but_keeps_its_position() throws Exception {
     Path small = Files.writeString(folder.resolve("small"), "a");
     Path large = Files.writeString(folder.resolve("large"), "abc");
-    client.join(client.chats().ask(cluster.urls().getFirst()));
+    client.transport().join(client.transport().chats.ask(cluster.urls().getFirst()));
     client.use(Optional.of(new Session("ann", "token", client.chat())));
     new FileEffects(client, posted::add).upload(new Cmd.Upload("id", small + " " + large));
     assertThat(cluster.node(0).requests().toString())

@@ -1,9 +1,9 @@
 package dchat.client.tui;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Session;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.Command;
 import dchat.client.local.NameFile;
 import dchat.client.tui.files.SettingsFile;

@@ -3,12 +3,15 @@ package dchat.client.api.accounts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
-import dchat.client.api.transport.Binding;
+import dchat.client.api.common.Binding;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
+import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Json;
+import dchat.client.api.transport.Problem;
 import dchat.client.api.transport.Request;
+import dchat.client.api.transport.Transport;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.text.Normalizer;
@@ -32,14 +35,14 @@ public final class Accounts {
    * The code if this client itself refuses to send a password over an unencrypted connection. The
    * detail is the node's address.
    */
-  public static final String UNENCRYPTED = "unencrypted";
+  public static final String UNENCRYPTED = Problem.UNENCRYPTED;
 
   /** The code if another device is signed in. Its session ends only with a takeover. */
   public static final String SIGNED_IN_ELSEWHERE = "already-logged-in";
 
   private static final String WRONG_PASSWORD = "bad-credentials";
 
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final Duration budget;
 
   /**
@@ -51,8 +54,8 @@ public final class Accounts {
   public record SignedIn(
       Session session, Optional<TwoFactor.RecoveryCodes> newCodes, Optional<Integer> codesLeft) {}
 
-  public Accounts(ClusterClient cluster, Duration budget) {
-    this.cluster = cluster;
+  public Accounts(Transport transport, Duration budget) {
+    this.transport = transport;
     this.budget = budget;
   }
 
@@ -105,7 +108,9 @@ public final class Accounts {
             body ->
                 new SignedIn(
                     new Session(
-                        asRegistered(name, body), Json.text(body, "token"), cluster.chatOfLeader()),
+                        asRegistered(name, body),
+                        Json.text(body, "token"),
+                        transport.chatOfLeader()),
                     Binding.read(body, TwoFactor.RecoveryCodes.class)
                         .answer()
                         .filter(any -> body.has("recoveryCodes")),
@@ -143,7 +148,7 @@ public final class Accounts {
   /** Ends the session. No node accepts its token afterwards. */
   public Outcome<Reply> signOut(Session session) {
     Request request = Request.command("DELETE", "/v1/session").waiting(PATIENCE);
-    return cluster.deliver(request.as(Optional.of(session)), GOODBYE, progress -> {});
+    return Delivery.send(transport, request.as(Optional.of(session)), GOODBYE, progress -> {});
   }
 
   /**
@@ -203,6 +208,6 @@ public final class Accounts {
   }
 
   Outcome<Reply> run(Request request) {
-    return cluster.deliver(request, budget, progress -> {});
+    return Delivery.send(transport, request, budget, progress -> {});
   }
 }

@@ -5,12 +5,15 @@ import static dchat.client.api.transport.Request.encoded;
 
 import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
-import dchat.client.api.transport.Binding;
+import dchat.client.api.common.Binding;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
+import dchat.client.api.transport.AnyNode;
+import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Request;
+import dchat.client.api.transport.Transport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,7 +27,7 @@ public final class DeviceCodes {
   /** Lets a node that is back at the last moment still hand out the session. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final Duration budget;
 
   /**
@@ -51,7 +54,7 @@ public final class DeviceCodes {
 
   /** Sends each request for at most {@code budget}. */
   public DeviceCodes(ClusterClient cluster, Duration budget) {
-    this.cluster = cluster;
+    this.transport = cluster.transport();
     this.budget = budget;
   }
 
@@ -71,8 +74,7 @@ public final class DeviceCodes {
 
   /** Returns the name of the chat's OpenID provider, or empty if it has none or doesn't answer. */
   public Optional<String> provider() {
-    return cluster
-        .askAnyNode(new Request("GET", "/v1/sso"))
+    return AnyNode.ask(transport, new Request("GET", "/v1/sso"))
         .answer()
         .filter(reply -> reply.body().path("enabled").asBoolean())
         .flatMap(reply -> Json.optional(reply.body(), "name"));
@@ -117,7 +119,9 @@ public final class DeviceCodes {
 
   private Session session(Reply reply) {
     return new Session(
-        Json.text(reply.body(), "name"), Json.text(reply.body(), "token"), cluster.chatOfLeader());
+        Json.text(reply.body(), "name"),
+        Json.text(reply.body(), "token"),
+        transport.chatOfLeader());
   }
 
   private static Outcome<Session> expired() {
@@ -125,6 +129,6 @@ public final class DeviceCodes {
   }
 
   private Outcome<Reply> send(Request request) {
-    return cluster.deliver(request, budget, progress -> {});
+    return Delivery.send(transport, request, budget, progress -> {});
   }
 }

@@ -2,7 +2,7 @@ package dchat.client.api.accounts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import dchat.client.api.transport.Json;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static dchat.client.api.transport.Request.encoded;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dchat.client.api.accounts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
-import dchat.client.api.transport.Binding;
+import dchat.client.api.common.Binding;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Request;
 import java.util.List;

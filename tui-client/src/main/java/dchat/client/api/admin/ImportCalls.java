@@ -2,7 +2,7 @@ package dchat.client.api.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Call;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 

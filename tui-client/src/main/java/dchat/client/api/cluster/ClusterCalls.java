@@ -1,8 +1,9 @@
 package dchat.client.api.cluster;
 
 import dchat.client.api.Call;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import dchat.client.api.transport.Json;
+import dchat.client.api.transport.StateRequest;
 
 /** Calls about the cluster that change neither its members nor its leader. */
 public final class ClusterCalls {

@@ -41,17 +41,17 @@ public final class RememberedNodes implements Addresses.Store {
   /** Gives a client the stored members. {@code notes} receives the reason for each fallback. */
   public static void attach(
       ClusterClient client, Members stored, Consumer<Members> writer, Consumer<String> notes) {
-    client.addresses().keepIn(new RememberedNodes(client, stored, writer, notes));
+    client.transport().addresses.keepIn(new RememberedNodes(client, stored, writer, notes));
   }
 
   /** Falls back now if that is needed. An event stream does so by itself. */
   public static void fallBack(ClusterClient client) {
-    client.addresses().recall();
+    client.transport().addresses.recall();
   }
 
   /** Asks the node that has accepted a command for the members. */
   public static void discover(ClusterClient client) {
-    client.addresses().leader().ifPresent(client::refresh);
+    client.transport().addresses.leader().ifPresent(client::refresh);
   }
 
   @Override
@@ -82,12 +82,12 @@ public final class RememberedNodes implements Addresses.Store {
     if (isSettled(first, known)) {
       return;
     }
-    client.addresses().admit(others, isSameChat);
+    client.transport().addresses.admit(others, isSameChat);
     // A distant node may still answer.
     Consumer<URI> admitLate =
         node -> {
           if (isSameChat.test(node)) {
-            client.addresses().admit(others, isSameChat);
+            client.transport().addresses.admit(others, isSameChat);
           }
         };
     rest.each.forEach(probe -> probe.thenAccept(admitLate));
@@ -97,7 +97,7 @@ public final class RememberedNodes implements Addresses.Store {
         .map(CompletableFuture::join)
         .filter(client.nodes()::contains)
         .findFirst()
-        .ifPresent(client.addresses()::leaderIs);
+        .ifPresent(client.transport().addresses::leaderIs);
     if (rest.answered.isDone()) {
       String why = first.failures.getOrDefault(given.getFirst(), "doesn't answer");
       notes.accept(Failures.show(given.getFirst()) + " " + why);
@@ -148,7 +148,7 @@ public final class RememberedNodes implements Addresses.Store {
     }
 
     private URI probe(URI node, Predicate<URI> filter) {
-      Optional<String> failure = client.chats().probe(node);
+      Optional<String> failure = client.transport().chats.probe(node);
       if (filter.test(node)) {
         failure.ifPresentOrElse(why -> failures.put(node, why), () -> ready.complete(node));
         answered.complete(node);

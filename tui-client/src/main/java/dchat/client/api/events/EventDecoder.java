@@ -2,14 +2,19 @@ package dchat.client.api.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.messages.EventJson;
+import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.Unread;
 import dchat.client.api.transport.Json;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.StreamSupport;
 
 /** Turns the frames of successive connections into events, and drops repeats. Not thread-safe. */
-final class EventDecoder {
+public final class EventDecoder {
   private static final long NOTHING = -1;
 
   private final Records records;
@@ -48,17 +53,17 @@ final class EventDecoder {
     switch (frame.event()) {
       case "snapshot" -> {
         records.past(StreamSupport.stream(data.path("lines").spliterator(), false).toList());
-        onSnapshot(Json.snapshot(data));
+        onSnapshot(snapshot(data));
       }
       case "cluster" -> {
         onCluster.accept(data);
         // Has an id if the node has skipped messages of other rooms.
         onUnknown(frame.id());
-        listener.accept(Json.heartbeat(data));
+        listener.accept(heartbeat(data));
       }
       case "session-ended" -> throw new SessionOverException(data);
-      case "typing", "thread-typing" -> listener.accept(Json.typing(data, reader));
-      case "read" -> onPersonal(data, Json.read(data));
+      case "typing", "thread-typing" -> listener.accept(typing(data, reader));
+      case "read" -> onPersonal(data, read(data));
       case "preferences" ->
           onPersonal(data, new StreamEvent.PreferencesChanged(data.path("index").asLong()));
       case "reminder" ->
@@ -73,7 +78,7 @@ final class EventDecoder {
             && data.path("index").asLong(NOTHING) > lastSeen) {
           records.happened(data);
         }
-        Json.event(data, reader)
+        EventJson.event(data, reader)
             .ifPresentOrElse(
                 event -> onEvent(data, new StreamEvent.Happened(event)),
                 () -> onOther(frame, data, scope));
@@ -123,5 +128,38 @@ final class EventDecoder {
     if (id.matches("\\d{1,18}")) {
       see(Math.max(lastSeen, Long.parseLong(id)));
     }
+  }
+
+  public static StreamEvent.Typing typing(JsonNode node, String me) {
+    String user = Json.text(node, "user");
+    return new StreamEvent.Typing(
+        user,
+        node.has("room") ? EventJson.conversation(node) : EventJson.direct(node, user, me),
+        Optional.ofNullable(node.path("thread").textValue()));
+  }
+
+  /** Parses a moved read marker. */
+  public static StreamEvent read(JsonNode node) {
+    return new StreamEvent.Read(
+        EventJson.conversation(node), node.path("marker").asLong(), node.path("back").asBoolean());
+  }
+
+  public static StreamEvent.Snapshot snapshot(JsonNode node) {
+    List<Room> rooms = node.path("rooms").valueStream().map(Room::of).toList();
+    return new StreamEvent.Snapshot(
+        node.path("cursor").asLong(),
+        rooms,
+        EventJson.events(node.path("lines"), ""),
+        Optional.of(node.path("unread")).filter(JsonNode::isObject).map(Unread::of));
+  }
+
+  public static StreamEvent.Heartbeat heartbeat(JsonNode node) {
+    return new StreamEvent.Heartbeat(
+        Json.text(node, "node"),
+        Json.optional(node, "leader"),
+        node.path("term").asLong(),
+        node.path("commitIndex").asLong(),
+        node.path("appliedIndex").asLong(),
+        node.path("atRisk").asBoolean());
   }
 }

@@ -1,18 +1,18 @@
 package dchat.client.api.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.ClusterClient;
-import dchat.client.api.Session;
-import dchat.client.api.Timings;
+import dchat.client.api.common.Pauses;
+import dchat.client.api.common.Session;
+import dchat.client.api.common.Timings;
 import dchat.client.api.transport.Addresses;
 import dchat.client.api.transport.Backoff;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Home;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.LongAnswer;
-import dchat.client.api.transport.Pauses;
 import dchat.client.api.transport.Routes;
 import dchat.client.api.transport.StreamBody;
+import dchat.client.api.transport.Transport;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.URI;
@@ -75,7 +75,7 @@ public final class EventStream implements AutoCloseable {
   /** After this many in a row, a pause follows each, because the terminal reloads every time. */
   private static final int MAX_BRIEF_STREAMS = 3;
 
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final Addresses addresses;
   private final Settings settings;
   private final EventDecoder decoder;
@@ -108,18 +108,18 @@ public final class EventStream implements AutoCloseable {
   private OptionalLong liveSince = OptionalLong.empty();
 
   public EventStream(
-      ClusterClient cluster,
+      Transport transport,
       Addresses addresses,
       Settings settings,
       OptionalLong after,
       Scope scope,
       Records records,
       Consumer<StreamEvent> listener) {
-    this.cluster = cluster;
+    this.transport = transport;
     this.addresses = addresses;
     this.settings = settings;
     this.scope = scope;
-    this.decoder = new EventDecoder(after, records, listener, cluster::hasSeen);
+    this.decoder = new EventDecoder(after, records, listener, transport.seen::set);
     this.listener = listener;
     this.backoff = new Backoff(settings.firstPause(), settings.longestPause());
     this.thread = Thread.ofVirtual().name("events").start(this::run);
@@ -184,14 +184,14 @@ public final class EventStream implements AutoCloseable {
             reason = follow(node);
           }
         } catch (SessionOverException e) {
-          cluster.home().ifPresent(Home::streamEnded);
+          transport.home().ifPresent(Home::streamEnded);
           listener.accept(e.event(reader));
           wakeUps.acquire();
           turn = Duration.ZERO;
           round.addFirst(node);
           continue;
         }
-        cluster.home().ifPresent(Home::streamEnded);
+        transport.home().ifPresent(Home::streamEnded);
         if (wasStable()) {
           timeoutFactors.clear();
           briefStreams = 0;
@@ -202,7 +202,7 @@ public final class EventStream implements AutoCloseable {
         }
         failures.add(new StreamEvent.Failure(node, reason));
         if (!wanted.get().equals(Optional.of(node))) {
-          cluster.routes().doubt(node);
+          transport.routes.doubt(node);
         }
         if (liveSince.isPresent() && wakeUps.availablePermits() == 0) {
           reorder(round, node);
@@ -258,8 +258,8 @@ public final class EventStream implements AutoCloseable {
    * more.
    */
   private void moveToOtherChat() {
-    cluster.use(Optional.empty());
-    cluster.join(otherChat);
+    transport.use(Optional.empty());
+    transport.join(otherChat);
     otherChat = Optional.empty();
     decoder.reset();
     listener.accept(new StreamEvent.OtherChat());
@@ -287,10 +287,10 @@ public final class EventStream implements AutoCloseable {
       opened.body().subscribe(body);
       if (liveSince.isEmpty()) {
         liveSince = OptionalLong.of(System.nanoTime());
-        opened(cluster.routes().placeOf(node));
+        opened(transport.routes.placeOf(node));
         listener.accept(new StreamEvent.Live(node, opened.isComplete()));
       }
-      try (StreamWatch watch = new StreamWatch(cluster, node, silence, this::reconnect)) {
+      try (StreamWatch watch = new StreamWatch(transport, node, silence, this::reconnect)) {
         String name = reader.map(Session::name).orElse("");
         SseParser parser =
             new SseParser(
@@ -307,13 +307,13 @@ public final class EventStream implements AutoCloseable {
     } catch (IOException e) {
       if (e instanceof HttpTimeoutException) {
         timeoutFactors.put(node, Math.min(2 * timeoutFactor(node), MAX_TIMEOUT_FACTOR));
-        cluster.renewConnections();
+        transport.renewConnections();
       }
       if (liveSince.isPresent() && !(e instanceof EOFException || startsOver || changesScope)) {
-        cluster.home().ifPresent(Home::streamBroke);
+        transport.home().ifPresent(Home::streamBroke);
       }
-      if (cluster.home().filter(Home::hasReachedStandby).isEmpty()) {
-        cluster.routes().failed(node, e);
+      if (transport.home().filter(Home::hasReachedStandby).isEmpty()) {
+        transport.routes.failed(node, e);
       }
       return decoder.position().isEmpty() ? Failures.describe(e) : Failures.afterAnswers(e);
     } finally {
@@ -326,7 +326,7 @@ public final class EventStream implements AutoCloseable {
       silence.reset();
     }
     place = Optional.of(next);
-    cluster.home().ifPresent(home -> home.streamOpened(next));
+    transport.home().ifPresent(home -> home.streamOpened(next));
   }
 
   private int timeoutFactor(URI node) {
@@ -346,7 +346,7 @@ public final class EventStream implements AutoCloseable {
       throw new IOException("is busy");
     }
     identify(node);
-    reader = cluster.session();
+    reader = transport.session();
     String query = reader.isPresent() ? scope.query() : "";
     HttpResponse<Opening> response = request(node, query);
     if (response.statusCode() == 400 && !query.isEmpty()) {
@@ -367,7 +367,7 @@ public final class EventStream implements AutoCloseable {
     reader.ifPresent(s -> request.header("Authorization", s.authorization()));
     decoder.position().ifPresent(index -> request.header("Last-Event-ID", Long.toString(index)));
     return LongAnswer.begin(
-        cluster.http(),
+        transport.http(),
         request.build(),
         EventStream::opening,
         settings.patience().multipliedBy(timeoutFactor(node)));
@@ -378,10 +378,10 @@ public final class EventStream implements AutoCloseable {
    * there.
    */
   private void identify(URI node) throws IOException, InterruptedException {
-    Duration timeout = cluster.settings().attemptTimeout().multipliedBy(timeoutFactor(node));
-    Optional<String> id = cluster.chats().ask(node, timeout);
-    cluster.expect(id);
-    if (!cluster.chat().equals(id)) {
+    Duration timeout = transport.settings.attemptTimeout().multipliedBy(timeoutFactor(node));
+    Optional<String> id = transport.chats.ask(node, timeout);
+    transport.expect(id);
+    if (!transport.chat().equals(id)) {
       otherChat = otherChat.or(() -> id);
       throw new IOException(id.isPresent() ? "serves another chat" : "is starting");
     }
@@ -408,15 +408,19 @@ public final class EventStream implements AutoCloseable {
   }
 
   private void onCluster(JsonNode data, StreamWatch watch) {
-    List<URI> nodes = Json.nodes(data);
+    List<URI> nodes = urls(data.path("nodes"));
     // Remember the members, so that the stream can continue on one of them if this node fails.
     if (!nodes.isEmpty()) {
-      addresses.learn(nodes, Json.publicNodes(data));
+      addresses.learn(nodes, urls(data.path("publicNodes")));
     }
     long spread = data.path("reconnectSpreadMillis").asLong();
     turn = ReconnectPause.draw(spread, ThreadLocalRandom.current());
-    Optional<String> leader = Json.heartbeat(data).leader();
+    Optional<String> leader = EventDecoder.heartbeat(data).leader();
     watch.heartbeat(leader.isPresent() && !data.has("behind"), turn);
-    cluster.home().ifPresent(home -> home.heartbeat(leader, spread > 0));
+    transport.home().ifPresent(home -> home.heartbeat(leader, spread > 0));
+  }
+
+  private static List<URI> urls(JsonNode list) {
+    return list.valueStream().flatMap(url -> Addresses.parse(url.asText()).stream()).toList();
   }
 }

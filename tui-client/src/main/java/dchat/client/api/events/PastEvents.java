@@ -1,7 +1,7 @@
 package dchat.client.api.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.files.Downloads;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;

@@ -1,6 +1,6 @@
 package dchat.client.api.events;
 
-import dchat.client.api.Timings;
+import dchat.client.api.common.Timings;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 

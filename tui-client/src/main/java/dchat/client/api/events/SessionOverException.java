@@ -1,7 +1,7 @@
 package dchat.client.api.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.api.transport.Json;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dchat.client.api.events;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;

@@ -1,11 +1,12 @@
 package dchat.client.api.events;
 
-import dchat.client.api.ClusterClient;
-import dchat.client.api.Timings;
+import dchat.client.api.common.Pauses;
+import dchat.client.api.common.Timings;
 import dchat.client.api.transport.Backoff;
 import dchat.client.api.transport.Home;
-import dchat.client.api.transport.Pauses;
 import dchat.client.api.transport.Routes;
+import dchat.client.api.transport.StateRequest;
+import dchat.client.api.transport.Transport;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -18,12 +19,12 @@ import java.util.function.Consumer;
  * one is ready. The stream's thread reports to it.
  */
 final class StreamWatch implements AutoCloseable {
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final URI node;
   private final Routes.Place place;
   private final SilenceLimit limit;
-  private final Backoff searches = Pauses.SEARCHES.backoff();
-  private final Backoff probes = Pauses.SEARCHES.backoff();
+  private final Backoff searches = new Backoff(Pauses.SEARCHES);
+  private final Backoff probes = new Backoff(Pauses.SEARCHES);
   private final Thread thread;
   private volatile boolean isWaiting;
   private volatile long heardNanos = System.nanoTime();
@@ -35,11 +36,11 @@ final class StreamWatch implements AutoCloseable {
   /** When the last search began that no node has answered. */
   private long unansweredNanos = heardNanos;
 
-  StreamWatch(ClusterClient cluster, URI node, SilenceLimit limit, Consumer<URI> move) {
-    this.cluster = cluster;
+  StreamWatch(Transport transport, URI node, SilenceLimit limit, Consumer<URI> move) {
+    this.transport = transport;
     this.node = node;
     this.limit = limit;
-    place = cluster.routes().placeOf(node);
+    place = transport.routes.placeOf(node);
     thread = Thread.ofVirtual().name("events-watch").start(() -> run(move));
   }
 
@@ -47,7 +48,7 @@ final class StreamWatch implements AutoCloseable {
   void isWaiting(boolean now) {
     heardNanos = System.nanoTime();
     isWaiting = now;
-    cluster.home().ifPresent(Home::heard);
+    transport.home().ifPresent(Home::heard);
   }
 
   /**
@@ -74,7 +75,7 @@ final class StreamWatch implements AutoCloseable {
 
   private boolean isUseless() {
     return !isReady && hasWaited(readyNanos, turn.plus(Timings.LEADERLESS))
-        || cluster.home().filter(Home::keepsFailing).isPresent();
+        || transport.home().filter(Home::keepsFailing).isPresent();
   }
 
   private void run(Consumer<URI> move) {
@@ -83,7 +84,7 @@ final class StreamWatch implements AutoCloseable {
         Thread.sleep(Timings.WATCH_EVERY);
         boolean wasSilent = isSilent();
         if (wasSilent ? probes.tryNow() : isUseless() && searches.tryNow()) {
-          List<URI> all = cluster.addresses().after(node);
+          List<URI> all = transport.addresses.after(node);
           Optional<URI> next = wasSilent ? working(all) : ready(all);
           if (next.isPresent() && (wasSilent ? isSilent() : isUseless()) && !closed) {
             move.accept(next.get());
@@ -101,9 +102,9 @@ final class StreamWatch implements AutoCloseable {
     long began = System.nanoTime();
     boolean isRepeated = unansweredNanos - heardNanos > 0;
     Optional<URI> working =
-        isRepeated ? cluster.routes().working(place) : cluster.routes().working(place, nodes);
+        isRepeated ? transport.routes.working(place) : transport.routes.working(place, nodes);
     unansweredNanos = working.isEmpty() ? began : unansweredNanos;
-    if (working.map(cluster.routes()::placeOf).equals(Optional.of(place))) {
+    if (working.map(transport.routes::placeOf).equals(Optional.of(place))) {
       // The slower the node has answered, the likelier it is that its heartbeat is only late.
       Thread.sleep(Duration.ofNanos(2 * (System.nanoTime() - began)));
     }
@@ -115,16 +116,18 @@ final class StreamWatch implements AutoCloseable {
    * node's own URL comes last: a load balancer, or another address of its name, may lead elsewhere.
    */
   private Optional<URI> ready(List<URI> nodes) {
-    Optional<URI> ready = nodes.stream().filter(cluster::isReady).findFirst();
+    var states = new StateRequest(transport);
+    Optional<URI> ready =
+        nodes.stream().filter(one -> states.whyNotReady(one).isEmpty()).findFirst();
     if (isReady) {
       // Only its requests fail, and any node that is as busy would be no better.
       searches.postpone(Pauses.SEARCHES.longest());
     } else if (ready.isEmpty()) {
-      cluster.routes().doubt(node);
+      transport.routes.doubt(node);
       // A balancer of TCP connections keeps the open ones at their node.
-      boolean isOnlyWay = cluster.home().filter(Home::hasReachedStandby).isEmpty();
-      if (isOnlyWay && cluster.routes().isReadyOnNewConnection(place)) {
-        cluster.renewConnections();
+      boolean isOnlyWay = transport.home().filter(Home::hasReachedStandby).isEmpty();
+      if (isOnlyWay && transport.routes.isReadyOnNewConnection(place)) {
+        transport.renewConnections();
         return Optional.of(node);
       }
     }
@@ -137,7 +140,7 @@ final class StreamWatch implements AutoCloseable {
     closed = true;
     thread.interrupt();
     if (hasWaited(heardNanos, Timings.QUIET)) {
-      cluster.renewConnections();
+      transport.renewConnections();
     }
   }
 }

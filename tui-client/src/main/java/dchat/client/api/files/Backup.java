@@ -3,7 +3,7 @@ package dchat.client.api.files;
 import dchat.backup.FileStore;
 import dchat.backup.IncrementalWriter;
 import dchat.backup.UnusableBackup;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.transport.Bytes;
 import dchat.client.api.transport.Failures;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package dchat.client.api.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.backup.FileStore;
-import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.LongAnswer;
 import dchat.client.api.transport.Problem;
 import dchat.client.api.transport.Request;
+import dchat.client.api.transport.Transport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -68,10 +68,10 @@ public final class Downloads {
     FileStore of(String chat) throws IOException;
   }
 
-  private final ClusterClient cluster;
+  private final Transport transport;
 
-  public Downloads(ClusterClient cluster) {
-    this.cluster = cluster;
+  public Downloads(Transport transport) {
+    this.transport = transport;
   }
 
   /**
@@ -83,7 +83,8 @@ public final class Downloads {
    */
   public Outcome<Long> json(String path, Writer out, boolean indented, Consumer<SharedFile> files)
       throws IOException, InterruptedException {
-    Reader copy = body -> new Outcome.Done<>(Json.copy(body, out, indented, files));
+    Consumer<JsonNode> each = file -> files.accept(SharedFile.of(file));
+    Reader copy = body -> new Outcome.Done<>(Json.copy(body, out, indented, each));
     return fromFirst(node -> fetch(node, new Request("GET", path), copy));
   }
 
@@ -107,7 +108,7 @@ public final class Downloads {
             node -> {
               if (stores.isPresent()) {
                 try {
-                  chat.set(cluster.chats().ask(node));
+                  chat.set(transport.chats.ask(node));
                 } catch (IOException e) {
                   return new Outcome.Unavailable<>(
                       Failures.show(node) + " " + Failures.describe(e));
@@ -181,10 +182,10 @@ public final class Downloads {
 
   public Outcome<Long> history(URI node, long after, Consumer<JsonNode> each)
       throws InterruptedException {
-    HttpRequest request = cluster.get(node, "/messages?after=" + after).build();
-    Duration patience = cluster.settings().attemptTimeout();
+    HttpRequest request = transport.get(node, "/messages?after=" + after).build();
+    Duration patience = transport.settings.attemptTimeout();
     try (LongAnswer answer =
-        LongAnswer.to(cluster.http(), request, patience, LONGEST_PAUSE_IN_HISTORY)) {
+        LongAnswer.to(transport.http(), request, patience, LONGEST_PAUSE_IN_HISTORY)) {
       String refusal = Failures.show(node) + " " + Failures.answered(answer.status());
       return switch (answer.status()) {
         case 200 -> new Outcome.Done<>(Json.elements(answer, each));
@@ -199,7 +200,7 @@ public final class Downloads {
   /** Tries one node after another while the result is {@link Outcome.Unavailable}. */
   public Outcome<Long> fromFirst(Attempt attempt) throws IOException, InterruptedException {
     List<String> reasons = new ArrayList<>();
-    for (URI node : cluster.nodes()) {
+    for (URI node : transport.addresses.all()) {
       Outcome<Long> result = attempt.at(node);
       if (!(result instanceof Outcome.Unavailable(String reason))) {
         return result;
@@ -216,14 +217,14 @@ public final class Downloads {
    */
   public Outcome<Long> fetch(URI node, Request request, Reader reader)
       throws IOException, InterruptedException {
-    Optional<Session> user = cluster.isAdministrator() ? Optional.empty() : cluster.session();
+    Optional<Session> user = transport.isAdministrator() ? Optional.empty() : transport.session();
     try {
       // First something small, so that a failure of the download means that it had begun.
-      cluster.chats().ask(node);
+      transport.chats.ask(node);
     } catch (IOException e) {
       return new Outcome.Unavailable<>(Failures.show(node) + " " + Failures.describe(e));
     }
-    if (user.filter(session -> !cluster.chats().isHome(session, node)).isPresent()) {
+    if (user.filter(session -> !transport.chats.isHome(session, node)).isPresent()) {
       return new Outcome.Unavailable<>(Failures.show(node) + " serves another chat");
     }
     try {
@@ -235,12 +236,13 @@ public final class Downloads {
 
   private Outcome<Long> read(URI node, Request request, Reader reader) throws InterruptedException {
     HttpRequest.Builder get = request.to(node);
-    cluster
-        .adminTokens()
+    transport
+        .adminTokens
         .of(node)
         .ifPresent(token -> get.setHeader("Authorization", "Bearer " + token));
     Duration patience = request.patience().orElse(LONGEST_PREPARATION);
-    try (LongAnswer answer = LongAnswer.to(cluster.http(), get.build(), patience, LONGEST_PAUSE)) {
+    try (LongAnswer answer =
+        LongAnswer.to(transport.http(), get.build(), patience, LONGEST_PAUSE)) {
       if (answer.status() == 200 || answer.status() == 206) {
         return reader.read(answer);
       }
@@ -263,7 +265,7 @@ public final class Downloads {
     }
     return problem
         .adminTokenFile()
-        .map(file -> cluster.adminTokens().find(node, file, detail))
+        .map(file -> transport.adminTokens.find(node, file, detail))
         .orElse(Optional.of(detail))
         .map(reason -> new Outcome.Rejected<>(problem.code(), reason));
   }

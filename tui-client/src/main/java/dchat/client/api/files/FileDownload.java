@@ -1,6 +1,6 @@
 package dchat.client.api.files;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.transport.Bytes;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.LongAnswer;

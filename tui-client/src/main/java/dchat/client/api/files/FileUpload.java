@@ -1,10 +1,11 @@
 package dchat.client.api.files;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Progress;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Progress;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
+import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Request;
 import java.io.EOFException;
 import java.io.IOException;
@@ -58,7 +59,8 @@ public final class FileUpload {
     Duration took = Duration.ZERO;
     while (true) {
       long began = System.nanoTime();
-      Outcome<Reply> outcome = cluster.deliver(slice(at, sliceBytes(at, took)), patience, progress);
+      Outcome<Reply> outcome =
+          Delivery.send(cluster.transport(), slice(at, sliceBytes(at, took)), patience, progress);
       took = Duration.ofNanos(System.nanoTime() - began);
       if (Thread.interrupted()) {
         throw new InterruptedException();
@@ -92,7 +94,10 @@ public final class FileUpload {
             .waiting(LONGEST_SLICE)
             .with(Request.Trait.ONCE);
     preview()
-        .ifPresent(jpeg -> cluster.deliver(request.body("image/jpeg", jpeg), patience, progress));
+        .ifPresent(
+            jpeg ->
+                Delivery.send(
+                    cluster.transport(), request.body("image/jpeg", jpeg), patience, progress));
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }

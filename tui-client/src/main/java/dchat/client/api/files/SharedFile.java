@@ -1,5 +1,7 @@
 package dchat.client.api.files;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.transport.Json;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Locale;
@@ -66,5 +68,15 @@ public record SharedFile(String id, String name, String type, long size, long wi
     boolean large = bytes >= 1 << 30;
     return String.format(
         Locale.ROOT, large ? "%.1f GiB" : "%.1f MiB", bytes / (double) (large ? 1 << 30 : 1 << 20));
+  }
+
+  public static SharedFile of(JsonNode node) {
+    return new SharedFile(
+        Json.text(node, "id"),
+        Json.raw(node, "name"),
+        Json.text(node, "type"),
+        node.path("size").asLong(),
+        node.path("width").asLong(),
+        node.path("height").asLong());
   }
 }

@@ -4,23 +4,27 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
+import dchat.client.api.accounts.DisplayName;
 import dchat.client.api.accounts.GroupCalls;
 import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.accounts.Profiles;
+import dchat.client.api.common.Binding;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.Records;
 import dchat.client.api.events.Scope;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.threads.ThreadPage;
-import dchat.client.api.transport.Binding;
+import dchat.client.api.transport.AnyNode;
+import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
+import dchat.client.api.transport.Transport;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -56,6 +60,7 @@ public final class Library {
   public static final String FOREIGN_LINK = "foreign-link";
 
   private final ClusterClient cluster;
+  private final Transport transport;
   private final boolean acceptsStale;
 
   public Library(ClusterClient cluster) {
@@ -64,6 +69,7 @@ public final class Library {
 
   private Library(ClusterClient cluster, boolean acceptsStale) {
     this.cluster = cluster;
+    this.transport = cluster.transport();
     this.acceptsStale = acceptsStale;
   }
 
@@ -106,7 +112,7 @@ public final class Library {
           message.path("index").asLong(), Matches.of(body.path("matches").path(i), message));
     }
     return new SearchResults(
-        Json.events(body.path("messages"), me),
+        EventJson.events(body.path("messages"), me),
         Json.optionalInstant(body, "missingSince"),
         matches,
         Optional.ofNullable(body.path("prev").textValue()));
@@ -131,12 +137,12 @@ public final class Library {
     }
     thread.ifPresent(root -> body.put("thread", root));
     Request request = new Request("PUT", conversation.path() + "/typing").json(body);
-    cluster.askAnyNode(request.as(cluster.session()).with(Request.Trait.OPTIONAL));
+    AnyNode.ask(transport, request.as(cluster.session()).with(Request.Trait.OPTIONAL));
   }
 
   /** Reports that a person is using this client. Ignores failures. */
   public void reportUse() {
-    cluster.askAnyNode(new Request("POST", "/v1/users/active").as(cluster.session()));
+    AnyNode.ask(transport, new Request("POST", "/v1/users/active").as(cluster.session()));
   }
 
   /** Returns who is online. */
@@ -145,7 +151,9 @@ public final class Library {
         new Request("GET", "/v1/users/active")
             .with(Request.Trait.OPTIONAL)
             .expecting(body -> body.path("connected").isArray());
-    return cluster.askAnyNode(request.as(cluster.session())).map(Reply::body).map(Json::people);
+    return AnyNode.ask(transport, request.as(cluster.session()))
+        .map(Reply::body)
+        .map(ActivePeople::of);
   }
 
   /** Returns all display names and statuses. */
@@ -158,7 +166,7 @@ public final class Library {
                     .map(
                         all ->
                             new Profiles(
-                                Json.displayNames(reply.body()),
+                                DisplayName.byAccount(reply.body()),
                                 statuses(all),
                                 deactivated(all),
                                 limited(all),
@@ -211,8 +219,7 @@ public final class Library {
             .json(Map.of("text", text))
             .with(Request.Trait.MESSAGE)
             .expecting(body -> body.has("confirm"));
-    return cluster
-        .deliver(request.as(cluster.session()), AUDIENCE_TIMEOUT, progress -> {})
+    return Delivery.send(transport, request.as(cluster.session()), AUDIENCE_TIMEOUT, progress -> {})
         .flatMap(reply -> Binding.read(reply.body(), Audience.class));
   }
 
@@ -246,11 +253,17 @@ public final class Library {
     if (root.isEmpty()) {
       id.ifPresent(known -> body.put("conversationId", known));
     }
-    Outcome<Reply> outcome = cluster.markRead(path, body);
+    Outcome<Reply> outcome = putMarker(path, body);
     // Nodes of version 0.4.0 know only the index.
     return outcome.isRejected("unknown-field") || outcome.isRejected(Command.Say.NO_IDS)
-        ? cluster.markRead(path, Map.of("index", index))
+        ? putMarker(path, Map.of("index", index))
         : outcome;
+  }
+
+  /** Gives up soon, because the next move makes up for it. */
+  private Outcome<Reply> putMarker(String path, Map<String, Long> body) {
+    Request request = Request.command("PUT", path).json(body).as(cluster.session());
+    return Delivery.send(transport, request, cluster.settings().attemptTimeout(), progress -> {});
   }
 
   /** Sends a call that reads to any node, and other calls to the leader. */
@@ -282,13 +295,13 @@ public final class Library {
   /** Reads one room, also an archived one, by its present or a former name. */
   public Outcome<Room> room(ConversationId room) {
     return ask(room.path(), body -> body.has("name"), cluster.session())
-        .map(reply -> Json.room(reply.body()));
+        .map(reply -> Room.of(reply.body()));
   }
 
   /** Lists either the archived rooms or the others. */
   public Outcome<List<Room>> rooms(boolean archived) {
     return ask("/v1/rooms?" + (archived ? "archived=true" : "unread=false"), "rooms")
-        .map(reply -> reply.body().path("rooms").valueStream().map(Json::room).toList());
+        .map(reply -> reply.body().path("rooms").valueStream().map(Room::of).toList());
   }
 
   /** Sends a call that only reads. */
@@ -299,8 +312,8 @@ public final class Library {
   /** Streams the events of the rooms that the user has joined, beginning with a snapshot. */
   public EventStream ownEvents(Consumer<StreamEvent> listener) {
     return new EventStream(
-        cluster,
-        cluster.addresses(),
+        transport,
+        transport.addresses,
         EventStream.Settings.standard(),
         OptionalLong.empty(),
         new Scope.Joined(Set.of()),
@@ -408,7 +421,7 @@ public final class Library {
   }
 
   private List<ChatEvent> messages(JsonNode body) {
-    return Json.events(body.path("messages"), cluster.session().map(Session::name).orElse(""));
+    return EventJson.events(body.path("messages"), cluster.session().map(Session::name).orElse(""));
   }
 
   private Outcome<Reply> askForMessages(String path) {
@@ -425,7 +438,7 @@ public final class Library {
    */
   private Outcome<Reply> ask(String path, Predicate<JsonNode> isValid, Optional<Session> session) {
     Supplier<Request> request = () -> new Request("GET", path).as(session).expecting(isValid);
-    long seen = cluster.seen();
+    long seen = transport.seen.get();
     if (!acceptsStale && cluster.written() > seen) {
       // Without a leader, no node may know that the last write is committed.
       Outcome<Reply> withOwnWrites = askFrom(cluster.written(), request);
@@ -438,12 +451,12 @@ public final class Library {
 
   private Outcome<Reply> askFrom(long seen, Supplier<Request> request) {
     if (seen == 0) {
-      return cluster.askAnyNode(request.get());
+      return AnyNode.ask(transport, request.get());
     }
     Outcome<Reply> fresh =
-        cluster.askAnyNode(request.get().header("X-DChat-Min-Index", Long.toString(seen)));
+        AnyNode.ask(transport, request.get().header("X-DChat-Min-Index", Long.toString(seen)));
     if (acceptsStale) {
-      return fresh instanceof Outcome.Unavailable ? cluster.askAnyNode(request.get()) : fresh;
+      return fresh instanceof Outcome.Unavailable ? AnyNode.ask(transport, request.get()) : fresh;
     }
     // Not every route waits for the index.
     return fresh.flatMap(

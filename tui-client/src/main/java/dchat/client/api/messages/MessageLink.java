@@ -39,7 +39,8 @@ public record MessageLink(Optional<URI> base, long index) {
 
   /** Returns whether it may belong to another cluster, where its index means another message. */
   public boolean isForeignTo(ClusterClient client) {
-    return base.filter(url -> spellings(url).noneMatch(client.addresses()::knows)).isPresent();
+    return base.filter(url -> spellings(url).noneMatch(client.transport().addresses::knows))
+        .isPresent();
   }
 
   /** People open this machine in a browser under either name. */

@@ -3,7 +3,7 @@ package dchat.client.api.messages;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import java.util.List;
 
 /** Calls about pinned messages. */

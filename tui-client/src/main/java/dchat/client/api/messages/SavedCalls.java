@@ -2,7 +2,7 @@ package dchat.client.api.messages;
 
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import dchat.client.api.transport.Json;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package dchat.client.api.rooms;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.transport.Json;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public record Activity(List<Item> items, boolean more) {
   }
 
   private static Optional<Item> item(JsonNode item, String me) {
-    return Json.event(item.path("message"), me)
+    return EventJson.event(item.path("message"), me)
         .map(
             message ->
                 new Item(

@@ -4,7 +4,7 @@ import static dchat.client.api.transport.Json.object;
 
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import java.util.OptionalLong;
 
 /** Calls about what the signed-in user follows and has read. */

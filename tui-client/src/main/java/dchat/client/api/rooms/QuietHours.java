@@ -2,7 +2,7 @@ package dchat.client.api.rooms;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
-import dchat.client.api.transport.Binding;
+import dchat.client.api.common.Binding;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;

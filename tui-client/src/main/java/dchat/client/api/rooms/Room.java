@@ -1,6 +1,8 @@
 package dchat.client.api.rooms;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.transport.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -65,5 +67,17 @@ public record Room(
 
   public ConversationId id() {
     return ConversationId.room(name);
+  }
+
+  public static Room of(JsonNode node) {
+    return new Room(
+        Json.text(node, "name"),
+        Json.instant(node, "createdAt"),
+        Json.text(node, "topic"),
+        Json.texts(node.path("formerNames")),
+        node.path("archived").asBoolean(),
+        node.has("mayPost") ? Optional.of(node.path("mayPost").asBoolean()) : Optional.empty(),
+        Json.number(node, "conversationId"),
+        node.path("private").asBoolean());
   }
 }

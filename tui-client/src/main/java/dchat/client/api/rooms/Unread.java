@@ -2,6 +2,7 @@ package dchat.client.api.rooms;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.threads.UnreadThread;
 import dchat.client.api.transport.Json;
 import java.time.Instant;
@@ -52,13 +53,13 @@ public record Unread(
   /** Reads the answer of {@link AttentionCalls#unread}, or that part of a snapshot. */
   public static Unread of(JsonNode node) {
     Map<ConversationId, Entry> entries = new LinkedHashMap<>();
-    node.path("rooms").forEach(room -> entries.put(Json.conversation(room), entry(room)));
+    node.path("rooms").forEach(room -> entries.put(EventJson.conversation(room), entry(room)));
     for (JsonNode direct : node.path("dms")) {
       // Someone else may have the name of a deleted account now.
       if (direct.path("gone").asBoolean()) {
-        entries.putIfAbsent(Json.conversation(direct), entry(direct));
+        entries.putIfAbsent(EventJson.conversation(direct), entry(direct));
       } else {
-        entries.put(Json.conversation(direct), entry(direct));
+        entries.put(EventJson.conversation(direct), entry(direct));
       }
     }
     return new Unread(

@@ -2,7 +2,7 @@ package dchat.client.api.threads;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.api.transport.Json;
+import dchat.client.api.messages.EventJson;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,7 +33,7 @@ public record FollowedThreads(List<Item> items, boolean more) {
   }
 
   private static Optional<Item> item(JsonNode item, String me) {
-    return Json.event(item.path("root"), me)
+    return EventJson.event(item.path("root"), me)
         .map(
             root ->
                 new Item(

@@ -2,17 +2,13 @@ package dchat.client.api.threads;
 
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import java.util.OptionalLong;
 
 /** Calls about the threads that the signed-in user follows and has read. */
 public final class ThreadCalls {
   /** How many threads one call reads. */
   public static final int PAGE = 50;
-
-  /** Explains why a node of version 0.3.0 refuses a reply or a route. */
-  public static final String NO_THREADS =
-      "This version of DChat has no threads. Upgrade its nodes first.";
 
   private ThreadCalls() {}
 

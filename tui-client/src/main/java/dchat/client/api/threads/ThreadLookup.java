@@ -2,12 +2,15 @@ package dchat.client.api.threads;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageLink;
+import dchat.client.api.transport.AnyNode;
+import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Json;
+import dchat.client.api.transport.Problem;
 import dchat.client.api.transport.Request;
 import java.time.Duration;
 
@@ -68,16 +71,17 @@ public final class ThreadLookup {
   }
 
   private Outcome<Reply> read(String path) {
-    Outcome<Reply> local = cluster.askAnyNode(new Request("GET", path).as(cluster.session()));
+    Outcome<Reply> local =
+        AnyNode.ask(cluster.transport(), new Request("GET", path).as(cluster.session()));
     if (local instanceof Outcome.Done) {
       return local;
     }
     String latest = path + (path.contains("?") ? "&" : "?") + "consistency=linearizable";
-    Outcome<Reply> outcome =
-        cluster.deliver(new Request("GET", latest).as(cluster.session()), timeout, progress -> {});
+    Request request = new Request("GET", latest).as(cluster.session());
+    Outcome<Reply> outcome = Delivery.send(cluster.transport(), request, timeout, progress -> {});
     return switch (outcome) {
       case Outcome.Rejected(String code, String detail) when "not-found".equals(code) ->
-          new Outcome.Rejected<>(code, ThreadCalls.NO_THREADS);
+          new Outcome.Rejected<>(code, Problem.NO_THREADS);
       // Reading changes nothing, so its outcome is never in doubt.
       case Outcome.Unknown(String detail) -> new Outcome.Unavailable<>(detail);
       default -> outcome;

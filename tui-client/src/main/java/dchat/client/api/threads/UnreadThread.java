@@ -2,6 +2,7 @@ package dchat.client.api.threads;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.rooms.UnreadSet;
 import dchat.client.api.transport.Json;
 
@@ -18,7 +19,7 @@ public record UnreadThread(long root, String id, ConversationId conversation, Un
     return new UnreadThread(
         node.path("root").asLong(),
         Json.text(node, "id"),
-        Json.conversation(node),
+        EventJson.conversation(node),
         UnreadSet.of(node));
   }
 

@@ -1,6 +1,6 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClusterStatus;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -16,8 +16,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The cluster's addresses: the configured ones, and those that members have reported for each
@@ -98,17 +96,7 @@ public final class Addresses {
 
   /** Takes the members' public names if they are for this client, otherwise their own addresses. */
   public void learn(List<URI> own, List<URI> named) {
-    learn(arePublic(seeds.stream(), own) && !named.isEmpty() ? named : own);
-  }
-
-  /**
-   * Returns whether a client has come by public names. The members' own addresses have certificates
-   * of the cluster's CA, which only those trust who use such an address.
-   */
-  public static boolean arePublic(Stream<URI> used, List<URI> own) {
-    Set<String> ownHosts = own.stream().map(m -> origin(m).getHost()).collect(Collectors.toSet());
-    return used.map(URI::getHost)
-        .noneMatch(host -> ownHosts.contains(host) || host.matches("localhost|[0-9.]+|\\[.*"));
+    learn(ClusterStatus.arePublic(seeds.stream(), own) && !named.isEmpty() ? named : own);
   }
 
   /** Replaces the reported addresses. */

@@ -1,10 +1,8 @@
 package dchat.client.api.transport;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.messages.Command;
-import dchat.client.api.threads.ThreadCalls;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.unicode.Sanitizer;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -132,11 +130,11 @@ sealed interface Answer {
       return new Busy(status, Backoff.retryAfter(response), problem.detail("too many requests"));
     }
     if (code.equals("unknown-field") && Json.raw(problem.body(), "field").equals("thread")) {
-      return rejected(code, ThreadCalls.NO_THREADS);
+      return rejected(code, Problem.NO_THREADS);
     }
     if (code.equals("unknown-field")
         && Json.raw(problem.body(), "field").equals("conversationId")) {
-      return rejected(Command.Say.NO_IDS, problem.detail(code));
+      return rejected(Problem.NO_IDS, problem.detail(code));
     }
     var refusal =
         new Outcome.Rejected<Reply>(code, problem.detail("refused with status " + status));

@@ -1,9 +1,8 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Timings;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Timings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -14,10 +13,19 @@ public final class AnyNode {
   private AnyNode() {}
 
   /** Asks each node once, until one has a definite answer. Never pauses. */
-  public static Outcome<Reply> ask(ClusterClient cluster, Request request)
+  public static Outcome<Reply> ask(Transport transport, Request request) {
+    try {
+      return askEach(transport, request);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Outcome.Unavailable<>("interrupted");
+    }
+  }
+
+  private static Outcome<Reply> askEach(Transport transport, Request request)
       throws InterruptedException {
-    var sender = new Sender(cluster, request, request.chat());
-    Routing routing = Routing.of(cluster, request, sender);
+    var sender = new Sender(transport, request, request.chat());
+    Routing routing = Routing.of(transport, request, sender);
     Deque<URI> round = new ArrayDeque<>(routing.readers());
     long began = System.nanoTime();
     String reason = "the node is busy";

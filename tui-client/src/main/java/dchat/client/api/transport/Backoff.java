@@ -1,6 +1,7 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.Timings;
+import dchat.client.api.common.Pauses;
+import dchat.client.api.common.Timings;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -14,6 +15,10 @@ public final class Backoff {
   private final Duration longest;
   private Duration next;
   private long dueNanos = System.nanoTime();
+
+  public Backoff(Pauses pauses) {
+    this(pauses.first(), pauses.longest());
+  }
 
   public Backoff(Duration first, Duration longest) {
     this.first = first;

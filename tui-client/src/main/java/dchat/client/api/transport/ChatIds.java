@@ -1,6 +1,6 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

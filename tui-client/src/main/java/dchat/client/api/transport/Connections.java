@@ -1,6 +1,6 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClientSettings;
+import dchat.client.api.common.ClientSettings;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,10 +1,8 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Progress;
-import dchat.client.api.Reply;
-import dchat.client.api.accounts.Accounts;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Progress;
+import dchat.client.api.common.Reply;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,7 +22,7 @@ public final class Delivery {
 
   private record Hop(URI from, URI to) {}
 
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final Addresses addresses;
   private final Request request;
   private final Consumer<Progress> progress;
@@ -45,10 +43,10 @@ public final class Delivery {
   private int hops;
   private boolean mayBeProposed;
 
-  public Delivery(
-      ClusterClient cluster, Request request, Duration budget, Consumer<Progress> progress) {
-    this.cluster = cluster;
-    this.addresses = cluster.addresses();
+  private Delivery(
+      Transport transport, Request request, Duration budget, Consumer<Progress> progress) {
+    this.transport = transport;
+    this.addresses = transport.addresses;
     this.request = request;
     this.budget = budget;
     this.progress = progress;
@@ -56,19 +54,29 @@ public final class Delivery {
     Optional<String> chat =
         request.is(Request.Trait.ADMINISTRATIVE)
             ? Optional.empty()
-            : request.chat().or(cluster::chat);
-    sender = new Sender(cluster, request, chat);
-    routing = Routing.of(cluster, request, sender);
-    backoff = new Backoff(cluster.settings().firstPause(), cluster.settings().longestPause());
+            : request.chat().or(transport::chat);
+    sender = new Sender(transport, request, chat);
+    routing = Routing.of(transport, request, sender);
+    backoff = new Backoff(transport.settings.firstPause(), transport.settings.longestPause());
   }
 
   /** Tries until the outcome is certain or the budget is spent. */
-  public Outcome<Reply> run() throws InterruptedException {
+  public static Outcome<Reply> send(
+      Transport transport, Request request, Duration budget, Consumer<Progress> progress) {
+    try {
+      return new Delivery(transport, request, budget, progress).run();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Outcome.Unknown<>("interrupted");
+    }
+  }
+
+  private Outcome<Reply> run() throws InterruptedException {
     while (left().isPositive()) {
       routing.plan(round);
       URI node = round.remove();
-      if (request.is(Request.Trait.SECRET) && !cluster.mayHavePasswords(node)) {
-        return new Outcome.Rejected<>(Accounts.UNENCRYPTED, Failures.show(node));
+      if (request.is(Request.Trait.SECRET) && !transport.mayHavePasswords(node)) {
+        return new Outcome.Rejected<>(Problem.UNENCRYPTED, Failures.show(node));
       }
       progress.accept(new Progress.Asking(node));
       Answer answer = routing.ask(node, left());
@@ -103,7 +111,7 @@ public final class Delivery {
     setbacks.electionIsOver();
     addresses.leaderIsNot(node);
     if (!addresses.knows(leader)) {
-      cluster.refresh(node);
+      new StateRequest(transport).refresh(node);
     }
     // A load balancer redirects to itself.
     boolean leadsNowhere =
@@ -112,9 +120,9 @@ public final class Delivery {
       forwardThrough(node);
     } else if (!addresses.knows(leader)) {
       tryNext(node, "redirects to " + Failures.show(leader) + ", which isn't a known member");
-    } else if (hops > cluster.settings().maxHops()) {
+    } else if (hops > transport.settings.maxHops()) {
       hops = 0;
-      pause("redirected " + cluster.settings().maxHops() + " times", Duration.ZERO);
+      pause("redirected " + transport.settings.maxHops() + " times", Duration.ZERO);
     } else {
       progress.accept(new Progress.Redirected(node, location));
       routing.redirected(leader);
@@ -172,7 +180,7 @@ public final class Delivery {
   private Optional<String> findAdminToken(URI node, Answer.AdminTokenRequired required) {
     String detail = required.refusal().detail();
     return request.is(Request.Trait.ADMINISTRATIVE)
-        ? cluster.adminTokens().find(node, required.file(), detail)
+        ? transport.adminTokens.find(node, required.file(), detail)
         : Optional.of(detail);
   }
 

@@ -1,10 +1,9 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClientSettings;
-import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Timings;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Timings;
 import dchat.client.api.transport.RequestQueue.Lane;
 import java.net.URI;
 import java.time.Duration;
@@ -20,7 +19,7 @@ final class Hedge {
   /** Enough for the election that follows if the late node is a frozen leader. */
   private static final int MAX_ATTEMPTS = 6;
 
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final Home home;
   private final Request request;
   private final Sender sender;
@@ -30,8 +29,8 @@ final class Hedge {
 
   private volatile boolean hasCopied;
 
-  Hedge(ClusterClient cluster, Home home, Request request, Sender sender) {
-    this.cluster = cluster;
+  Hedge(Transport transport, Home home, Request request, Sender sender) {
+    this.transport = transport;
     this.home = home;
     this.request = request;
     this.sender = sender;
@@ -87,7 +86,7 @@ final class Hedge {
     long began = System.nanoTime();
     boolean isDeposed = watched.awaitEnd(Timings.HEDGE_DELAY);
     while (!isDeposed && !home.hedges.tryNow()) {
-      isDeposed = watched.awaitEnd(cluster.settings().firstPause());
+      isDeposed = watched.awaitEnd(transport.settings.firstPause());
     }
     hasCopied = true;
     // If the last copy didn't help either, the cluster is slow.
@@ -107,13 +106,13 @@ final class Hedge {
 
   private void copyToStandby(URI late, CompletableFuture<Answer> attempt)
       throws InterruptedException {
-    ClientSettings settings = cluster.settings();
+    ClientSettings settings = transport.settings;
     var backoff = new Backoff(settings.firstPause(), settings.longestPause());
     URI standby = home.standbyFor(late);
     for (int i = 0; i < MAX_ATTEMPTS && !attempt.isDone(); i++) {
       boolean isOther = !standby.equals(late);
       Duration timeout =
-          isOther && !cluster.addresses().isConnected(standby)
+          isOther && !transport.addresses.isConnected(standby)
               ? sender.timeout(standby)
               : Timings.REQUEST_TIMEOUT;
       Answer answer = copy(new Lane(standby, isOther), timeout);

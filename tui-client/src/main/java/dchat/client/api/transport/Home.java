@@ -1,15 +1,17 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.Timings;
-import dchat.client.api.cluster.StateRequest;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Pauses;
+import dchat.client.api.common.Survey;
+import dchat.client.api.common.Timings;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -18,7 +20,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Home {
   /** Makes second copies of messages rare while they don't help. */
-  final Backoff hedges = Pauses.HEDGES.backoff();
+  final Backoff hedges = new Backoff(Pauses.HEDGES);
 
   private final RequestQueue queue = new RequestQueue();
   private final Addresses addresses;
@@ -124,7 +126,8 @@ public final class Home {
   }
 
   /** Asks the standby in the background, and replaces it if it doesn't answer. */
-  public void checkStandby(Survey own, StateRequest states) {
+  public void checkStandby(
+      Survey own, BiFunction<URI, Duration, CompletableFuture<Survey>> askState) {
     // By id, because the chat's common name and a member's URL may lead to the same node.
     List<URI> others =
         own.states()
@@ -146,8 +149,8 @@ public final class Home {
     // Terminals that have moved together must not all connect now.
     if (addresses.isConnected(next) || at >= 0 && random.nextBoolean()) {
       isChecking = true;
-      states
-          .ask(next, Timings.REQUEST_TIMEOUT)
+      askState
+          .apply(next, Timings.REQUEST_TIMEOUT)
           .thenAccept(
               answer -> {
                 misses = answer.best().isPresent() ? 0 : misses + 1;

@@ -1,8 +1,8 @@
 package dchat.client.api.transport;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.ClientSettings;
-import dchat.client.api.Session;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Session;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;

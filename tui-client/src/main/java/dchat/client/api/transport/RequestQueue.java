@@ -1,6 +1,7 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.Timings;
+import dchat.client.api.common.Pauses;
+import dchat.client.api.common.Timings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -94,7 +95,7 @@ final class RequestQueue {
     boolean isLimited = answer instanceof Answer.Busy && !lane.isForMessages;
     if (answer.isNodeFailure() || answer instanceof Answer.Electing || isLimited) {
       Pauses pauses = lane.isForMessages ? Pauses.MESSAGES : Pauses.OTHER_REQUESTS;
-      Backoff backoff = last == null ? pauses.backoff() : last.backoff;
+      Backoff backoff = last == null ? new Backoff(pauses) : last.backoff;
       backoff.postpone(answer instanceof Answer.Busy busy ? busy.pause() : Duration.ZERO);
       failures.put(key, new Failure(answer, backoff));
     } else {

@@ -1,6 +1,7 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClientSettings;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Pauses;
 import dchat.client.api.transport.Race.State;
 import dchat.net.ProxyRules;
 import java.io.BufferedReader;
@@ -52,9 +53,9 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   private final Map<InetSocketAddress, Relay> relays = new ConcurrentHashMap<>();
 
   // Each probe costs a handshake, which would delay a busy node or an election further.
-  private final Backoff choices = Pauses.ADDRESSES.backoff();
-  private final Backoff refusals = Pauses.REFUSED_ADDRESSES.backoff();
-  private final Backoff races = Pauses.RACES.backoff();
+  private final Backoff choices = new Backoff(Pauses.ADDRESSES);
+  private final Backoff refusals = new Backoff(Pauses.REFUSED_ADDRESSES);
+  private final Backoff races = new Backoff(Pauses.RACES);
 
   /** Creates the routes to the configured nodes. Looks nothing up yet. */
   public Routes(ClientSettings settings) {

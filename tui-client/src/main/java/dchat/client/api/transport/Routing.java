@@ -1,6 +1,5 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClusterClient;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Deque;
@@ -12,11 +11,11 @@ import java.util.Optional;
  * stream, and uses {@link ToLeader}. The terminal chat uses {@link ViaStream}.
  */
 sealed interface Routing permits ToLeader, ViaStream {
-  static Routing of(ClusterClient cluster, Request request, Sender sender) {
-    return cluster
+  static Routing of(Transport transport, Request request, Sender sender) {
+    return transport
         .home()
-        .<Routing>map(home -> new ViaStream(cluster, home, request, sender))
-        .orElseGet(() -> new ToLeader(cluster, request, sender));
+        .<Routing>map(home -> new ViaStream(transport, home, request, sender))
+        .orElseGet(() -> new ToLeader(transport, request, sender));
   }
 
   /** Updates the nodes to try, before each attempt. Never leaves the round empty. */

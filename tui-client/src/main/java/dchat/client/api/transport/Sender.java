@@ -1,6 +1,5 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClusterClient;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -30,7 +29,7 @@ final class Sender {
 
   private static final int MAX_DOUBLINGS = 2;
 
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final Request request;
   private final Optional<String> chat;
   private final Map<URI, Integer> timeouts = new ConcurrentHashMap<>();
@@ -38,8 +37,8 @@ final class Sender {
   /**
    * @param chat the only one whose nodes may get the request; empty for any
    */
-  Sender(ClusterClient cluster, Request request, Optional<String> chat) {
-    this.cluster = cluster;
+  Sender(Transport transport, Request request, Optional<String> chat) {
+    this.transport = transport;
     this.request = request;
     this.chat = chat;
   }
@@ -49,7 +48,7 @@ final class Sender {
     int doublings = Math.min(timeouts.getOrDefault(node, 0), MAX_DOUBLINGS);
     return request
         .patience()
-        .orElse(cluster.settings().attemptTimeout().multipliedBy(1L << doublings));
+        .orElse(transport.settings.attemptTimeout().multipliedBy(1L << doublings));
   }
 
   /** The same, but shortened to what is left of the delivery's time. */
@@ -60,7 +59,7 @@ final class Sender {
   }
 
   Optional<String> adminToken(URI node) {
-    return cluster.adminTokens().of(node).filter(token -> request.is(Request.Trait.ADMINISTRATIVE));
+    return transport.adminTokens.of(node).filter(token -> request.is(Request.Trait.ADMINISTRATIVE));
   }
 
   Answer send(URI node, Duration timeout, boolean forward) throws InterruptedException {
@@ -71,20 +70,20 @@ final class Sender {
   Answer send(URI node, Duration timeout, boolean forward, CompletableFuture<?> abandoned)
       throws InterruptedException {
     Duration timeoutOfCheck =
-        request.patience().isEmpty() ? timeout : cluster.settings().attemptTimeout();
-    Optional<String> obstacle = cluster.chats().obstacle(chat, node, timeoutOfCheck);
+        request.patience().isEmpty() ? timeout : transport.settings.attemptTimeout();
+    Optional<String> obstacle = transport.chats.obstacle(chat, node, timeoutOfCheck);
     return obstacle.isPresent()
         ? new Answer.NotThere(obstacle.get())
-        : exchange(cluster.http(), node, timeout, forward, abandoned);
+        : exchange(transport.http(), node, timeout, forward, abandoned);
   }
 
   /** Bypasses the pool, whose connections may be dead. */
   Answer forwardOnNewConnection(URI node, Duration timeout) throws InterruptedException {
-    Optional<String> obstacle = cluster.chats().obstacle(chat, node, timeout);
+    Optional<String> obstacle = transport.chats.obstacle(chat, node, timeout);
     if (obstacle.isPresent()) {
       return new Answer.NotThere(obstacle.get());
     }
-    HttpClient http = cluster.connections().separate();
+    HttpClient http = transport.connections.separate();
     try {
       return exchange(http, node, timeout, true, new CompletableFuture<>());
     } finally {
@@ -139,12 +138,12 @@ final class Sender {
   }
 
   private void failed(URI node, IOException e) {
-    cluster.chats().forget(node);
+    transport.chats.forget(node);
     // A stopping node refuses connections while its stream works.
-    if (cluster.home().filter(Home::hasReachedStandby).isEmpty()) {
-      cluster.routes().failed(node, e);
+    if (transport.home().filter(Home::hasReachedStandby).isEmpty()) {
+      transport.routes.failed(node, e);
     } else if (Routes.isRefusal(e)) {
-      cluster.routes().doubt(node);
+      transport.routes.doubt(node);
     }
   }
 }

@@ -1,7 +1,7 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClusterClient;
-import dchat.client.api.Timings;
+import dchat.client.api.common.Timings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Deque;
@@ -20,7 +19,7 @@ final class ToLeader implements Routing {
 
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final Addresses addresses;
   private final Request request;
   private final Sender sender;
@@ -31,9 +30,9 @@ final class ToLeader implements Routing {
   private boolean forwards;
   private boolean hasLeft;
 
-  ToLeader(ClusterClient cluster, Request request, Sender sender) {
-    this.cluster = cluster;
-    this.addresses = cluster.addresses();
+  ToLeader(Transport transport, Request request, Sender sender) {
+    this.transport = transport;
+    this.addresses = transport.addresses;
     this.request = request;
     this.sender = sender;
   }
@@ -74,11 +73,11 @@ final class ToLeader implements Routing {
   }
 
   private void watch(URI node, CompletableFuture<URI> better) {
-    Routes.Place place = cluster.routes().placeOf(node);
+    Routes.Place place = transport.routes.placeOf(node);
     try {
       while (!better.isDone()) {
         Thread.sleep(Timings.HEDGE_DELAY);
-        cluster.routes().betterThan(place, addresses.after(node)).ifPresent(better::complete);
+        transport.routes.betterThan(place, addresses.after(node)).ifPresent(better::complete);
       }
     } catch (InterruptedException e) {
       // The attempt has ended.
@@ -110,7 +109,7 @@ final class ToLeader implements Routing {
 
   @Override
   public Optional<URI> failed(URI node) {
-    cluster.routes().doubt(node);
+    transport.routes.doubt(node);
     Optional<URI> better = replacement;
     replacement = Optional.empty();
     return better;

@@ -1,7 +1,6 @@
 package dchat.client.api.transport;
 
-import dchat.client.api.ClusterClient;
-import dchat.client.api.Timings;
+import dchat.client.api.common.Timings;
 import dchat.client.api.transport.RequestQueue.Lane;
 import java.net.URI;
 import java.time.Duration;
@@ -18,7 +17,7 @@ import java.util.stream.Stream;
  * a late message gets a {@link Hedge}.
  */
 final class ViaStream implements Routing {
-  private final ClusterClient cluster;
+  private final Transport transport;
   private final Home home;
   private final Request request;
   private final Sender sender;
@@ -28,13 +27,13 @@ final class ViaStream implements Routing {
   /** The one for which the round was planned. */
   private Leadership leadership;
 
-  ViaStream(ClusterClient cluster, Home home, Request request, Sender sender) {
-    this.cluster = cluster;
+  ViaStream(Transport transport, Home home, Request request, Sender sender) {
+    this.transport = transport;
     this.home = home;
     this.request = request;
     this.sender = sender;
     isMessage = request.is(Request.Trait.MESSAGE);
-    hedge = new Hedge(cluster, home, request, sender);
+    hedge = new Hedge(transport, home, request, sender);
     leadership = home.leadership();
   }
 
@@ -44,7 +43,7 @@ final class ViaStream implements Routing {
       leadership = home.leadership();
       Optional<URI> leader =
           home.node().isEmpty()
-              ? cluster.addresses().leader()
+              ? transport.addresses.leader()
               : leadership.url().filter(any -> isMessage && !forwards());
       round.clear();
       Stream.concat(leader.stream(), nodes()).distinct().forEach(round::add);
@@ -62,7 +61,7 @@ final class ViaStream implements Routing {
   private Stream<URI> nodes() {
     return Stream.concat(
         home.node().stream().flatMap(own -> Stream.of(own, home.standbyFor(own))),
-        cluster.addresses().all().stream());
+        transport.addresses.all().stream());
   }
 
   @Override
@@ -135,7 +134,7 @@ final class ViaStream implements Routing {
     boolean wasOvertaken = leadership.isAt(node) && hedge.hasCopied();
     leadership.forget(node);
     if (home.node().isEmpty()) {
-      cluster.routes().doubt(node);
+      transport.routes.doubt(node);
     }
     return home.node().filter(own -> wasOvertaken && !own.equals(node));
   }
@@ -143,7 +142,7 @@ final class ViaStream implements Routing {
   /** Stays short, because the queue has a backoff for each node. */
   @Override
   public Duration pause(Duration proposed, Duration elapsed) {
-    return Durations.shorter(proposed, elapsed.dividedBy(10).plus(cluster.settings().firstPause()));
+    return Durations.shorter(proposed, elapsed.dividedBy(10).plus(transport.settings.firstPause()));
   }
 
   @Override

@@ -1,11 +1,11 @@
 package dchat.client.cli.accounts;
 
 import dchat.client.api.Call;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.AccountCalls.ErasurePreview;
 import dchat.client.api.accounts.TwoFactor;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.moderation.ModerationCalls;
 import dchat.client.api.moderation.ModerationCalls.Restrictions;
 import dchat.client.api.moderation.Restriction;

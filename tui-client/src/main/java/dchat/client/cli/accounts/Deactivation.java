@@ -1,9 +1,9 @@
 package dchat.client.cli.accounts;
 
-import dchat.client.api.Reply;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.OffboardingCalls;
 import dchat.client.api.cluster.ClusterChange;
+import dchat.client.api.common.Reply;
 import dchat.client.cli.common.Agreement;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;

@@ -2,12 +2,12 @@ package dchat.client.cli.accounts;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Names;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.Accounts.SignedIn;
 import dchat.client.api.accounts.DeviceCodes;
 import dchat.client.api.accounts.TwoFactor;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;

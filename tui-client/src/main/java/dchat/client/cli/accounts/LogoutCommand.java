@@ -1,9 +1,9 @@
 package dchat.client.cli.accounts;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.NameOption;
 import dchat.client.cli.common.NodesOption;

@@ -2,11 +2,11 @@ package dchat.client.cli.cluster;
 
 import dchat.backup.BackupContent;
 import dchat.backup.UnusableBackup;
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
 import dchat.client.api.cluster.ClusterCalls;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Survey;
 import dchat.client.api.files.Downloads;
 import dchat.client.api.files.FileUsage;
 import dchat.client.cli.common.AdminTokenOption;

@@ -1,10 +1,10 @@
 package dchat.client.cli.cluster;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
 import dchat.client.api.cluster.ClusterChange;
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.cli.common.AdminTokenOption;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.NodesOption;

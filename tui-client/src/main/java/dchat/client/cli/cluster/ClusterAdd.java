@@ -2,7 +2,7 @@ package dchat.client.cli.cluster;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.cluster.ClusterChange;
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClusterStatus;
 import dchat.client.cli.common.ExitCode;
 import java.net.URI;
 import java.util.Optional;

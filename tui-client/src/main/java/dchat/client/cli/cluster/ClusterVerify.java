@@ -1,13 +1,13 @@
 package dchat.client.cli.cluster;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
 import dchat.client.api.cluster.ClusterChange;
-import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.Survey;
-import dchat.client.api.cluster.VerificationStatus;
-import dchat.client.api.cluster.VerificationStatus.Difference;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Survey;
+import dchat.client.api.common.VerificationStatus;
+import dchat.client.api.common.VerificationStatus.Difference;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.ProgressNotes;

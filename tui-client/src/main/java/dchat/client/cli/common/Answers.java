@@ -1,6 +1,6 @@
 package dchat.client.cli.common;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.unicode.Sanitizer;
 import java.io.PrintWriter;
 import java.util.function.ToIntFunction;

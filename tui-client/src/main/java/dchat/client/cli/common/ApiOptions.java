@@ -2,10 +2,10 @@ package dchat.client.cli.common;
 
 import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.cluster.ClusterChange;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.api.files.SharedFile;
 import dchat.client.local.DownloadFolder;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dchat.client.cli.common;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.files.SharedFile;
 import dchat.client.local.LocalFile;
 import dchat.client.local.Shell;

@@ -2,7 +2,7 @@ package dchat.client.cli.common;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Names;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.local.NameFile;
 import dchat.client.local.SessionFolder;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dchat.client.cli.common;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Session;
 import dchat.client.api.cluster.RememberedNodes;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Session;
 import dchat.client.local.MembersFile;
 import java.net.URI;
 import java.time.Duration;

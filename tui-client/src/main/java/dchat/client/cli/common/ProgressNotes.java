@@ -1,6 +1,6 @@
 package dchat.client.cli.common;
 
-import dchat.client.api.Progress;
+import dchat.client.api.common.Progress;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;

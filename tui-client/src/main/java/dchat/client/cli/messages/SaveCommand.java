@@ -3,7 +3,7 @@ package dchat.client.cli.messages;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessagePage;

@@ -1,6 +1,6 @@
 package dchat.client.cli.messages;
 
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Library;
 import dchat.client.api.messages.SearchResults;

@@ -3,7 +3,7 @@ package dchat.client.cli.messages;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.PastEvents;
 import dchat.client.api.events.Records;

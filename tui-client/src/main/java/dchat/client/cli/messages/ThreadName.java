@@ -1,7 +1,7 @@
 package dchat.client.cli.messages;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.api.threads.ThreadLookup;
 import java.net.URLDecoder;

@@ -1,11 +1,11 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.TwoFactor.RecoveryCodes;
 import dchat.client.api.accounts.TwoFactor.Setup;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.local.Shell;
 import dchat.client.tui.input.Challenge;
 import dchat.client.tui.input.Challenge.Attempt;

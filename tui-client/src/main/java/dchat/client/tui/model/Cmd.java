@@ -2,8 +2,8 @@ package dchat.client.tui.model;
 
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;

@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Survey;
 import dchat.client.api.events.StreamEvent;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Command;
 import java.time.Duration;
 import java.time.Instant;

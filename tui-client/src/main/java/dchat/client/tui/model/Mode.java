@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Form;

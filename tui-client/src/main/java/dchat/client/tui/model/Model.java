@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.outbox.Pending;
 import java.time.Instant;

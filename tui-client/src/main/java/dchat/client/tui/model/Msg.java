@@ -1,12 +1,12 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Progress;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Progress;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
+import dchat.client.api.common.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
 import dchat.client.tui.input.Enrolment;

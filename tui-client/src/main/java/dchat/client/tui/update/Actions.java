@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.Call;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Model;

@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Cmd;

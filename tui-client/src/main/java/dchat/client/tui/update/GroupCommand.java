@@ -2,9 +2,9 @@ package dchat.client.tui.update;
 
 import dchat.client.api.Call;
 import dchat.client.api.Names;
-import dchat.client.api.Reply;
 import dchat.client.api.accounts.GroupCalls;
 import dchat.client.api.accounts.GroupCalls.Groups;
+import dchat.client.api.common.Reply;
 import dchat.client.text.Formats;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Model;

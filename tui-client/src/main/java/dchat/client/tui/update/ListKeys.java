@@ -1,8 +1,8 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.AttentionCalls;

@@ -1,6 +1,6 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Request;

@@ -1,9 +1,9 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Progress;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Progress;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.threads.ThreadRef;

@@ -1,8 +1,8 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.DeviceCodes;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.text.CodeText;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;

@@ -1,10 +1,10 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.AccountCalls.AccountList;
 import dchat.client.api.accounts.ProfileCalls;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.text.AccountText;
 import dchat.client.text.Formats;

@@ -1,6 +1,6 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Activity;

@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.Part;
 import dchat.client.api.threads.ThreadPage;
 import dchat.client.tui.model.Cmd;

@@ -1,12 +1,12 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.Names;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.TwoFactor;
 import dchat.client.api.accounts.TwoFactor.RecoveryCodes;
 import dchat.client.api.accounts.TwoFactor.Setup;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.text.TwoFactorText;
 import dchat.client.tui.input.Challenge;
 import dchat.client.tui.input.Challenge.Attempt;

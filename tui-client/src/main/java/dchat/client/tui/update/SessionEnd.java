@@ -1,6 +1,6 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.QuietHours;
 import dchat.client.tui.model.Cmd;

@@ -1,13 +1,13 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.Names;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.Codes;
 import dchat.client.api.accounts.TwoFactor;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.text.AccountText;
 import dchat.client.tui.input.Challenge;
 import dchat.client.tui.input.Enrolment;

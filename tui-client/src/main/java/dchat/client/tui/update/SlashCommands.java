@@ -2,10 +2,10 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
-import dchat.client.api.Reply;
 import dchat.client.api.accounts.AccountCalls;
-import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Survey;
 import dchat.client.text.AccountText;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;

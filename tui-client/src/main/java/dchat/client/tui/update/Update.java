@@ -1,10 +1,10 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.ActivePeople;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.text.AccountText;

@@ -1,6 +1,6 @@
 package dchat.client.tui.view;
 
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.tui.model.Choices;
 import dchat.client.tui.model.Loaded;
 import dchat.client.tui.model.Mode;

@@ -1,8 +1,8 @@
 package dchat.client.tui.view;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.cluster.ClusterStatus;
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.common.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.tui.model.Board;
 import dchat.client.tui.model.Chat;

@@ -3,8 +3,8 @@ package dchat.client.api.accounts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.api.transport.Addresses;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;

@@ -2,9 +2,9 @@ package dchat.client.api.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.cluster.RememberedNodes.Members;
+import dchat.client.api.common.ClientSettings;
 import dchat.client.fake.Eventually;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.PatientClient;
@@ -57,7 +57,7 @@ class RememberedNodesTest {
     cluster.node(1).catchUpAfter(1);
     ClusterClient client = start();
     assertThat(client.nodes()).isEqualTo(urls);
-    assertThat(client.addresses().leader()).hasValue(urls.get(2));
+    assertThat(client.transport().addresses.leader()).hasValue(urls.get(2));
   }
 
   @Test
@@ -69,9 +69,9 @@ class RememberedNodesTest {
       cluster.node(0).stop();
       ClusterClient client = start();
       assertThat(client.nodes()).containsExactly(given, urls.get(1));
-      client.addresses().learn(listed);
+      client.transport().addresses.learn(listed);
       assertThat(client.nodes()).containsExactly(given, urls.get(1));
-      assertThat(client.addresses().knows(other.node(0).url())).as("redirects").isFalse();
+      assertThat(client.transport().addresses.knows(other.node(0).url())).as("redirects").isFalse();
     }
   }
 
@@ -114,7 +114,7 @@ class RememberedNodesTest {
       List<String> notes = new ArrayList<>();
       RememberedNodes.attach(
           client, new Members(cluster.chat(), List.of(urls.get(1))), members -> {}, notes::add);
-      client.addresses().recall();
+      client.transport().addresses.recall();
       assertThat(notes).isEmpty();
     }
   }
@@ -145,10 +145,10 @@ class RememberedNodesTest {
     cluster.serveAnotherChat("other");
     ClusterClient recalling = start();
     ClusterClient learning = start();
-    assertThat(recalling.addresses().recall()).isFalse();
+    assertThat(recalling.transport().addresses.recall()).isFalse();
     cluster.serveAnotherChat(chat);
-    assertThat(recalling.addresses().recall()).isTrue();
-    learning.addresses().learn(urls);
+    assertThat(recalling.transport().addresses.recall()).isTrue();
+    learning.transport().addresses.learn(urls);
     assertThat(learning.nodes()).isEqualTo(urls);
   }
 
@@ -187,7 +187,7 @@ class RememberedNodesTest {
     ClusterClient client = PatientClient.of(List.of(given));
     clients.add(client);
     RememberedNodes.attach(client, file().read(), file()::write, note -> {});
-    client.addresses().recall();
+    client.transport().addresses.recall();
     return client;
   }
 }

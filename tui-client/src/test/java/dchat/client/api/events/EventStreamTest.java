@@ -3,8 +3,8 @@ package dchat.client.api.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.transport.Addresses;
@@ -56,7 +56,7 @@ class EventStreamTest {
   private void open(OptionalLong after, Addresses known) {
     stream =
         new EventStream(
-            client,
+            client.transport(),
             known,
             new EventStream.Settings(
                 TIMEOUT,
@@ -198,7 +198,7 @@ class EventStreamTest {
   void in_a_crowd_it_prefers_a_node_with_an_open_connection() throws Exception {
     cluster.node(0).spreadReconnects(20);
     client.refresh(cluster.node(2).url());
-    open(OptionalLong.empty(), client.addresses());
+    open(OptionalLong.empty(), client.transport().addresses);
     await(StreamEvent.Heartbeat.class::isInstance);
     cluster.node(0).stop();
     assertThat(await(StreamEvent.Connecting.class::isInstance))

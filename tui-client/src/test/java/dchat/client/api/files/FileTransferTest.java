@@ -3,9 +3,9 @@ package dchat.client.api.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
 import dchat.client.fake.PatientClient;

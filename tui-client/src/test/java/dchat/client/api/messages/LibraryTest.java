@@ -3,10 +3,10 @@ package dchat.client.api.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.ClientSettings;
+import dchat.client.api.common.Outcome;
 import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
@@ -58,7 +58,7 @@ class LibraryTest {
   void the_audience_is_asked_for_where_the_message_will_go() {
     String answer = "{\"notified\":0,\"unreachable\":[],\"confirm\":false}";
     cluster.nodes().forEach(node -> node.respond("/v1/rooms/general/audience", answer));
-    client.addresses().leaderIs(cluster.node(2).url());
+    client.transport().addresses.leaderIs(cluster.node(2).url());
     assertThat(client.library().audience(ConversationId.GENERAL, "@bob"))
         .isInstanceOf(Outcome.Done.class);
     assertThat(cluster.node(2).requests()).isNotEmpty();
@@ -187,9 +187,9 @@ class LibraryTest {
             ClientSettings.of(
                 List.of(URI.create("http://127.0.0.1:" + lagging.getAddress().getPort()))))) {
       ConversationId ops = ConversationId.room("ops");
-      reader.hasSeen(7);
+      reader.transport().seen.set(7);
       assertThat(reader.library().current().room(ops)).isInstanceOf(Outcome.Done.class);
-      reader.hasSeen(8);
+      reader.transport().seen.set(8);
       assertThat(reader.library().current().room(ops)).isInstanceOf(Outcome.Unavailable.class);
       assertThat(reader.library().room(ops)).isInstanceOf(Outcome.Done.class);
     } finally {

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.messages.Mentions;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.Part;
@@ -86,7 +87,7 @@ class ThreadsApiTest {
 
   @Test
   void changes_of_a_message_keep_its_thread() {
-    MessageDetails reply = Json.event(tree(REPLY), "ann").orElseThrow().details();
+    MessageDetails reply = EventJson.event(tree(REPLY), "ann").orElseThrow().details();
     MessageDetails changed =
         reply
             .answering(new MessageDetails.Quote("q", "ann", "old"))

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
-import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.common.ClusterStatus;
+import dchat.client.api.events.EventDecoder;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.Room;
 import dchat.client.fake.Examples;
@@ -43,7 +45,7 @@ class ExamplesTest {
     "dm_reaction_delete, @ann, removed the reaction 👎",
   })
   void events(String type, String talk, String deed) {
-    ChatEvent event = Json.event(Examples.event(type), "bob").orElseThrow();
+    ChatEvent event = EventJson.event(Examples.event(type), "bob").orElseThrow();
     assertThat(event.user()).isEqualTo("ann");
     assertThat(event.conversation().key()).isEqualTo(talk);
     assertThat(event.deed()).isEqualTo(deed);
@@ -53,7 +55,7 @@ class ExamplesTest {
 
   @Test
   void a_message_with_everything() {
-    StreamEvent.Snapshot snapshot = Json.snapshot(Examples.event("snapshot"));
+    StreamEvent.Snapshot snapshot = EventDecoder.snapshot(Examples.event("snapshot"));
     assertThat(snapshot.rooms()).extracting(Room::topic).containsExactly("", "what breaks");
     assertThat(
             snapshot.unread().orElseThrow().entries().entrySet().stream()
@@ -83,7 +85,7 @@ class ExamplesTest {
   @Test
   void no_string_of_a_node_brings_a_control_character_along() {
     JsonNode snapshot = spoiled(Examples.event("snapshot"));
-    List<ChatEvent> lines = Json.snapshot(snapshot).lines();
+    List<ChatEvent> lines = EventDecoder.snapshot(snapshot).lines();
     List<SharedFile> files =
         lines.stream().flatMap(line -> line.details().files().stream()).toList();
     assertThat(files)
@@ -92,11 +94,13 @@ class ExamplesTest {
         .returns("log.txt" + CODES, SharedFile::name);
     List<Object> read =
         List.of(
-            Json.snapshot(snapshot).toString().replace("log.txt" + CODES, files.getFirst().label()),
-            Json.event(spoiled(Examples.event("message_change")), "bob").orElseThrow(),
-            Json.event(spoiled(Examples.event("reaction_add")), "bob").orElseThrow(),
-            Json.heartbeat(spoiled(Examples.event("cluster"))),
-            Json.status(spoiled(Examples.answer("cluster"))),
+            EventDecoder.snapshot(snapshot)
+                .toString()
+                .replace("log.txt" + CODES, files.getFirst().label()),
+            EventJson.event(spoiled(Examples.event("message_change")), "bob").orElseThrow(),
+            EventJson.event(spoiled(Examples.event("reaction_add")), "bob").orElseThrow(),
+            EventDecoder.heartbeat(spoiled(Examples.event("cluster"))),
+            StateRequest.status(spoiled(Examples.answer("cluster"))),
             new Problem(400, spoiled(Json.object().put("detail", "no"))).detail(""),
             Failures.describe(new IOException("Invalid status line: " + CODES)));
     assertThat(read)
@@ -115,14 +119,14 @@ class ExamplesTest {
 
   @Test
   void a_message_of_invisible_characters_does_not_look_deleted() {
-    ChatEvent event = Json.event(Examples.event("chat").put("text", CODES), "").orElseThrow();
+    ChatEvent event = EventJson.event(Examples.event("chat").put("text", CODES), "").orElseThrow();
     assertThat(event.isTakenBack()).isFalse();
   }
 
   @Test
   void the_state_of_the_cluster() {
-    assertThat(Json.heartbeat(Examples.event("cluster")).leader()).hasValue("node0");
-    ClusterStatus status = Json.status(Examples.answer("cluster"));
+    assertThat(EventDecoder.heartbeat(Examples.event("cluster")).leader()).hasValue("node0");
+    ClusterStatus status = StateRequest.status(Examples.answer("cluster"));
     assertThat(status.leader()).isEqualTo(Optional.of("node0"));
     assertThat(status.members()).extracting(ClusterStatus.Member::id).contains("node1");
   }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.events.EventDecoder;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.messages.MessageDetails;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ class JsonTest {
   }
 
   private static Optional<String> talk(String json, String me) {
-    return Json.event(tree(json), me).map(event -> event.conversation().key());
+    return EventJson.event(tree(json), me).map(event -> event.conversation().key());
   }
 
   @Test
@@ -30,7 +32,7 @@ class JsonTest {
         """;
     assertThat(talk(sent, "ann")).contains("@bob");
     assertThat(talk(sent, "bob")).contains("@ann");
-    assertThat(Json.event(tree(sent), "bob"))
+    assertThat(EventJson.event(tree(sent), "bob"))
         .get()
         .returns(ChatEvent.Type.CHAT, ChatEvent::type)
         .returns("ann", ChatEvent::user)
@@ -44,7 +46,7 @@ class JsonTest {
         List.of(
             edit.formatted("message_edit", "\"user\":\"ann\",\"room\":\"ops\""),
             edit.formatted("dm_edit", "\"from\":\"ann\",\"to\":\"bob\""))) {
-      assertThat(Json.event(tree(json), "ann"))
+      assertThat(EventJson.event(tree(json), "ann"))
           .get()
           .returns(ChatEvent.Type.MESSAGE_EDIT, ChatEvent::type)
           .returns("m1", ChatEvent::id)
@@ -61,8 +63,8 @@ class JsonTest {
         {"type":"message_change","index":8,"message":"m1","changes":{"pinned":false},"room":"ops",
          "id":"change-8","member":true}
         """;
-    MessageDetails before = Json.event(tree(message), "").orElseThrow().details();
-    ChatEvent changed = Json.event(tree(change), "").orElseThrow();
+    MessageDetails before = EventJson.event(tree(message), "").orElseThrow().details();
+    ChatEvent changed = EventJson.event(tree(change), "").orElseThrow();
     assertThat(before.is("pinned")).isTrue();
     assertThat(changed.id()).isEqualTo("m1");
     assertThat(changed.details().flags()).isEqualTo(Map.of("pinned", false));
@@ -71,8 +73,9 @@ class JsonTest {
 
   @Test
   void an_event_of_a_later_version_is_unknown() {
-    assertThat(Json.event(tree("{\"type\":\"poll\",\"index\":9,\"room\":\"ops\"}"), "")).isEmpty();
-    assertThat(Json.event(tree("{\"index\":9,\"room\":\"ops\"}"), "")).isEmpty();
+    assertThat(EventJson.event(tree("{\"type\":\"poll\",\"index\":9,\"room\":\"ops\"}"), ""))
+        .isEmpty();
+    assertThat(EventJson.event(tree("{\"index\":9,\"room\":\"ops\"}"), "")).isEmpty();
   }
 
   @Test
@@ -82,7 +85,7 @@ class JsonTest {
         {"cursor":9,"unread":{"rooms":[{"room":"ops","unread":1}],"dms":[
           {"user":"bob","unread":3},{"user":"bob","gone":true,"unread":0}]}}
         """;
-    var entries = Json.snapshot(tree(snapshot)).unread().orElseThrow().entries();
+    var entries = EventDecoder.snapshot(tree(snapshot)).unread().orElseThrow().entries();
     assertThat(entries).containsOnlyKeys(ConversationId.room("ops"), ConversationId.direct("bob"));
     assertThat(entries.get(ConversationId.room("ops")).unread().messageCount()).isOne();
     assertThat(entries.get(ConversationId.direct("bob")).unread().messageCount()).isEqualTo(3);
@@ -94,15 +97,15 @@ class JsonTest {
     String message = "{\"index\":1,\"type\":\"dm\",\"from\":\"carl\",\"to\":\"ann,Bob\"," + group;
     assertThat(talk(message, "ann")).contains("@Bob,carl");
     assertThat(talk(message, "carl")).contains("@ann,Bob");
-    assertThat(Json.typing(tree("{\"user\":\"carl\"," + group), "Bob"))
+    assertThat(EventDecoder.typing(tree("{\"user\":\"carl\"," + group), "Bob"))
         .isEqualTo(new StreamEvent.Typing("carl", ConversationId.direct("ann,carl")));
   }
 
   @Test
   void only_renaming_and_archiving_are_shown_of_the_changes_of_a_room() {
     String change = "{\"index\":1,\"type\":\"room_change\",\"room\":\"sre\",\"member\":true";
-    assertThat(Json.event(tree(change + "}"), "")).isEmpty();
-    assertThat(Json.event(tree(change + ",\"renamedFrom\":\"ops\",\"archived\":false}"), ""))
+    assertThat(EventJson.event(tree(change + "}"), "")).isEmpty();
+    assertThat(EventJson.event(tree(change + ",\"renamedFrom\":\"ops\",\"archived\":false}"), ""))
         .map(ChatEvent::deed)
         .contains("renamed the room from #ops and unarchived the room");
   }

@@ -16,7 +16,10 @@ class SenderTest {
         ClusterClient client = PatientClient.of(nodes.urls())) {
       client.refresh(nodes.node(0).url());
       var sender =
-          new Sender(client, Request.command("POST", "/chat"), Optional.of("chat-of-yesterday"));
+          new Sender(
+              client.transport(),
+              Request.command("POST", "/chat"),
+              Optional.of("chat-of-yesterday"));
 
       assertThat(sender.forwardOnNewConnection(nodes.node(0).url(), Duration.ofSeconds(20)))
           .isEqualTo(new Answer.NotThere("serves another chat"));

@@ -3,7 +3,7 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode.Request;

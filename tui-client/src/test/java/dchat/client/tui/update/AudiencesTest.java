@@ -2,8 +2,8 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.fake.Examples;

@@ -2,9 +2,10 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.cluster.Survey;
+import dchat.client.api.common.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.transport.Json;
+import dchat.client.api.transport.StateRequest;
 import dchat.client.text.PlainFormat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Link;
@@ -95,7 +96,7 @@ class CatchingUpTest {
             .formatted(node, field);
     return new Survey.Reply(
         URI.create("http://127.0.0.1:900" + node),
-        Json.status(Json.tree(body).orElseThrow()),
+        StateRequest.status(Json.tree(body).orElseThrow()),
         Duration.ZERO);
   }
 }

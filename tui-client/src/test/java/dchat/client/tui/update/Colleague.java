@@ -2,9 +2,9 @@ package dchat.client.tui.update;
 
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
 import dchat.client.api.accounts.LimitCalls;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Command;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.RoomCalls;

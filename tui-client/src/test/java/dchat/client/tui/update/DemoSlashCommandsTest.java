@@ -2,9 +2,9 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Progress;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Progress;
+import dchat.client.api.common.Session;
 import dchat.client.demo.DemoCommands;
 import dchat.client.tui.model.Board;
 import dchat.client.tui.model.Cmd;

@@ -3,7 +3,7 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Session;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.files.OutboxJson;
 import dchat.client.tui.input.Key;

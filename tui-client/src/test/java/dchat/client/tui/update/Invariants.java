@@ -3,7 +3,7 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.api.rooms.Unread;

@@ -2,9 +2,9 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.ProfileCalls;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.RoomCalls;

@@ -3,8 +3,8 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.DisplayName;
+import dchat.client.api.common.Session;
 import dchat.client.api.messages.Command;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;

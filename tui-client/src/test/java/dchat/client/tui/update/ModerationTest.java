@@ -3,10 +3,10 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.Call;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.api.transport.Json;

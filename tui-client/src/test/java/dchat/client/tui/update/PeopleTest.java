@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.DisplayName;
 import dchat.client.api.accounts.ProfileCalls.Status;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.rooms.Room;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.DisplayNames;
@@ -54,7 +55,7 @@ class PeopleTest {
     c.stream(new StreamEvent.RoomChanged(ConversationId.room("ops")));
     String room =
         "{\"name\":\"ops\",\"private\":true,\"createdAt\":\"%s\"}".formatted(TestClient.START);
-    c.found(new Outcome.Done<>(Json.room(Json.tree(room).orElseThrow())));
+    c.found(new Outcome.Done<>(Room.of(Json.tree(room).orElseThrow())));
   }
 
   @Test

@@ -4,12 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
-import dchat.client.api.Session;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.messages.Mentions;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.MessagePage;
@@ -482,7 +483,7 @@ class ReadingTest {
     ObjectNode json = Json.object().put("type", "chat").put("index", 50).put("id", "id-1");
     json.put("room", "ops").put("user", "ann").put("text", "agreed").put("replyTo", "m2");
     json.putObject("quote").put("user", "bob").put("text", "line 1.");
-    MessagePage page = new MessagePage(Json.event(json, "ann").stream().toList(), true, false);
+    MessagePage page = new MessagePage(EventJson.event(json, "ann").stream().toList(), true, false);
     List<Runnable> answers =
         List.of(
             () -> c.answerLast(Request.Page.class, new Outcome.Done<>(page)),

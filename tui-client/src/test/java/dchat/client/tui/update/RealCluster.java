@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
 import dchat.client.api.accounts.Accounts;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.events.EventDecoder;
 import dchat.client.api.events.Scope;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.transport.Json;
 import dchat.client.fake.PatientClient;
 import dchat.client.tui.model.Request;
@@ -94,12 +96,12 @@ final class RealCluster implements SimulationCluster, AutoCloseable {
 
   private Optional<StreamEvent> event(String type, JsonNode data, long index) {
     return switch (type) {
-      case "snapshot" -> Optional.of(Json.snapshot(data));
-      case "read" -> Optional.of(Json.read(data));
+      case "snapshot" -> Optional.of(EventDecoder.snapshot(data));
+      case "read" -> Optional.of(EventDecoder.read(data));
       case "preferences" -> Optional.of(new StreamEvent.PreferencesChanged(index));
       case "end" ->
           Optional.of(new StreamEvent.Heartbeat("node", Optional.of("node"), 1, index, index));
-      default -> Json.event(data, reader).map(StreamEvent.Happened::new);
+      default -> EventJson.event(data, reader).map(StreamEvent.Happened::new);
     };
   }
 
@@ -109,7 +111,12 @@ final class RealCluster implements SimulationCluster, AutoCloseable {
         HttpRequest.newBuilder(node.resolve(path))
             .header("Authorization", client.session().orElseThrow().authorization())
             .build();
-    return client.http().sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().body();
+    return client
+        .transport()
+        .http()
+        .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+        .join()
+        .body();
   }
 
   /** Reminders and pauses need the node's clock to agree with the client's. */

@@ -2,10 +2,10 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.Outcome;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.TwoFactor;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Session;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.AccountRequest;

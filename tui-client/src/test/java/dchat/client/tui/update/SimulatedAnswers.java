@@ -2,10 +2,11 @@ package dchat.client.tui.update;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.api.rooms.Room;
@@ -145,7 +146,7 @@ record SimulatedAnswers(SimulatedNode node) {
   }
 
   private ChatEvent parsed(ObjectNode json) {
-    return Json.event(json, node.reader).orElseThrow();
+    return EventJson.event(json, node.reader).orElseThrow();
   }
 
   private ObjectNode json(Post post) {
@@ -397,7 +398,7 @@ record SimulatedAnswers(SimulatedNode node) {
     List<Room> rooms =
         node.conversations.stream()
             .filter(conv -> conv.isReadable && !conv.id.isDirect())
-            .map(conv -> Json.room(room(conv)))
+            .map(conv -> Room.of(room(conv)))
             .toList();
     return new StreamEvent.Snapshot(node.index(), rooms, lines, Optional.of(Unread.of(unread())));
   }

@@ -2,8 +2,8 @@ package dchat.client.tui.update;
 
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
-import dchat.client.api.Reply;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.Command;
@@ -11,7 +11,7 @@ import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.api.rooms.Activity;
-import dchat.client.api.transport.Json;
+import dchat.client.api.rooms.Room;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
 import java.time.Instant;
@@ -114,7 +114,7 @@ final class SimulatedCluster implements SimulationCluster {
                   : answers.page(id, part);
           case Request.Replies(ConversationId id, String root, Part part) ->
               answers.replies(id, root, part);
-          case Request.OneRoom(ConversationId id) -> answers.room(id).map(Json::room);
+          case Request.OneRoom(ConversationId id) -> answers.room(id).map(Room::of);
           case Request.Message(MessageLink link) -> answers.message(link.index());
           case Request.Reach reach -> new Outcome.Done<>(Audience.NOBODY);
           case Request.Saved saved -> new Outcome.Done<>(List.of());

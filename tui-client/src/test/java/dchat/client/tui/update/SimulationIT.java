@@ -3,8 +3,8 @@ package dchat.client.tui.update;
 import static dchat.client.fake.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.common.ClientSettings;
 import dchat.client.demo.DemoCluster;
 import dchat.client.fake.RealNodes;
 import java.nio.file.Path;

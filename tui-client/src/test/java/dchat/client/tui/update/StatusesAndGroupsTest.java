@@ -3,11 +3,11 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.Call;
-import dchat.client.api.Session;
 import dchat.client.api.accounts.GroupCalls;
 import dchat.client.api.accounts.GroupCalls.Group;
 import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.accounts.ProfileCalls.Status;
+import dchat.client.api.common.Session;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.DisplayNames;

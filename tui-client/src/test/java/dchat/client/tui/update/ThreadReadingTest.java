@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SavedMessage;
@@ -525,7 +526,7 @@ class ThreadReadingTest {
         .put("threadVersion", reply.index())
         .put("newReplies", true);
     MessagePage replies = new MessagePage(List.of(reply), false, false);
-    ThreadPage page = new ThreadPage(Json.event(json, "ann").orElseThrow(), replies, 0);
+    ThreadPage page = new ThreadPage(EventJson.event(json, "ann").orElseThrow(), replies, 0);
     c.press(THREAD).answerLast(Request.Replies.class, new Outcome.Done<>(page));
     assertThat(c.screen()).contains("before the visit", "1 reply").doesNotContain("(new)");
   }

@@ -2,9 +2,11 @@ package dchat.client.tui.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.Session;
 import dchat.client.api.accounts.DisplayName;
+import dchat.client.api.common.Session;
+import dchat.client.api.events.EventDecoder;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.EventJson;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.DisplayNames;
@@ -29,7 +31,8 @@ class TimelineTest {
         {"index":%d,"room":"general","user":"bob","member":true,"at":"2026-11-20T14:00:00Z",%s}
         """
             .formatted(++index, fields.replace('\'', '"'));
-    c.stream(new StreamEvent.Happened(Json.event(Json.tree(event).orElseThrow(), "ann").get()));
+    c.stream(
+        new StreamEvent.Happened(EventJson.event(Json.tree(event).orElseThrow(), "ann").get()));
   }
 
   private List<Row> lastMessage() {
@@ -52,7 +55,7 @@ class TimelineTest {
         {"rooms":[{"name":"general"}],
          "unread":{"rooms":[{"room":"general","level":"mentions","joined":true}]}}
         """;
-    c.stream(Json.snapshot(Json.tree(snapshot).orElseThrow()));
+    c.stream(EventDecoder.snapshot(Json.tree(snapshot).orElseThrow()));
     receive("'type':'chat','id':'m','text':'@ann @carl','mentions':['carl']");
     assertThat(in(Tone.MENTION)).isEmpty();
     assertThat(in(Tone.NOTICE)).isEqualTo("@carl");

@@ -1,4 +1,4 @@
-package dchat.client.api.cluster;
+package dchat.client.api.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;

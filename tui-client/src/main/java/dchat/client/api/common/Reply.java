@@ -1,7 +1,6 @@
-package dchat.client.api;
+package dchat.client.api.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.transport.Binding;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -1,4 +1,4 @@
-package dchat.client.api.transport;
+package dchat.client.api.common;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -15,7 +15,6 @@ import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
-import dchat.client.api.Outcome;
 import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Converts answers to records. As in {@link Json}, unknown fields are ignored, missing ones are
- * empty, and strings are safe to show.
+ * Converts answers to records. Unknown fields are ignored, missing ones are empty, and strings are
+ * safe to show.
  */
 public final class Binding {
   private static final ObjectMapper MAPPER =

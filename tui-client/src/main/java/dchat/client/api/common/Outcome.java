@@ -1,4 +1,4 @@
-package dchat.client.api;
+package dchat.client.api.common;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,11 @@
-package dchat.client.api.cluster;
+package dchat.client.api.common;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The cluster as one node sees it.
@@ -70,5 +72,15 @@ public record ClusterStatus(
     public boolean isVoter() {
       return suffrage.equalsIgnoreCase("voter");
     }
+  }
+
+  /**
+   * Returns whether a client has come by public names. The members' own addresses have certificates
+   * of the cluster's CA, which only those trust who use such an address.
+   */
+  public static boolean arePublic(Stream<URI> used, List<URI> own) {
+    var ownHosts = own.stream().map(m -> m.getHost().toLowerCase(Locale.ROOT)).toList();
+    return used.map(URI::getHost)
+        .noneMatch(host -> ownHosts.contains(host) || host.matches("localhost|[0-9.]+|\\[.*"));
   }
 }

@@ -1,4 +1,4 @@
-package dchat.client.api.cluster;
+package dchat.client.api.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

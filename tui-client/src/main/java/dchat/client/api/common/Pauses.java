@@ -1,9 +1,8 @@
-package dchat.client.api.transport;
+package dchat.client.api.common;
 
-import dchat.client.api.Timings;
 import java.time.Duration;
 
-/** The range of each {@link Backoff} in the terminal and the commands, and its reason. */
+/** The range of each backoff in the terminal and the commands, and its reason. */
 public enum Pauses {
   /** Between the attempts of one request. Short, because an election takes half a second. */
   ATTEMPTS(50, 500),
@@ -46,9 +45,5 @@ public enum Pauses {
 
   public Duration longest() {
     return longest;
-  }
-
-  public Backoff backoff() {
-    return new Backoff(first, longest);
   }
 }

@@ -1,6 +1,5 @@
-package dchat.client.api;
+package dchat.client.api.common;
 
-import dchat.client.api.transport.Pauses;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

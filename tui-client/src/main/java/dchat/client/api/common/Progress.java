@@ -1,4 +1,4 @@
-package dchat.client.api;
+package dchat.client.api.common;
 
 import java.net.URI;
 import java.time.Duration;

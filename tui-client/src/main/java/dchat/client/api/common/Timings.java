@@ -1,4 +1,4 @@
-package dchat.client.api;
+package dchat.client.api.common;
 
 import java.time.Duration;
 

@@ -1,6 +1,5 @@
-package dchat.client.api.cluster;
+package dchat.client.api.common;
 
-import dchat.client.api.transport.Addresses;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
@@ -43,7 +42,7 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals, List<Cluste
     this(replies, Map.of());
   }
 
-  static Survey refused(URI node, String reason) {
+  public static Survey refused(URI node, String reason) {
     return new Survey(List.of(), Map.of(node, reason));
   }
 
@@ -54,7 +53,7 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals, List<Cluste
   }
 
   /** Adds the states of the members that haven't answered themselves. */
-  Survey with(Survey later) {
+  public Survey with(Survey later) {
     return new Survey(
         replies, refusals, later.states().filter(status -> !hasAnswered(status.node())).toList());
   }
@@ -84,7 +83,7 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals, List<Cluste
   }
 
   /** Returns whether a member hasn't reported, although it may be up. */
-  boolean lacksReports() {
+  public boolean lacksReports() {
     return members().anyMatch(m -> stateOf(m.id()).isEmpty() && m.reachable().orElse(true));
   }
 
@@ -120,7 +119,7 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals, List<Cluste
   /** Returns where this client reaches a member. */
   public Optional<URI> url(ClusterStatus.Member member) {
     List<URI> own = members().flatMap(one -> one.http().stream()).toList();
-    boolean isPublic = Addresses.arePublic(replies.stream().map(Reply::from), own);
+    boolean isPublic = ClusterStatus.arePublic(replies.stream().map(Reply::from), own);
     return member.publicUrl().filter(named -> isPublic).or(member::http);
   }
 

@@ -1,0 +1,2 @@
+/** Values that the transport shares with its callers. They use no other package of the API. */
+package dchat.client.api.common;
