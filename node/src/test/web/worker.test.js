@@ -264,3 +264,17 @@ test('an edit does not reveal a text that the push has left out', async () => {
   await phone.start()('message', { data: { revise: { tag: '@ann', line: { id: 'm1' }, revisedAt: 8, text: 'secret' } } });
   assert.deepEqual(bodies(phone), ['New message']);
 });
+
+test('each test notification alerts although a tab has the focus, is reported, and leaves the badge alone', async () => {
+  for (const safari of [false, true]) {
+    const phone = browser({ safari });
+    const reported = [];
+    phone.pages.push({ focused: true, postMessage: ({ tested }) => reported.push([tested, phone.heard.length]) });
+    const send = phone.start();
+    for (const id of ['t1', 't2']) await send('push', { data: { json: () => ({ test: id }) } });
+    assert.deepEqual(reported, [['t1', 1], ['t2', 2]]);
+    assert.match(phone.heard[1], /test notification/);
+    assert.ok([...phone.shown.values()].every((one) => one.renotify));
+    assert.deepEqual(phone.badges, []);
+  }
+});

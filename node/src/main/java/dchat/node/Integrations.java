@@ -6,6 +6,7 @@ import dchat.http.HttpServer;
 import dchat.http.api.Context;
 import dchat.http.endpoint.cluster.SettingsEndpoint;
 import dchat.node.setup.SetupBackups;
+import dchat.push.PushCheckEndpoint;
 import dchat.push.PushEndpoint;
 import dchat.push.PushSender;
 import dchat.sso.AccessChecks;
@@ -29,6 +30,7 @@ public record Integrations(ActorSystem<?> system) implements HttpServer.Extensio
         new SsoEndpoints(context).routes(),
         new LinkEndpoints(context).routes(),
         new PushEndpoint(context).routes(),
+        new PushCheckEndpoint(system, context).routes(),
         new HookEndpoints(context).routes(),
         new HookDeliveries(system, context).routes());
   }

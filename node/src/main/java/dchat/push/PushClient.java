@@ -44,11 +44,11 @@ final class PushClient {
     /** The device no longer exists, or its owner has forbidden notifications. */
     record Ended() implements Result {}
 
-    /** The service can't take it now. */
-    record Later(String why, Optional<Duration> wanted) implements Result {}
+    /** The service can't take it now, or hasn't answered. */
+    record Later(String why, Optional<Duration> wanted, boolean isAnswer) implements Result {}
 
     /** Another attempt would fail, too. */
-    record Refused(String why) implements Result {}
+    record Refused(String why, boolean isAnswer) implements Result {}
   }
 
   private final ActorSystem<?> system;
@@ -97,27 +97,32 @@ final class PushClient {
               .addHeader(RawHeader.create("Topic", Encryption.topic(topic, secret)))
               .addHeader(RawHeader.create("Authorization", authorization));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      return CompletableFuture.completedFuture(new Result.Refused(RootCause.describe(e)));
+      return CompletableFuture.completedFuture(new Result.Refused(RootCause.describe(e), false));
     }
     return client
         .send(url, request, ANSWER_WITHIN, response -> result(url, response))
-        .exceptionally(this::failure);
+        .exceptionally(failure -> failure(url, failure));
   }
 
   private CompletionStage<Result> result(URI url, HttpResponse response) {
     int status = response.status().intValue();
-    boolean isTemporary = status == 408 || status == 429 || status >= 500;
+    // Edge's service throttles with 406, and gives its reasons in a header.
+    boolean isThrottled =
+        status == 429 || status == 406 && response.getHeader("Retry-After").isPresent();
+    boolean isTemporary = isThrottled || status == 408 || status >= 500;
+    String header = response.getHeader("X-WNS-Error-Description").map(HttpHeader::value).orElse("");
     return switch (status) {
       case 200, 201, 202, 204 -> withoutBody(response, new Result.Taken());
       case 404, 410 -> withoutBody(response, new Result.Ended());
       default ->
           beginning(response)
-              .thenApply(body -> "HTTP " + status + reason(url, body))
+              .thenApply(body -> oneLine(url, header + " " + body))
+              .thenApply(reason -> "HTTP " + status + (reason.isEmpty() ? "" : ": " + reason))
               .thenApply(
                   why ->
                       isTemporary
-                          ? new Result.Later(why, retryAfter(response))
-                          : new Result.Refused(why));
+                          ? new Result.Later(why, retryAfter(response), true)
+                          : new Result.Refused(why, true));
     };
   }
 
@@ -138,8 +143,8 @@ final class PushClient {
         .exceptionally(broken -> "");
   }
 
-  /** Returns a body as one short line for the log, without the device's secret address. */
-  private static String reason(URI url, String body) {
+  /** Returns untrusted text as one short line, without the device's secret address. */
+  private static String oneLine(URI url, String body) {
     String secret = TargetClient.path(url);
     String line =
         (secret.length() > 1 ? body.replace(secret, "...") : body)
@@ -147,9 +152,9 @@ final class PushClient {
             .replaceAll(" +", " ")
             .strip();
     if (line.codePointCount(0, line.length()) > MAX_REASON_CHARACTERS) {
-      return ": " + line.substring(0, line.offsetByCodePoints(0, MAX_REASON_CHARACTERS)) + "...";
+      return line.substring(0, line.offsetByCodePoints(0, MAX_REASON_CHARACTERS)) + "...";
     }
-    return line.isEmpty() ? "" : ": " + line;
+    return line;
   }
 
   /** Ignores dates, because the clocks may differ. */
@@ -161,14 +166,14 @@ final class PushClient {
         .map(value -> Duration.ofSeconds(Long.parseLong(value)));
   }
 
-  private Result failure(Throwable failure) {
+  private Result failure(URI url, Throwable failure) {
     // RootCause would blame the disk for a timeout.
     String why =
         RootCause.of(failure) instanceof TimeoutException
             ? "it took too long"
-            : RootCause.describe(failure);
+            : oneLine(url, RootCause.describe(failure));
     return RootCause.of(failure) instanceof TargetClient.RefusedException
-        ? new Result.Refused(why)
-        : new Result.Later(why, Optional.empty());
+        ? new Result.Refused(why, false)
+        : new Result.Later(why, Optional.empty(), false);
   }
 }

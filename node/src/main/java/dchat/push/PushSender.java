@@ -271,7 +271,7 @@ public final class PushSender {
             message.get().json(services.policy().pushesTexts()),
             notice.place().topic(),
             keys.get(),
-            contact.address(clientUrl()),
+            contact.address(clientUrl(services.consensus().status())),
             now)
         .thenAccept(result -> finish(notice, device.get(), result))
         .thenRun(this::sendNext);
@@ -305,9 +305,9 @@ public final class PushSender {
         ended.add(device.address());
         mustRecord = true;
       }
-      case Result.Refused(String why) ->
+      case Result.Refused(String why, boolean isAnswer) ->
           LOG.warn("{} refuses a notification: {}", host(device), why);
-      case Result.Later(String why, Optional<Duration> wanted) -> {
+      case Result.Later(String why, Optional<Duration> wanted, boolean isAnswer) -> {
         Duration usual = FIRST_RETRY.multipliedBy(1L << notice.attempts());
         Duration pause = wanted.filter(longer -> longer.compareTo(usual) > 0).orElse(usual);
         if (now + pause.toMillis() - notice.atMillis() <= TOO_OLD.toMillis()) {
@@ -321,12 +321,11 @@ public final class PushSender {
   }
 
   /** The rest of the address is secret. */
-  private static String host(Device device) {
+  static String host(Device device) {
     return URI.create(device.address()).getHost();
   }
 
-  private Optional<String> clientUrl() {
-    RaftStatus status = services.consensus().status();
+  static Optional<String> clientUrl(RaftStatus status) {
     return status.membership().find(status.self()).flatMap(Member::clientUrl);
   }
 

@@ -1572,6 +1572,19 @@ paths:
         "200": {$ref: "#/components/responses/Index", description: None is sent from now on}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/session/push/test:
+    post:
+      operationId: testPush
+      summary: Send a test notification to this device
+      description: >-
+        The node that receives the request makes one attempt, even during a pause or quiet hours, and returns the
+        result. Each node allows an account five tests at once, then one every 30 seconds.
+      security: [{session: []}]
+      responses:
+        "200":
+          description: "How far the notification got, even if it failed"
+          content: {application/json: {schema: {$ref: "#/components/schemas/PushTest"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/rooms:
     get:
       operationId: getRooms
@@ -4402,6 +4415,19 @@ components:
       properties:
         "on": {type: boolean}
         key: {type: string, description: "the `applicationServerKey` of the chat; missing if the policy has turned notifications off"}
+    PushTest:
+      type: object
+      required: [outcome]
+      properties:
+        outcome:
+          type: string
+          enum: [accepted, "off", not-subscribed, expired, refused, busy, unreachable]
+          description: "`accepted` by the push service, which doesn't prove delivery. With `off` (the policy) and `not-subscribed`, nothing was sent and the other fields are missing"
+        id: {type: string, description: "the device receives it in the notification's field `test`"}
+        service: {type: string, description: the host of the push service}
+        reason: {type: string, description: "why the attempt failed; may quote the service, so show it as plain text"}
+        node: {type: string, description: the node that made the attempt}
+        leader: {type: string, description: the node that sends real notifications}
     PushDevice:
       type: object
       description: "A browser's push subscription"

@@ -70,10 +70,17 @@ addEventListener('push', (event) => event.waitUntil(receive(event.data)));
 
 async function receive(data) {
   try {
-    await notify(data.json());
+    const news = data.json();
+    await (news.test ? inTurn(() => showTest(news.test)) : notify(news));
   } catch {
     await registration.showNotification('DChat', { body: 'New message', tag: 'dchat', icon: ICON, data: {} });
   }
+}
+
+/** Shows a test notification even while a page has the focus, and reports its arrival. */
+async function showTest(id) {
+  await registration.showNotification('DChat', { body: 'This is a test notification.', tag: 'test', icon: ICON, data: {}, renotify: true });
+  for (const page of await clients.matchAll({ type: 'window', includeUncontrolled: true })) page.postMessage({ tested: id });
 }
 
 /** Browsers stop a worker that has nothing to do, so it can't remember what it has shown. */

@@ -110,6 +110,7 @@ class ExamplesTest extends HttpTest {
       session             guest POST /v1/session {"name":"dora","password":"correct horse","device":"phone"}
       sessions            signed-in GET /v1/sessions
       push                signed-in GET /v1/session/push
+      push-test           signed-in POST /v1/session/push/test
       password-changed    signed-in PUT /v1/accounts/me/password {"old":"correct horse","new":"battery staple"}
       -                   signed-in PUT /v1/reports/r1 {"room":"general","message":"c1","reason":"spam"}
       reports             ann GET /v1/reports

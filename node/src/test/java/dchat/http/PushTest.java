@@ -24,6 +24,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
@@ -320,6 +321,32 @@ class PushTest extends HttpTest {
           .anyMatch(line -> line.contains("HTTP 403: {\"reason\":\"BadJwtToken\"} [2J for ... x"))
           .allMatch(line -> line.length() < 400);
     }
+  }
+
+  @Test
+  void the_log_gives_the_reason_from_the_header_of_edges_service() {
+    try (var log = new CapturedLog(PushSender.class.getName())) {
+      service.refuse("phone", 400, Map.of("X-WNS-ERROR-DESCRIPTION", "Ttl value conflicts"));
+      write("ann", "bob", "hello");
+      Await.until("it is logged", SOON, () -> log.lines().toString().contains("HTTP 400"));
+
+      assertThat(log.lines()).anyMatch(line -> line.contains("HTTP 400: Ttl value conflicts"));
+    }
+  }
+
+  @Test
+  void a_notification_that_edges_service_throttles_is_sent_again() {
+    service.refuse("phone", 406, Map.of("Retry-After", "6"));
+    write("ann", "bob", "hello");
+    textsUpTo("phone", "hello");
+
+    Await.until(
+        "it is repeated",
+        SOON,
+        () -> {
+          node.nowMillis += 1_000;
+          return texts("phone").size() == 2;
+        });
   }
 
   @Test

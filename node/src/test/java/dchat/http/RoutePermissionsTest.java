@@ -63,6 +63,7 @@ class RoutePermissionsTest extends HttpTest {
       PUT /v1/device-codes/guess/approval | 401 404 404 404 404 404 403 401 401
       GET /v1/session/push | 401 200 200 200 200 200 403 401 401
       PUT /v1/session/push {"address":"https://push.example.org","key":"a","secret":"b"} | 401 422 422 422 422 422 403 401 401
+      POST /v1/session/push/test | 401 200 200 200 200 200 403 401 401
       DELETE /v1/session/push | 401 200 200 200 200 200 403 401 401
       GET /v1/policy | 200 200 200 200 200 200 403 401 401
       PATCH /v1/policy {"rooms.max":5000} | 401 403 403 403 200 403 403 401 401

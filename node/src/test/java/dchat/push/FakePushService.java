@@ -49,6 +49,7 @@ public final class FakePushService implements AutoCloseable {
   private final Map<String, Browser> browsers = new ConcurrentHashMap<>();
   private final Map<String, int[]> statuses = new ConcurrentHashMap<>();
   private final Map<String, String> reasons = new ConcurrentHashMap<>();
+  private final Map<String, Map<String, String>> headers = new ConcurrentHashMap<>();
 
   /** Everything that arrived, including what was refused. */
   public final List<Received> received = new CopyOnWriteArrayList<>();
@@ -99,6 +100,12 @@ public final class FakePushService implements AutoCloseable {
     answer(name, status);
   }
 
+  /** Refuses the next request for a browser with these headers, and without a body. */
+  public void refuse(String name, int status, Map<String, String> next) {
+    headers.put(name, next);
+    answer(name, status);
+  }
+
   private synchronized void answer(HttpExchange exchange) throws IOException {
     String name = exchange.getRequestURI().getPath().substring(1);
     byte[] body = exchange.getRequestBody().readAllBytes();
@@ -109,6 +116,8 @@ public final class FakePushService implements AutoCloseable {
     if (status > 0) {
       byte[] reason = reasons.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8);
       reasons.remove(name);
+      headers.getOrDefault(name, Map.of()).forEach(exchange.getResponseHeaders()::add);
+      headers.remove(name);
       exchange.sendResponseHeaders(status, reason.length == 0 ? -1 : reason.length);
       exchange.getResponseBody().write(reason);
       exchange.close();

@@ -82,6 +82,7 @@ final class LimitedRoutes {
           /v1/search GET
           /v1/session DELETE
           /v1/session/push GET PUT DELETE
+          /v1/session/push/test POST
           /v1/sessions GET
           /v1/sessions/{id} DELETE
           /v1/threads GET

@@ -82,6 +82,7 @@ export const api = {
   endSession: (id) => remove(path`/v1/sessions/${id}`),
   push: () => get('/v1/session/push'),
   subscribe: (subscription) => put('/v1/session/push', subscription),
+  testPush: () => post('/v1/session/push/test'),
   unsubscribe: () => remove('/v1/session/push'),
 
   me: () => get('/v1/accounts/me'),

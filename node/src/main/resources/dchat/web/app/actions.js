@@ -24,6 +24,7 @@ import { attachedTo, draftOf } from '../composer/writing.js';
 import { countReaction } from '../emoji/quick-reactions.js';
 import { attach, fileActions } from '../files/file-actions.js';
 import { moderationActions } from '../moderation/moderation-actions.js';
+import { checkPush } from '../notifications/push-check.js';
 import { closeNotifications } from '../notifications/shown.js';
 import { presented } from '../offline/reading.js';
 import { nextStop } from '../reading/next-unread.js';
@@ -57,6 +58,8 @@ function pageActions(world) {
     ...moderationActions(world),
     ...fileActions(world),
     ...push,
+    /** @param {Parameters<typeof checkPush>[2]} report @param {AbortSignal} signal */
+    checkPush: (report, signal) => checkPush(world.nodes, model(), report, signal),
     ask,
     read,
     change,

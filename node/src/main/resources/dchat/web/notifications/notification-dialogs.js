@@ -8,6 +8,7 @@ import { h } from '../preact.js';
 import { chatOf, levelOf } from '../state/model.js';
 import { LEVELS, isPaused, pauseEnd } from './levels.js';
 import { HOME_SCREEN, chosen, needsHomeScreen } from './push.js';
+import { PushCheck } from './push-check-view.js';
 import { QuietDialog } from './quiet-dialog.js';
 import { setSound, wantsSound } from './sound.js';
 /** @import { Actions } from '../app/actions.js' */
@@ -84,6 +85,7 @@ export const NOTIFICATION_DIALOGS = {
 /** Lets the reader turn notifications on and off, and pause them. @param {{model: import('../state/model.js').Model, actions: Actions}} props */
 export const NotificationChoice = ({ model, actions }) => [
   h(DeviceChoice, { model, actions }),
+  model.me?.token && h(PushCheck, { key: chosen().who, model, actions }),
   h(SoundChoice, null),
   model.personal &&
     h(
@@ -97,6 +99,7 @@ export const NotificationChoice = ({ model, actions }) => [
 
 /** @param {{model: import('../state/model.js').Model, actions: Actions}} props */
 function DeviceChoice({ model, actions }) {
+  if (!isSecureContext) return h('p', { class: 'faint' }, 'Browsers allow notifications only over HTTPS.');
   if (!('Notification' in window)) return needsHomeScreen() && h('p', { class: 'faint' }, HOME_SCREEN);
   const { permission } = Notification;
   if (permission === 'denied')

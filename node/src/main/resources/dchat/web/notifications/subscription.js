@@ -24,7 +24,7 @@ export async function renew(nodes, { me, muted }, { who, sent }) {
     return 'An administrator has turned off notifications while the chat is closed. You get them while it is open.';
   const subscription = await subscribed(state.data.key);
   if (!subscription)
-    return 'The push service of this browser doesn’t answer. You get notifications while the chat is open.';
+    return 'The push service of this browser doesn’t answer. You get notifications while the chat is open. In Brave, allow push messaging in the privacy settings.';
   const { endpoint, keys } = subscription.toJSON();
   const body = {
     address: endpoint,

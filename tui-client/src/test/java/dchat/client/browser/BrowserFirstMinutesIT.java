@@ -82,6 +82,56 @@ class BrowserFirstMinutesIT {
     }
   }
 
+  @Test
+  void a_test_notification_shows_how_far_it_got() throws Exception {
+    try (FakePushService service = new FakePushService();
+        ClusterClient client = new ClusterClient(ClientSettings.of(List.of(address)));
+        WebBrowser browser = new WebBrowser()) {
+      DemoNode server = server(service);
+      try {
+        server.start();
+        eventually(TIMEOUT, () -> assertThat(client.isReady(address)).isTrue());
+        Page page = browser.visit(URI.create("about:blank"));
+        service.serve(page.context(), "laptop", address);
+        page.navigate(address.toString());
+        register(page, "olga");
+        page.locator("nav .me").click();
+        sendTests(browser, service, page);
+        assertThat(browser.errors()).isEmpty();
+      } finally {
+        server.kill();
+      }
+    }
+  }
+
+  private void sendTests(WebBrowser browser, FakePushService service, Page page) {
+    Locator button = page.locator("dialog").getByText("Send a test notification");
+    Locator result = page.locator("dialog .push-test");
+    button.click();
+    assertThat(result).containsText("Notifications are off on this device");
+
+    turnOnNotifications(page);
+    page.unrouteAll();
+    service.refuseNext("Bad &amp; <b token");
+    button.click();
+    assertThat(result).containsText("HTTP 403: Bad &amp; <b token");
+    picture("test", "1-refused", page);
+    page.setViewportSize(390, 844);
+    picture("test", "2-refused-on-a-phone", page);
+
+    button.click();
+    assertThat(result).containsText("Waiting for it to arrive");
+    Page elsewhere = browser.another(page.context(), service.address());
+    page.bringToFront();
+    service.deliver("laptop", elsewhere, address);
+    assertThat(result).containsText("This device received the test");
+    String shown =
+        "registration.getNotifications().then((all) => all.map((one) => one.body).join())";
+    assertThat(FakePushService.inWorker(elsewhere, address, shown).getAsString())
+        .contains("test notification");
+    picture("test", "3-received", page);
+  }
+
   private DemoNode server(FakePushService service) throws IOException {
     List<String> command =
         new ArrayList<>(

@@ -78,6 +78,7 @@ public final class FakePushService implements AutoCloseable {
 
   private final HttpServer server;
   private final List<Received> received = new CopyOnWriteArrayList<>();
+  private final AtomicReference<String> refusal = new AtomicReference<>("");
 
   public FakePushService() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -90,9 +91,18 @@ public final class FakePushService implements AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
   }
 
+  /** Refuses the next notification in the way of Edge's service. */
+  public void refuseNext(String reason) {
+    refusal.set(reason);
+  }
+
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
-      if (exchange.getRequestMethod().equals("POST")) {
+      boolean isPush = exchange.getRequestMethod().equals("POST");
+      if (isPush && !refusal.get().isEmpty()) {
+        exchange.getResponseHeaders().add("X-WNS-Error-Description", refusal.getAndSet(""));
+        exchange.sendResponseHeaders(403, -1);
+      } else if (isPush) {
         byte[] body = exchange.getRequestBody().readAllBytes();
         received.add(
             new Received(

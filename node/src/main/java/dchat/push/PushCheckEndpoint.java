@@ -1,0 +1,102 @@
+package dchat.push;
+
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.push.PushHistory;
+import dchat.chat.push.PushHistory.Device;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.push.PushClient.Result;
+import dchat.raft.cluster.RaftStatus;
+import dchat.service.Caller;
+import dchat.service.RateLimiter;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code /v1/session/push/test}: sends a test notification to the caller's device. This node sends
+ * it, because only commands can be forwarded to the leader, so the response names both nodes.
+ */
+public final class PushCheckEndpoint extends Endpoint {
+  private static final Logger LOG = LoggerFactory.getLogger(PushCheckEndpoint.class);
+  private static final RateLimiter.Rate TESTS = new RateLimiter.Rate(5, Duration.ofSeconds(30));
+
+  private final RateLimiter limiter = new RateLimiter(TESTS, System::nanoTime);
+  private final PushHistory history;
+  private final PushClient client;
+  private final SenderContact contact;
+
+  /** Uses the same allowed services, proxy and contact as {@link PushSender}. */
+  public PushCheckEndpoint(ActorSystem<?> system, Context context) {
+    super(context);
+    history = new PushHistory(services.history());
+    client = new PushClient(system, settings.pushServices(), settings.outboundProxy());
+    contact = new SenderContact(settings);
+  }
+
+  @Override
+  public Route routes() {
+    return api.resource("/v1/session/push/test", () -> post(() -> asMember(this::test)));
+  }
+
+  private HttpResponse test(Request request, Caller member) {
+    request.parameters();
+    await(request.optionalFields());
+    // The browser may have replaced its subscription a moment ago.
+    await(consensus.awaitLatest());
+    if (!services.policy().sendsPush()) {
+      return Json.response(Json.object().put("outcome", "off"));
+    }
+    Optional<SenderKeys> keys =
+        query(history::sender).map(found -> new SenderKeys(found.publicKey(), found.privateKey()));
+    Optional<Device> device =
+        query(() -> history.devicesOf(member.account().id())).stream()
+            .filter(one -> one.session() == member.session().session())
+            .findAny();
+    if (keys.isEmpty() || device.isEmpty()) {
+      return Json.response(Json.object().put("outcome", "not-subscribed"));
+    }
+    Optional<Duration> wait = limiter.tryTake(Long.toString(member.account().id()));
+    if (wait.isPresent()) {
+      return Problem.of(ProblemType.TOO_MANY_ATTEMPTS, "Too many tests. Try again in 30 seconds.")
+          .with("Retry-After", Long.toString(wait.get().toSeconds() + 1))
+          .response();
+    }
+    return Json.response(send(device.get(), keys.get()));
+  }
+
+  private ObjectNode send(Device device, SenderKeys keys) {
+    RaftStatus status = consensus.status();
+    String id = Request.newId();
+    byte[] content = Json.bytes(Json.object().put("test", id));
+    String sender = contact.address(PushSender.clientUrl(status));
+    long now = services.clock().millis();
+    ObjectNode body =
+        switch (await(client.send(device, content, "test", keys, sender, now))) {
+          case Result.Taken taken -> Json.object().put("outcome", "accepted");
+          case Result.Ended ended -> Json.object().put("outcome", "expired");
+          case Result.Later later ->
+              failed(device, later.isAnswer() ? "busy" : "unreachable", later.why());
+          case Result.Refused refused ->
+              failed(device, refused.isAnswer() ? "refused" : "unreachable", refused.why());
+        };
+    body.put("id", id).put("service", PushSender.host(device)).put("node", status.self().value());
+    status.leader().ifPresent(leader -> body.put("leader", leader.id().value()));
+    return body;
+  }
+
+  private static ObjectNode failed(Device device, String outcome, String reason) {
+    LOG.warn("a test notification failed at {}: {}", PushSender.host(device), reason);
+    return Json.object().put("outcome", outcome).put("reason", reason);
+  }
+}

@@ -1,0 +1,98 @@
+// @ts-check
+/**
+ * Sends a test notification to this device, and explains how far it got.
+ *
+ * @import { Nodes } from '../api/nodes.js'
+ * @import { Model } from '../state/model.js'
+ * @typedef {{outcome: string, id?: string, service?: string, reason?: string, node?: string, leader?: string}} Result
+ * @typedef {{state: 'sending' | 'waiting' | 'received' | 'failed', text: string, result?: Result}} Report
+ */
+
+import { api } from '../api/calls.js';
+import { sendOnce } from '../api/client.js';
+import { REQUEST_TIMEOUT } from '../api/timings.js';
+import { isPaused, isQuiet } from './levels.js';
+import { HOME_SCREEN, chosen, needsHomeScreen } from './push.js';
+import { renew } from './subscription.js';
+
+const ARRIVAL_TIMEOUT = 15_000;
+
+const RECEIVED =
+  'This device received the test. If you saw no notification, check the system’s notification settings and Do Not Disturb.';
+const MISSING =
+  'The push service accepted the test, but it hasn’t arrived. Check whether a VPN, firewall or battery saver blocks the service, then reload the page and try again.';
+
+/** @param {Result} result @returns {Record<string, string>} */
+const failures = ({ service }) => ({
+  off: 'Not sent. An administrator has turned off push notifications.',
+  'not-subscribed': 'Not sent. The server has no subscription for this device. Turn notifications off and on again.',
+  expired: 'This device’s subscription had expired and has been replaced. Send another test.',
+  unreachable: `The server can’t reach ${service}. Ask your administrator to check its outbound access.`,
+  refused: `The push service ${service} rejected the test. Send the details below to your administrator.`,
+  busy: `The push service ${service} is busy. Try again in a few minutes.`,
+});
+
+/** Returns why this browser can't receive a push, or an empty text. @param {Model} model */
+async function localProblem({ me }) {
+  if (!isSecureContext) return 'Open the chat over HTTPS, or ask your administrator to set that up.';
+  if (needsHomeScreen()) return HOME_SCREEN;
+  if (!('Notification' in window)) return 'This browser doesn’t support notifications. Try another one.';
+  if (Notification.permission === 'denied') return 'Allow notifications in this browser’s site settings, then reload.';
+  if (Notification.permission !== 'granted' || chosen().who !== me?.name)
+    return 'Notifications are off on this device. Choose “Notify me on this device” first.';
+  if (await navigator.serviceWorker?.getRegistration()) return '';
+  return 'The chat can’t run in the background. This happens in private windows and with an untrusted certificate.';
+}
+
+/** @param {Nodes} nodes @param {Model} model @returns {Promise<Report>} */
+async function sendTest(nodes, model) {
+  const problem = (await localProblem(model)) || (await renew(nodes, model, chosen()));
+  if (problem) return { state: 'failed', text: `Not sent. ${problem}` };
+  // Like a search, a test may be slow although its node is healthy.
+  const token = model.me?.token;
+  const answer = await sendOnce(nodes, api.testPush(), { token, lane: 'search', longest: REQUEST_TIMEOUT });
+  if (answer.code === 'not-found')
+    return { state: 'failed', text: 'Not sent. This server runs an older version. Try again after its upgrade.' };
+  if (!answer.ok) return { state: 'failed', text: answer.reason };
+  /** @type {Result} */ const result = answer.data;
+  if (result.outcome === 'accepted')
+    return { state: 'waiting', text: 'The push service accepted the test. Waiting for it to arrive …', result };
+  if (result.outcome === 'expired') {
+    // The browser would keep offering the expired subscription.
+    await (await (await navigator.serviceWorker.ready).pushManager.getSubscription())?.unsubscribe();
+    const failure = await renew(nodes, model, chosen());
+    if (failure) return { state: 'failed', text: `This device’s subscription has expired. ${failure}` };
+  }
+  return { state: 'failed', text: failures(result)[result.outcome] ?? `The test failed: ${result.outcome}.`, result };
+}
+
+/**
+ * Runs a test, and reports each step until the signal aborts.
+ *
+ * @param {Nodes} nodes @param {Model} model @param {(report: Report) => void} onReport @param {AbortSignal} signal
+ */
+export async function checkPush(nodes, model, onReport, signal) {
+  const report = (/** @type {Report} */ next) => signal.aborted || onReport(next);
+  // The notification may arrive before the node's response, which has its id.
+  const arrived = new Set();
+  let update = () => {};
+  const onMessage = (/** @type {MessageEvent} */ { data }) => data.tested && arrived.add(data.tested) && update();
+  navigator.serviceWorker?.addEventListener('message', onMessage, { signal });
+  report({ state: 'sending', text: 'Sending …' });
+  /** @type {Report} */
+  const sent = await sendTest(nodes, model).catch((error) => ({ state: 'failed', text: `The test failed. ${error}` }));
+  report(sent);
+  if (sent.state !== 'waiting') return;
+  const hasArrived = () => arrived.has(sent.result?.id);
+  update = () => hasArrived() && report({ ...sent, state: 'received', text: RECEIVED });
+  update();
+  setTimeout(() => hasArrived() || report({ ...sent, state: 'failed', text: MISSING }), ARRIVAL_TIMEOUT);
+}
+
+/** Returns why real notifications may behave differently from the test. @param {Model} model @param {Result} [result] */
+export const caveats = (model, { node, leader } = { outcome: '' }) =>
+  [
+    isPaused(model) && 'Your notifications are paused, so only tests get through. Resume under “Pause notifications”.',
+    isQuiet(model) && 'Your quiet hours are silencing most notifications now. Change them under “Quiet hours”.',
+    leader && leader !== node && `The server ${node} sent this test, but ${leader} sends real notifications.`,
+  ].filter(Boolean);
