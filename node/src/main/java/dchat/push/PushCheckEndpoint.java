@@ -31,6 +31,9 @@ public final class PushCheckEndpoint extends Endpoint {
   private static final Logger LOG = LoggerFactory.getLogger(PushCheckEndpoint.class);
   private static final RateLimiter.Rate TESTS = new RateLimiter.Rate(5, Duration.ofSeconds(30));
 
+  /** A test ignores quiet hours, so it must not arrive much later. */
+  private static final Duration KEPT = Duration.ofMinutes(1);
+
   private final RateLimiter limiter = new RateLimiter(TESTS, System::nanoTime);
   private final PushHistory history;
   private final PushClient client;
@@ -82,11 +85,13 @@ public final class PushCheckEndpoint extends Endpoint {
     String sender = contact.address(PushSender.clientUrl(status));
     long now = services.clock().millis();
     ObjectNode body =
-        switch (await(client.send(device, content, "test", keys, sender, now))) {
+        switch (await(client.send(device, content, "test", KEPT, keys, sender, now))) {
           case Result.Taken taken -> Json.object().put("outcome", "accepted");
           case Result.Ended ended -> Json.object().put("outcome", "expired");
+          case Result.Later later when later.isAnswer() -> failed(device, "busy", later.why());
+          // The error may name the outbound proxy.
           case Result.Later later ->
-              failed(device, later.isAnswer() ? "busy" : "unreachable", later.why());
+              failed(device, "unreachable", later.why()).put("reason", "see this server's log");
           case Result.Refused refused ->
               failed(device, refused.isAnswer() ? "refused" : "unreachable", refused.why());
         };

@@ -28,7 +28,7 @@ final class PushClient {
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
 
   /** How long a service keeps a notification for a device that is switched off. */
-  private static final Duration KEPT = Duration.ofDays(1);
+  static final Duration KEPT = Duration.ofDays(1);
 
   /** The reason for a refusal is in the body, which may be large or never end. */
   private static final int MAX_REASON_BYTES = 2_048;
@@ -76,10 +76,17 @@ final class PushClient {
    * Sends a notification. Never fails.
    *
    * @param topic a later notification with the same topic replaces this one
+   * @param kept how long the service may keep it for a device that is offline
    * @param contact see {@link SenderKeys#authorization}
    */
   CompletionStage<Result> send(
-      Device device, byte[] content, String topic, SenderKeys keys, String contact, long now) {
+      Device device,
+      byte[] content,
+      String topic,
+      Duration kept,
+      SenderKeys keys,
+      String contact,
+      long now) {
     HttpRequest request;
     URI url;
     try {
@@ -92,7 +99,7 @@ final class PushClient {
                   ContentTypes.APPLICATION_OCTET_STREAM,
                   Encryption.encrypt(content, Curve.bytes(device.key()), secret))
               .addHeader(RawHeader.create("Content-Encoding", "aes128gcm"))
-              .addHeader(RawHeader.create("TTL", Long.toString(KEPT.toSeconds())))
+              .addHeader(RawHeader.create("TTL", Long.toString(kept.toSeconds())))
               .addHeader(RawHeader.create("Urgency", "high"))
               .addHeader(RawHeader.create("Topic", Encryption.topic(topic, secret)))
               .addHeader(RawHeader.create("Authorization", authorization));
@@ -170,7 +177,7 @@ final class PushClient {
     // RootCause would blame the disk for a timeout.
     String why =
         RootCause.of(failure) instanceof TimeoutException
-            ? "it took too long"
+            ? "no response within %d seconds".formatted(ANSWER_WITHIN.toSeconds())
             : oneLine(url, RootCause.describe(failure));
     return RootCause.of(failure) instanceof TargetClient.RefusedException
         ? new Result.Refused(why, false)

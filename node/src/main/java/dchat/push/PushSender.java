@@ -270,6 +270,7 @@ public final class PushSender {
             device.get(),
             message.get().json(services.policy().pushesTexts()),
             notice.place().topic(),
+            PushClient.KEPT,
             keys.get(),
             contact.address(clientUrl(services.consensus().status())),
             now)

@@ -133,7 +133,7 @@ class PushCheckTest extends HttpTest {
   @Test
   void a_service_that_is_down_is_unreachable() {
     service.close();
-    assertThat(outcome("bob")).startsWith("unreachable ").doesNotContain("/phone");
+    assertThat(outcome("bob")).isEqualTo("unreachable see this server's log");
   }
 
   @Test

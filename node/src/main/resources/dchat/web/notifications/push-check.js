@@ -40,7 +40,9 @@ async function localProblem({ me }) {
   if (Notification.permission === 'denied') return 'Allow notifications in this browser’s site settings, then reload.';
   if (Notification.permission !== 'granted' || chosen().who !== me?.name)
     return 'Notifications are off on this device. Choose “Notify me on this device” first.';
-  if (await navigator.serviceWorker?.getRegistration()) return '';
+  const registration = await navigator.serviceWorker?.getRegistration();
+  // The worker of an earlier version can't confirm a test.
+  if (registration) return registration.installing ? 'The chat is updating. Try again in a moment.' : '';
   return 'The chat can’t run in the background. This happens in private windows and with an untrusted certificate.';
 }
 
@@ -94,5 +96,7 @@ export const caveats = (model, { node, leader } = { outcome: '' }) =>
   [
     isPaused(model) && 'Your notifications are paused, so only tests get through. Resume under “Pause notifications”.',
     isQuiet(model) && 'Your quiet hours are silencing most notifications now. Change them under “Quiet hours”.',
-    leader && leader !== node && `The server ${node} sent this test, but ${leader} sends real notifications.`,
+    leader &&
+      leader !== node &&
+      `The server ${node} sent this test, but ${leader} sends real notifications. If those don’t arrive, tell your administrator.`,
   ].filter(Boolean);
