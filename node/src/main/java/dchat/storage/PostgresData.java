@@ -32,6 +32,7 @@ public final class PostgresData implements NodeData {
   private volatile Optional<String> serverStart = Optional.empty();
 
   private PostgresData(PostgresSettings settings) {
+    PoolerCheck.requireOwnSessions(settings);
     int process = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
     // With those for writing and for snapshots, at most 19. So four nodes and their checks
     // fit on a server, which allows 100 by default.

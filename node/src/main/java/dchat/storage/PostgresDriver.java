@@ -85,7 +85,7 @@ public final class PostgresDriver extends Driver {
                   PGProperty.PG_DBNAME.getOrDefault(all),
                   PGProperty.PG_HOST.getOrDefault(all),
                   PGProperty.PG_PORT.getOrDefault(all),
-                  reason(e)),
+                  reason(e) + tlsAdvice(e, all)),
           e.getSQLState());
     }
   }
@@ -133,9 +133,20 @@ public final class PostgresDriver extends Driver {
                 .formatted(LOCK_SPACE, process))) {
       if (row.next()) {
         throw new SQLException(
-            "it is in use by a running node (from " + row.getString(1) + ")", IN_USE);
+            "it is in use by a running node (from "
+                + row.getString(1)
+                + "), or a pooler has kept the sessions of a stopped one",
+            IN_USE);
       }
     }
+  }
+
+  /** The server's message may be translated, but it names the file or SSL in every language. */
+  private static String tlsAdvice(SQLException e, Properties all) {
+    return PGProperty.SSL_MODE.getOrDefault(all).equals("disable")
+            && reason(e).matches(".*(pg_hba|SSL|TLS).*")
+        ? "; if the server requires TLS, set dchat.storage.postgres.ca to its CA's certificate"
+        : "";
   }
 
   private static String reason(SQLException e) {

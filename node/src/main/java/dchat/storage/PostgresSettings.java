@@ -42,12 +42,22 @@ public record PostgresSettings(
     }
     String database = config.getString("database");
     return new PostgresSettings(
-        required(config, "host"),
+        host(required(config, "host")),
         port,
         database.isEmpty() ? "dchat_" + nodeId : database,
         required(config, "user"),
         password(config),
         ca(config));
+  }
+
+  private static String host(String text) {
+    if (text.matches("(?s)@.*|.*[/?].*")) {
+      throw new IllegalArgumentException(
+          KEY
+              + ".host must be a name or an IP address, such as 127.0.0.1. Unix sockets and URLs"
+              + " aren't supported");
+    }
+    return text;
   }
 
   private static String required(Config config, String key) {
