@@ -26,6 +26,7 @@
 
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
+    <compiler.on-warning>-Werror</compiler.on-warning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -421,7 +422,7 @@
               <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
               <arg>-J-XX:+UseTransparentHugePages</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile</arg>
-              <arg>-Werror</arg>
+              <arg>${compiler.on-warning}</arg>
               <arg>-parameters</arg>
             </compilerArgs>
           </configuration>
@@ -614,7 +615,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Maven itself may run on 17; compiling and testing use the newest JDK from 21 on. -->
+      <!-- Maven itself may run on 17; compiling and testing use a JDK from 21 on, an LTS release if there is one. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.2.0</version>
@@ -658,6 +659,7 @@
         <module>conf/package</module>
       </modules>
       <properties>
+        <compiler.on-warning>-nowarn</compiler.on-warning>
         <cyclonedx.skip>false</cyclonedx.skip>
         <former-libraries.phase>prepare-package</former-libraries.phase>
         <!-- mvn verify runs them. -->

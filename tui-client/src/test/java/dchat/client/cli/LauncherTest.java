@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script {@code dchat} with jars that only print their arguments. */
@@ -136,12 +137,32 @@ class LauncherTest {
   }
 
   @Test
-  void java_27_gets_all_options_except_the_one_that_it_has_dropped() throws Exception {
+  void later_jdks_get_all_options_except_those_that_have_changed() throws Exception {
     Files.write(
         home.resolve("node/jvm.options"), Files.readAllBytes(Path.of("../node/jvm.options")));
     assertThat(nodeOptions("27"))
         .contains("-XX:MaxGCPauseMillis=50", "-Xss16m")
-        .doesNotContain("ServerClassMachine", "jvm.options", "#");
+        .doesNotContain("ServerClassMachine", "GCTimeRatio", "jvm.options", "#");
+    assertThat(nodeOptions("26"))
+        .contains("ServerClassMachine")
+        .doesNotContain("GCTimeRatio", "IHOP", "Initiating");
+    assertThat(nodeOptions("25")).contains("jvm.options");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"27 25 21, 21, 25", "21 26, 21, 21", "28 26 17 27, 21, 26", "21 27 26, 25, 26"})
+  void a_tested_jdk_is_preferred_to_a_newer_one(String installed, String oldest, String chosen)
+      throws Exception {
+    var search = new StringBuilder("search_java() {\n");
+    for (String version : installed.split(" ")) {
+      Scripts.write(home.resolve(version + "/bin/java"), "");
+      Files.writeString(home.resolve(version + "/release"), "JAVA_VERSION=\"" + version + "\"\n");
+      search.append("$1 '%s/%s/bin/java'\n".formatted(home, version));
+    }
+    Files.writeString(home.resolve("conf/package/java-search.sh"), search + "}\n");
+    var builder = new ProcessBuilder("bash", "" + home.resolve("dchat"), "java-home", oldest);
+    builder.environment().remove("DCHAT_JAVA_HOME");
+    assertThat(builder.start().inputReader().readLine()).endsWith("/" + chosen);
   }
 
   @Test

@@ -54,13 +54,17 @@ class PackagedLauncherTest {
   }
 
   @Test
-  void java_27_gets_all_options_except_the_one_that_it_has_dropped() throws Exception {
+  void later_jdks_get_all_options_except_those_that_have_changed() throws Exception {
     Path options = Files.createDirectory(folder.resolve("my dchat/node")).resolve("jvm.options");
     Files.copy(Path.of("../node/jvm.options"), options);
-    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("26")))).contains("@" + options.toRealPath());
+    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("25")))).contains("@" + options.toRealPath());
+    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("26"))))
+        .contains("ServerClassMachine")
+        .doesNotContain("GCTimeRatio");
     assertThat(node(Map.of("DCHAT_JAVA_HOME", java("27"), "DCHAT_JAVA_OPTS", "-XX:+UseZGC")))
         .containsSubsequence("-XX:MaxGCPauseMillis=50", "-Xss16m", "-XX:+UseZGC -jar")
-        .doesNotContain("ServerClassMachine", "jvm.options", "#", "IgnoreUnrecognized");
+        .doesNotContain(
+            "ServerClassMachine", "GCTimeRatio", "jvm.options", "#", "IgnoreUnrecognized");
   }
 
   @Test
