@@ -77,7 +77,8 @@ final class Findings {
   private static boolean isAboutToEnd(StoredMatter open, Facts facts) {
     return switch (kind(open.name())) {
       case "away" -> node(open.name()).flatMap(facts::member).flatMap(Seen::report).isPresent();
-      case "at-risk", "link", "copy", "crashes", "job", "clock", "upgrade", "overload" -> true;
+      case "at-risk", "link", "copy", "crashes", "job", "clock", "upgrade", "overload", "proxy" ->
+          true;
       default -> false;
     };
   }

@@ -1,12 +1,13 @@
 package dchat.http;
 
 import dchat.http.api.AddressCounts;
-import dchat.http.api.ClientAddress;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.Sites;
 import dchat.http.message.Problem;
+import dchat.net.Subnet;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,14 +49,14 @@ final class ConnectionGate extends GraphStage<FlowShape<HttpRequest, HttpRequest
   private final FlowShape<HttpRequest, HttpRequest> shape = FlowShape.of(in, out);
   private final int most;
   private final int mostPerAddress;
-  private final ClientAddress addresses;
+  private final List<Subnet> proxies;
   private final AtomicInteger open = new AtomicInteger();
   private final AddressCounts counts = new AddressCounts();
 
   ConnectionGate(HttpSettings settings) {
     most = settings.maxConnections();
     mostPerAddress = settings.connectionsPerAddress();
-    addresses = new ClientAddress(settings);
+    proxies = settings.trustedProxies();
   }
 
   /** Answers the requests of one connection. */
@@ -127,7 +128,13 @@ final class ConnectionGate extends GraphStage<FlowShape<HttpRequest, HttpRequest
       // Don't limit a proxy's connections, because they belong to many clients. Their streams are
       // counted by client instead.
       int its =
-          address.map(a -> addresses.isProxy(a) ? countUnlimited(a) : counts.add(a)).orElse(0);
+          address
+              .map(
+                  a ->
+                      proxies.stream().anyMatch(proxy -> proxy.contains(a))
+                          ? countUnlimited(a)
+                          : counts.add(a))
+              .orElse(0);
       overLimit = all > most || its > mostPerAddress;
       if (its > mostPerAddress + SPARE_PER_ADDRESS) {
         completeStage();

@@ -1,6 +1,7 @@
 package dchat.http;
 
 import com.typesafe.config.ConfigValueFactory;
+import dchat.http.api.Sites;
 import dchat.service.ClientSockets;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -57,6 +58,7 @@ public final class HttpListener {
   private final Flow<HttpRequest, HttpResponse, NotUsed> handler;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
   private final BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> tls;
+  private final boolean encrypted;
   private final AdmissionQueue admissions;
   private final SharedKillSwitch deadlinePassed = KillSwitches.shared("http-deadline");
   private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -81,6 +83,7 @@ public final class HttpListener {
     this.settings = settings;
     this.nanoTime = nanoTime;
     this.handler = handler;
+    encrypted = engines.isPresent();
     // Only the Scala API lets requests know that they came over HTTPS.
     http =
         cast(
@@ -123,7 +126,10 @@ public final class HttpListener {
             .config()
             .withValue(
                 "pekko.http.server.parsing.error-handler",
-                ConfigValueFactory.fromAnyRef(UnreadableRequests.class.getName())));
+                ConfigValueFactory.fromAnyRef(UnreadableRequests.class.getName()))
+            .withValue(
+                "pekko.http.server.default-host-header",
+                ConfigValueFactory.fromAnyRef(Sites.NO_HOST)));
   }
 
   /** Java doesn't see the variance of Scala's types, nor that Pekko's two models are one. */
@@ -164,7 +170,11 @@ public final class HttpListener {
                 .atop(
                     BidiFlow.fromGraph(
                         new OrderlyClose(
-                            idleTimeout, nanoTime, connection.closing(), connection.responded()))))
+                            encrypted,
+                            idleTimeout,
+                            nanoTime,
+                            connection.closing(),
+                            connection.responded()))))
         .addAttributes(FEW_BUFFERS.and(new HttpAttributes.RemoteAddress(client)))
         .join(socket.flow())
         .run(system)

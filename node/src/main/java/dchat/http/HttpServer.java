@@ -227,18 +227,26 @@ public final class HttpServer {
    */
   private static Function<HttpRequest, Optional<Problem>> limits(
       HttpSettings settings, Services services, Sites sites, HangGuard hangs, AddressBans bans) {
-    var addresses = new ClientAddress(settings);
+    var addresses = new ClientAddress(settings, services.proxies());
     var limits = new RequestLimits(settings.limits(), addresses, System::nanoTime);
-    return request ->
-        ConnectionGate.refusal(request)
-            .or(
-                () ->
-                    Sites.isProbe(request)
-                        ? Optional.empty()
-                        : hangs.refusal().or(() -> limits.refusal(request)))
-            .or(() -> sites.refusal(request))
-            .or(() -> services.wrongTables().flatMap(why -> unlessAboutCluster(request, why)))
-            .or(() -> Sites.isProbe(request) ? Optional.empty() : bans.refusal(request));
+    Function<HttpRequest, Optional<Problem>> checks =
+        request ->
+            ConnectionGate.refusal(request)
+                .or(
+                    () ->
+                        Sites.isProbe(request)
+                            ? Optional.empty()
+                            : hangs.refusal().or(() -> limits.refusal(request)))
+                .or(() -> sites.refusal(request))
+                .or(() -> services.wrongTables().flatMap(why -> unlessAboutCluster(request, why)))
+                .or(() -> Sites.isProbe(request) ? Optional.empty() : bans.refusal(request));
+    return request -> {
+      Optional<Problem> refusal = checks.apply(request);
+      if (refusal.isEmpty() && !Sites.isProbe(request)) {
+        addresses.watchProxy(request);
+      }
+      return refusal;
+    };
   }
 
   /**

@@ -20,7 +20,8 @@ import org.apache.pekko.util.ByteString;
 /**
  * The stage between a socket and TLS or HTTP. It ends a connection with a FIN, and then discards
  * what the client still sends, because closing a socket with unread data resets it (RFC 9112,
- * section 9.6). Only a response that breaks off, or a client that doesn't read, causes a reset.
+ * section 9.6). Only a response that breaks off, or a client that doesn't read, causes a reset. It
+ * also answers plain HTTP at a port for HTTPS, which TLS would end without a reason.
  */
 final class OrderlyClose
     extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
@@ -32,6 +33,19 @@ final class OrderlyClose
 
   /** A socket takes this many bytes even if the client doesn't read. */
   private static final int SEND_BUFFER = 16 * 1024;
+
+  /** Not a 400, which would keep clients from trying their other nodes. */
+  private static final ByteString NEEDS_HTTPS =
+      ByteString.fromString(
+          """
+          HTTP/1.1 503 Service Unavailable\r
+          Content-Type: application/problem+json\r
+          Connection: close\r
+          \r
+          {"type":"urn:dchat:problem:unavailable","title":"The node can't answer at the moment",\
+          "status":503,"code":"unavailable","detail":"This port needs https://, also from a \
+          proxy. 'dchat setup --proxy' prints the lines for yours."}
+          """);
 
   private enum Timer {
     IDLE,
@@ -46,6 +60,7 @@ final class OrderlyClose
   private final BidiShape<ByteString, ByteString, ByteString, ByteString> shape =
       BidiShape.of(fromServer, toClient, fromClient, toServer);
 
+  private final boolean encrypted;
   private final Duration idleTimeout;
   private final LongSupplier nanoTime;
   private final CompletableFuture<Done> closing;
@@ -56,10 +71,12 @@ final class OrderlyClose
    * @param responded completes when HTTP has written its last response
    */
   OrderlyClose(
+      boolean encrypted,
       Duration idleTimeout,
       LongSupplier nanoTime,
       CompletableFuture<Done> closing,
       CompletableFuture<Done> responded) {
+    this.encrypted = encrypted;
     this.idleTimeout = idleTimeout;
     this.nanoTime = nanoTime;
     this.closing = closing;
@@ -79,6 +96,7 @@ final class OrderlyClose
   private final class Logic extends TimerGraphStageLogic {
     private long activeNanos = nanoTime.getAsLong();
     private long sentBytes;
+    private boolean awaitsHandshake = encrypted;
 
     Logic() {
       super(shape);
@@ -131,7 +149,10 @@ final class OrderlyClose
               ByteString bytes = grab(fromClient);
               if (isClosed(toServer)) {
                 discard();
+              } else if (awaitsHandshake && bytes.nonEmpty() && bytes.head() >= 'A') {
+                emit(toClient, NEEDS_HTTPS, () -> finish());
               } else {
+                awaitsHandshake = false;
                 activeNanos = nanoTime.getAsLong();
                 push(toServer, bytes);
               }

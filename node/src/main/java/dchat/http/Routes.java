@@ -129,6 +129,6 @@ final class Routes {
                     new ImportMessageEndpoints(context).routes(),
                     new ImportPeopleEndpoints(context).routes(),
                     new OpenApiEndpoint(context).routes()));
-    return chat.before(routes.handler(system));
+    return chat.before(health.before(routes.handler(system)));
   }
 }

@@ -119,6 +119,7 @@ public record Services(
             Housekeeping.warning(chat.get()).stream().map(Kind.CLOCK::of),
             jobs.warnings(consensus.status().self()).stream().map(Kind.JOB::of),
             overload.warning(consensus.status().self()).stream().map(Kind.OVERLOAD::of),
+            proxies().warnings().stream().map(Kind.PROXY::of),
             crashes.get().stream().map(Kind.CRASHES::of),
             verification.get().differences().stream().map(one -> Kind.DIFFERS.of(one.describe())))
         .flatMap(some -> some)
@@ -155,6 +156,11 @@ public record Services(
   /** Returns the state of single sign-on on this node. */
   public SingleSignOn sso() {
     return authenticator.singleSignOn();
+  }
+
+  /** Returns what this node has noticed about proxies in front of it. */
+  public ProxyWarnings proxies() {
+    return authenticator.limits().proxies();
   }
 
   /** Returns the policy currently in force. */

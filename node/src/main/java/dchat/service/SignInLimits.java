@@ -21,14 +21,20 @@ public final class SignInLimits {
   private final AddressLimit registrations;
   private final RateLimiter lookups;
   private final InstantSource clock;
+  private final ProxyWarnings proxies;
 
   SignInLimits(AccountSettings.Limits limits, InstantSource clock) {
     this.limits = limits;
     this.clock = clock;
+    proxies = new ProxyWarnings(clock);
     byName = new RateLimiter(limits.loginsPerName(), System::nanoTime);
     byAddress = new AddressLimit(new RateLimiter(limits.loginsPerAddress(), System::nanoTime));
     registrations = new AddressLimit(new RateLimiter(limits.registrations(), System::nanoTime));
     lookups = new RateLimiter(limits.lookups(), System::nanoTime);
+  }
+
+  ProxyWarnings proxies() {
+    return proxies;
   }
 
   /**
@@ -41,7 +47,15 @@ public final class SignInLimits {
         .filter(known -> !hasSignedInFrom(address, known))
         .flatMap(this::replicatedWait)
         .ifPresent(SignInLimits::refuse);
-    byAddress.begin(address);
+    try {
+      byAddress.begin(address);
+    } catch (Refusal refusal) {
+      if (refusal.reason() == Refusal.Reason.TOO_MANY_ATTEMPTS
+          && ProxyWarnings.isPrivate(address)) {
+        proxies.note(ProxyWarnings.Fault.LOCKED_OUT, address);
+      }
+      throw refusal;
+    }
     byName
         .tryTake(key(name, address))
         .ifPresent(

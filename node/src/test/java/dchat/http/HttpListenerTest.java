@@ -3,6 +3,7 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.tls.Authority;
 import dchat.tls.Credentials;
 import java.io.IOException;
@@ -113,6 +114,18 @@ class HttpListenerTest extends HttpTest {
 
   private static String rest(Socket of) throws IOException {
     return new String(of.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+  }
+
+  @Tag("gate")
+  @Test
+  void plain_http_at_a_port_for_https_gets_the_reason() throws Exception {
+    connect(LONG, keysOf(new Authority("the CA")));
+    get(socket, "/", "");
+    String[] response = rest(socket).split("\r\n\r\n");
+    assertThat(response[0]).startsWith("HTTP/1.1 503");
+    assertThat(new ObjectMapper().readTree(response[1]).path("detail").asText())
+        .contains("needs https://", "dchat setup --proxy");
+    assertThat(listener.terminate(LONG)).succeedsWithin(Duration.ofSeconds(30));
   }
 
   @Tag("gate")

@@ -31,7 +31,7 @@ public final class AddressBans {
       Optional<AdminToken> adminToken,
       Executor blocking) {
     this.services = services;
-    addresses = new ClientAddress(settings);
+    addresses = new ClientAddress(settings, services.proxies());
     administrators =
         new AdminAccess(adminToken, addresses, token -> services.authenticator().isKnown(token));
     members = new MemberAddresses(() -> services.consensus().status().membership(), blocking);

@@ -92,7 +92,7 @@ public final class Api {
     authenticator = services.authenticator();
     moderation = services::moderation;
     bodies = new RequestBody(system, settings.maxRequestBytes(), settings.bodyTimeout());
-    addresses = new ClientAddress(settings);
+    addresses = new ClientAddress(settings, services.proxies());
     administrators = new AdminAccess(adminToken, addresses, authenticator::isKnown);
     headers = new CommonHeaders(services, encrypted);
   }

@@ -1,13 +1,18 @@
 package dchat.http.api;
 
 import dchat.net.Subnet;
+import dchat.service.ProxyWarnings;
+import dchat.service.ProxyWarnings.Fault;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.slf4j.Logger;
@@ -21,13 +26,18 @@ public final class ClientAddress {
   private static final Logger LOG = LoggerFactory.getLogger(ClientAddress.class);
   private static final String FORWARDED_FOR = "x-forwarded-for";
 
+  /** Azure's gateway and IIS add the client's port. */
+  private static final Pattern WITH_PORT = Pattern.compile("\\[(.*)](?::\\d+)?|([\\d.]+):\\d+");
+
+  private final HttpSettings settings;
   private final List<Subnet> proxies;
-  private final List<Subnet> exempt;
+  private final ProxyWarnings warnings;
   private final AtomicBoolean warned = new AtomicBoolean();
 
-  public ClientAddress(HttpSettings settings) {
+  public ClientAddress(HttpSettings settings, ProxyWarnings warnings) {
+    this.settings = settings;
+    this.warnings = warnings;
     proxies = settings.trustedProxies();
-    exempt = settings.limits().exempt();
   }
 
   /** Returns empty only if there is no connection, for example in a test. */
@@ -35,35 +45,34 @@ public final class ClientAddress {
     Optional<InetAddress> peer = peer(request);
     return proxies.isEmpty() || peer.isEmpty() || !isProxy(peer.get())
         ? peer
-        : Optional.of(forwarded(request, peer.get()));
+        : forwarded(request).or(() -> peer);
   }
 
   /**
    * Each proxy appends the address it received the request from, so the last address that isn't a
    * proxy's is the client's.
    */
-  private InetAddress forwarded(HttpRequest request, InetAddress peer) {
+  private Optional<InetAddress> forwarded(HttpRequest request) {
     List<String> hops = new ArrayList<>();
     for (HttpHeader header : request.getHeaders()) {
       if (header.is(FORWARDED_FOR)) {
         hops.addAll(List.of(header.value().split(",")));
       }
     }
-    InetAddress caller = peer;
+    Optional<InetAddress> caller = Optional.empty();
     for (String hop : hops.reversed()) {
-      Optional<InetAddress> address = Subnet.address(hop);
-      if (address.isEmpty()) {
-        return caller;
-      }
-      caller = address.get();
-      if (!isProxy(caller)) {
-        return caller;
+      Matcher withPort = WITH_PORT.matcher(hop.strip());
+      Optional<InetAddress> address =
+          Subnet.address(withPort.matches() ? withPort.replaceFirst("$1$2") : hop);
+      caller = address.isPresent() ? address : caller;
+      if (address.filter(this::isProxy).isEmpty()) {
+        break;
       }
     }
     return caller;
   }
 
-  public boolean isProxy(InetAddress address) {
+  private boolean isProxy(InetAddress address) {
     for (Subnet proxy : proxies) {
       if (proxy.contains(address)) {
         return true;
@@ -73,17 +82,24 @@ public final class ClientAddress {
   }
 
   /**
-   * Returns whether the client has no limits. Clients behind a proxy that isn't configured always
-   * have some, because the proxy's address says nothing about them.
+   * Returns whether the client has no limits. A proxy's address says nothing about its clients, so
+   * they have limits unless a trusted proxy names them.
    */
   public boolean isExempt(HttpRequest request) {
-    boolean unknownProxy = isFromUnknownProxy(request);
-    Optional<InetAddress> client = of(request);
-    if (unknownProxy || client.isEmpty()) {
+    if (of(request).filter(this::isExempt).isEmpty()) {
       return false;
     }
-    byte[] bytes = client.get().getAddress();
-    for (Subnet subnet : exempt) {
+    InetAddress peer = peer(request).orElseThrow();
+    // Such a proxy passes on any header, so its clients could look like local programs.
+    if (warnings.hidingProxy().filter(proxy -> proxy.equals(text(peer))).isPresent()) {
+      return false;
+    }
+    return isProxy(peer) && forwarded(request).isPresent() || !isProxied(request, peer);
+  }
+
+  private boolean isExempt(InetAddress address) {
+    byte[] bytes = address.getAddress();
+    for (Subnet subnet : settings.limits().exempt()) {
       if (subnet.contains(bytes)) {
         return true;
       }
@@ -91,23 +107,41 @@ public final class ClientAddress {
     return false;
   }
 
-  /**
-   * Returns whether the request came through a proxy that isn't configured, so that the client is
-   * unknown. Logs a warning the first time.
-   */
-  private boolean isFromUnknownProxy(HttpRequest request) {
-    if (request.getHeader(FORWARDED_FOR).isEmpty()) {
-      return false;
+  /** For other machines, the URL is no sign, because a router may have changed the port. */
+  private boolean isProxied(HttpRequest request, InetAddress peer) {
+    return ProxySigns.inHeaders(request)
+        || (isProxy(peer) || peer.isLoopbackAddress())
+            && ProxySigns.inUrl(request, settings, isProxy(peer));
+  }
+
+  /** Raises a warning if the request came through a proxy, and its client is unknown. */
+  public void watchProxy(HttpRequest request) {
+    Optional<InetAddress> peer = peer(request).filter(sender -> isProxied(request, sender));
+    if (peer.isEmpty()) {
+      return;
     }
-    Optional<InetAddress> peer = peer(request);
-    boolean unknown = peer.filter(address -> !isProxy(address)).isPresent();
-    if (unknown && warned.compareAndSet(false, true)) {
+    String proxy = text(peer.get());
+    boolean isTrusted = isProxy(peer.get());
+    boolean hasHeader = request.getHeader(FORWARDED_FOR).isPresent();
+    // Monitors send other requests, often with the headers that they are told to.
+    boolean isFromClient =
+        !request.method().equals(HttpMethods.GET) || request.getUri().path().equals("/v1/events");
+    if (isTrusted && forwarded(request).isPresent()) {
+      warnings.noteNamedClient(proxy);
+    } else if (isFromClient && (isTrusted || !hasHeader && isExempt(peer.get()))) {
+      warnings.note(Fault.HIDES_CLIENTS, proxy);
+    } else if (isFromClient && hasHeader && ProxyWarnings.isPrivate(proxy)) {
+      warnings.note(Fault.UNTRUSTED, proxy);
+    } else if (!isTrusted && hasHeader && warned.compareAndSet(false, true)) {
       LOG.warn(
           "{} sends X-Forwarded-For but isn't in dchat.http.trusted-proxies. If it is your proxy,"
               + " add it. Until then, all its clients share the limits of one client.",
-          peer.get().getHostAddress());
+          proxy);
     }
-    return unknown;
+  }
+
+  private static String text(InetAddress address) {
+    return address.getHostAddress().split("%")[0];
   }
 
   private static Optional<InetAddress> peer(HttpRequest request) {

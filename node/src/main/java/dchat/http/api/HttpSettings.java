@@ -122,7 +122,7 @@ public record HttpSettings(
         targets(config, "hooks.allowed-targets"),
         targets(config, "push.allowed-services"),
         pushContact(config),
-        networks(config, "trusted-proxies"),
+        trustedProxies(config),
         new RequestRate(
             range(config, "limits.requests-per-second", 0, 1_000_000),
             range(config, "limits.requests-at-once", 1, 1_000_000),
@@ -185,9 +185,21 @@ public record HttpSettings(
     return AllowedTargets.of("dchat.http." + key, config.getStringList(key));
   }
 
+  private static List<Subnet> trustedProxies(Config config) {
+    String own = config.getString("proxy.address");
+    List<String> ofSetup = own.isEmpty() ? List.of() : List.of(own);
+    return Stream.of(networks(config, "trusted-proxies"), networks(ofSetup, "proxy.address"))
+        .flatMap(List::stream)
+        .toList();
+  }
+
   private static List<Subnet> networks(Config config, String key) {
+    return networks(config.getStringList(key), key);
+  }
+
+  private static List<Subnet> networks(List<String> texts, String key) {
     try {
-      return config.getStringList(key).stream().map(Subnet::parse).toList();
+      return texts.stream().map(Subnet::parse).toList();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("dchat.http." + key + ": " + e.getMessage(), e);
     }

@@ -33,6 +33,9 @@ import org.slf4j.LoggerFactory;
 public final class Sites {
   private static final Logger LOG = LoggerFactory.getLogger(Sites.class);
 
+  /** Stands for a missing {@code Host} header, as in HAProxy's health checks. */
+  public static final String NO_HOST = "no-host.invalid";
+
   /** Kubelets, load balancers and Prometheus may use any host name for a node. */
   private static final Set<String> PROBES =
       Set.of("/live", "/ready", "/started", "/health", "/metrics");
@@ -90,10 +93,13 @@ public final class Sites {
 
   /** Returns why this request is refused; empty if it isn't. */
   public Optional<Problem> refusal(HttpRequest request) {
+    if (request.getUri().getHost().address().equals(NO_HOST) && !isProbe(request)) {
+      return Optional.of(Problem.of(ProblemType.BAD_REQUEST, "The Host header is missing."));
+    }
     if (isForHook(request)) {
       return Optional.empty();
     }
-    // Only HTTP/1.0 clients may omit the header, and browsers never do.
+    // An HTTP/1.0 client may name the host in the URL instead, which browsers never do.
     String host = request.getHeader("Host").map(header -> authority(header.value())).orElse("");
     if (!host.isEmpty() && !isKnown(hostOf(host)) && !isProbe(request)) {
       return Optional.of(foreignHost(hostOf(host)));
@@ -191,7 +197,8 @@ public final class Sites {
     String detail =
         "This node isn't known as "
             + shortened(host)
-            + ". If people use that name for it, add the name to dchat.http.allowed-hosts.";
+            + ". If people use that name for it, add the name to dchat.http.allowed-hosts. If a"
+            + " proxy has chosen it, make the proxy pass on the Host header.";
     if (hostWarned.compareAndSet(false, true)) {
       LOG.warn("A request was refused: {}", detail);
     }
@@ -203,7 +210,7 @@ public final class Sites {
         "Pages from "
             + shortened(origin)
             + " can't use this chat. To allow it, add that address to"
-            + " dchat.http.allowed-origins.";
+            + " dchat.http.allowed-origins. If it is your proxy's, set dchat.http.public-host.";
     if (originWarned.compareAndSet(false, true)) {
       LOG.warn("A request was refused: {}", detail);
     }

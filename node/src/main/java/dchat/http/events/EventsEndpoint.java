@@ -181,6 +181,8 @@ public final class EventsEndpoint {
     return HttpResponse.create()
         // Without this header, nginx would buffer the stream.
         .addHeader(RawHeader.create("X-Accel-Buffering", "no"))
+        // Without this one, Caddy would compress it, and hold events back until a block is full.
+        .addHeader(RawHeader.create("Content-Encoding", "identity"))
         .withEntity(
             HttpEntities.create(
                 MediaTypes.TEXT_EVENT_STREAM.toContentType(), Source.fromGraph(stream)));

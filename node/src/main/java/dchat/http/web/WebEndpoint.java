@@ -2,6 +2,7 @@ package dchat.http.web;
 
 import dchat.http.api.Context;
 import dchat.http.api.HttpSettings;
+import dchat.http.api.ProxySigns;
 import dchat.http.api.Sites;
 import dchat.http.api.StrictTransport;
 import dchat.http.message.Problem;
@@ -230,9 +231,12 @@ public final class WebEndpoint {
   /**
    * Returns where to redirect a browser that opened {@code localhost}. Browsers treat that as a
    * different site from {@code 127.0.0.1}, so the page couldn't use the other nodes on this
-   * machine.
+   * machine. A proxy may call the node that too, but its visitors are on other machines.
    */
   private Optional<String> numericAddress(HttpRequest request) {
+    if (settings.publicHost().isPresent() || ProxySigns.inHeaders(request)) {
+      return Optional.empty();
+    }
     String host = request.getHeader("Host").map(HttpHeader::value).orElse("");
     RaftStatus now = status.get();
     return now.membership()

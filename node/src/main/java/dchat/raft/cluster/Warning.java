@@ -17,7 +17,8 @@ public record Warning(Kind kind, String text) {
     JOB,
     CLOCK,
     UPGRADE,
-    OVERLOAD;
+    OVERLOAD,
+    PROXY;
 
     public Warning of(String text) {
       return new Warning(this, text);

@@ -19,6 +19,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -50,6 +52,25 @@ public final class HealthEndpoints extends Endpoint {
         probe("/started", this::started),
         probe("/ready", this::ready),
         probe("/live", this::live));
+  }
+
+  /**
+   * Treats HAProxy's checks as probes. Unless it is told otherwise, it sends {@code OPTIONS}, and
+   * asks for {@code /}. A browser's {@code OPTIONS} always has an {@code Origin}.
+   */
+  public org.apache.pekko.japi.function.Function<HttpRequest, CompletionStage<HttpResponse>> before(
+      org.apache.pekko.japi.function.Function<HttpRequest, CompletionStage<HttpResponse>> routes) {
+    return request -> {
+      if (!request.method().equals(HttpMethods.OPTIONS)
+          || request.getHeader("Origin").isPresent()) {
+        return routes.apply(request);
+      }
+      String path = request.getUri().path().replaceFirst("^/$", "/ready");
+      return routes.apply(
+          path.matches("/(health|started|ready|live)")
+              ? request.withMethod(HttpMethods.GET).withUri(request.getUri().path(path))
+              : request);
+    };
   }
 
   private Route probe(String path, Function<RaftStatus, CompletionStage<HttpResponse>> probe) {

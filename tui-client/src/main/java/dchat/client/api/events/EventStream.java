@@ -10,6 +10,7 @@ import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Home;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.LongAnswer;
+import dchat.client.api.transport.Problem;
 import dchat.client.api.transport.Routes;
 import dchat.client.api.transport.StreamBody;
 import dchat.client.api.transport.Transport;
@@ -404,7 +405,9 @@ public final class EventStream implements AutoCloseable {
     if (status == 401 && code.isPresent() || banned) {
       throw new SessionOverException(problem);
     }
-    return new IOException("answered " + status);
+    String answered = "answered " + status;
+    boolean isUnavailable = code.filter("unavailable"::equals).isPresent();
+    return new IOException(isUnavailable ? Problem.of(status, body).detail(answered) : answered);
   }
 
   private void onCluster(JsonNode data, StreamWatch watch) {

@@ -113,15 +113,16 @@ public final class StateRequest {
       Duration patience = transport.settings.attemptTimeout();
       HttpRequest request = get(node, PATH, patience).build();
       HttpResponse<String> first = transport.http().send(request, TextBody.of(request));
-      int status =
-          withToken(node, PATH, Failures.requireTunnel(first), patience).join().statusCode();
+      HttpResponse<String> response =
+          withToken(node, PATH, Failures.requireTunnel(first), patience).join();
+      int status = response.statusCode();
       if (status == 200) {
         // It has answered now, but not when the caller asked.
         return "responds too slowly";
       }
       return status == 401 && transport.adminTokens.of(node).isPresent()
           ? "doesn't accept this admin token"
-          : Failures.answered(status);
+          : status == 503 ? reason(response) : Failures.answered(status);
     } catch (CompletionException e) {
       return e.getCause() instanceof IOException lost ? Failures.describe(lost) : "connection lost";
     } catch (IOException e) {
