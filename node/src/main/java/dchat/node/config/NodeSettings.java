@@ -15,7 +15,6 @@ import dchat.storage.PostgresSettings;
 import dchat.tls.TlsFiles;
 import java.net.InetAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -234,7 +233,7 @@ public record NodeSettings(
       case "sqlite" -> {
         try {
           yield new DataPlace.Folder(
-              folder.isEmpty() ? Path.of("data", id.value()) : folder(folder));
+              folder.isEmpty() ? Path.of("data", id.value()) : DataPath.of(folder));
         } catch (InvalidPathException e) {
           throw new BadSettings("dchat.node.data: '" + folder + "' isn't a path", e);
         }
@@ -253,17 +252,6 @@ public record NodeSettings(
       case String other ->
           throw new BadSettings("dchat.storage.kind: '" + other + "' must be sqlite or postgres");
     };
-  }
-
-  /**
-   * Replaces a tilde by the home folder, as a shell would. Earlier versions made a folder with that
-   * name instead; if it exists, its data is still used.
-   */
-  private static Path folder(String text) {
-    Path literal = Path.of(text);
-    return text.startsWith("~/") && !Files.exists(literal)
-        ? Path.of(System.getProperty("user.home"), text.substring(2))
-        : literal;
   }
 
   private static Optional<TlsFiles> tls(Config config, String path, boolean needsCa) {

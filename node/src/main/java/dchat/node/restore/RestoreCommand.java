@@ -1,6 +1,7 @@
 package dchat.node.restore;
 
 import dchat.backup.BackupHeader;
+import dchat.node.config.DataPath;
 import dchat.node.config.ShellWords;
 import dchat.node.config.StartException;
 import dchat.storage.WorkFolder;
@@ -91,7 +92,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Path target = data.toAbsolutePath().normalize();
+    Path target = DataPath.of(data.toString()).toAbsolutePath().normalize();
     if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
       throw new StartException.InTheWay(data + " already exists; choose a new folder");
     }

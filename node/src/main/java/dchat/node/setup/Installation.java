@@ -128,7 +128,10 @@ final class Installation {
         before.isPresent()
             ? keeping(before.get(), cluster)
             : machine.plan(
-                cluster, code, replaced, names.over(Optional.empty(), clock, Prompt::confirm));
+                cluster,
+                code,
+                replaced,
+                address -> names.over(Optional.empty(), address, clock, Prompt::confirm));
     if (Files.exists(plan.data()) && !mayReplace) {
       throw new InTheWay(plan.data() + " has the data of an earlier node." + ALTERNATIVES);
     }
@@ -160,7 +163,7 @@ final class Installation {
   }
 
   /** Returns the voters in the journal, or else the members through which this node has joined. */
-  private static List<URI> otherVoters(NodeSettings now, Path data) {
+  static List<URI> otherVoters(NodeSettings now, Path data) {
     Membership members;
     try {
       members = InspectCommand.journalIn(data).membership();
@@ -272,14 +275,15 @@ final class Installation {
   }
 
   /**
-   * Prints the DNS records and the join command.
+   * Prints the DNS records or the proxy's configuration, and the join command.
    *
    * @param staleRecords which records to delete; may be empty
    */
   void explain(SetupPlan plan, String staleRecords) throws IOException {
     if (plan.name().isPresent()) {
-      out.println(plan.name().get().records(plan.id(), plan.address()));
-      if (!staleRecords.isEmpty()) {
+      out.println(
+          plan.name().get().instructions(plan.id(), plan.url(), plan.members(), plan.folder()));
+      if (!staleRecords.isEmpty() && plan.name().get().proxy().isEmpty()) {
         out.printf("%s%n%n", staleRecords);
       }
     }

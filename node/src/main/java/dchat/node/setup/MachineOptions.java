@@ -1,5 +1,6 @@
 package dchat.node.setup;
 
+import dchat.node.config.DataPath;
 import dchat.node.config.HostPort;
 import dchat.node.config.NodeSettings;
 import dchat.node.config.StartException.BadSettings;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -86,7 +88,7 @@ final class MachineOptions {
   }
 
   Path data() {
-    return data.toAbsolutePath().normalize();
+    return DataPath.of(data.toString()).toAbsolutePath().normalize();
   }
 
   Optional<Integer> httpPort() {
@@ -131,15 +133,20 @@ final class MachineOptions {
     }
   }
 
-  /** Checks a new machine and returns what to configure. */
+  /**
+   * Checks a new machine and returns what to configure.
+   *
+   * @param namesAt returns the names of a machine with this address
+   */
   SetupPlan plan(
       String cluster,
       Optional<JoinCode> code,
       Optional<String> replaced,
-      Optional<SetupName> chosen) {
+      Function<String, Optional<SetupName>> namesAt) {
+    String host = address.orElseGet(this::askForAddress);
+    Optional<SetupName> chosen = namesAt.apply(host);
     boolean usesAcme = chosen.flatMap(SetupName::acme).isPresent();
     int httpPort = chosenPort.orElse(usesAcme ? SetupName.HTTPS : USUAL_PORT);
-    String host = address.orElseGet(this::askForAddress);
     String node = id.or(() -> replaced).orElseGet(MachineOptions::machineName);
     SetupPlan plan;
     try {
@@ -159,6 +166,7 @@ final class MachineOptions {
       throw new BadSettings(e.getMessage(), e);
     }
     chosen.ifPresent(name -> name.refuseAsAddress(node, host));
+    chosen.ifPresent(name -> name.refuseProxyPort(httpPort, host));
     if (!nat) {
       SetupChecks.requireOwnAddress(host);
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code dchat setup} about public names and their certificate. */
@@ -82,8 +83,11 @@ final class NameOptions {
   @Option(names = "--key", paramLabel = "FILE", description = "The key of that certificate.")
   private Optional<Path> key = Optional.empty();
 
+  @Mixin private ProxyOptions proxy = new ProxyOptions();
+
   boolean areGiven() {
     return ordersCertificates()
+        || proxy.areGiven()
         || acceptsTerms
         || stopsAcme
         || Stream.of(name, nodeName, acmeCa, certificate, key).anyMatch(Optional::isPresent);
@@ -97,18 +101,29 @@ final class NameOptions {
    * Combines the options with what the machine has. What they don't mention stays, except for the
    * certificate and node name of a former name.
    *
+   * @param address of this machine
    * @param ask returns the administrator's answer to a question, or an empty text
    * @throws BadSettings if they contradict each other, or a file can't be used
    */
   Optional<SetupName> over(
-      Optional<SetupName> present, InstantSource clock, UnaryOperator<String> ask) {
+      Optional<SetupName> present, String address, InstantSource clock, UnaryOperator<String> ask) {
     refuseContradictions();
     Optional<String> common = name.map(NameOptions::host).or(() -> present.map(SetupName::host));
     if (common.isEmpty()) {
       if (areGiven()) {
-        throw new BadSettings("--certificate, --acme and --node-name need --name.");
+        throw new BadSettings("--proxy, --certificate, --acme and --node-name need --name.");
       }
       return Optional.empty();
+    }
+    Optional<SetupProxy> front = proxy.over(present.flatMap(SetupName::proxy), address);
+    if (front.isPresent()) {
+      if (ordersCertificates() || certificate.isPresent() || nodeName.isPresent()) {
+        throw new BadSettings(
+            "Behind a proxy, nodes need no public certificate or name. Leave out --acme,"
+                + " --certificate and --node-name, or use --proxy off.");
+      }
+      return common.map(
+          host -> new SetupName(host, Optional.empty(), Optional.empty(), Optional.empty(), front));
     }
     Optional<SetupName> kept = present.filter(known -> known.host().equals(common.get()));
     Optional<String> own =
@@ -142,7 +157,7 @@ final class NameOptions {
       Stream.concat(common.stream(), own.filter(host -> !host.equals(SetupName.OFF)).stream())
           .forEach(host -> requireUsable(files.get(), host, clock));
     }
-    return Optional.of(new SetupName(common.get(), own, files, orders));
+    return Optional.of(new SetupName(common.get(), own, files, orders, front));
   }
 
   private void refuseContradictions() {

@@ -4,10 +4,13 @@ import dchat.acme.AcmeSettings;
 import dchat.node.config.NodeSettings;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.config.StartException.InTheWay;
+import dchat.storage.DataPlace;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,9 +35,10 @@ record Reconfiguration(MachineOptions machine, NodeSettings before, SetupName ch
     }
     SetupName chosen =
         names
-            .over(SetupName.of(before), clock, Prompt::confirm)
+            .over(SetupName.of(before), before.raft().host(), clock, Prompt::confirm)
             .orElseThrow(() -> new BadSettings("--http-port needs --name on this machine."));
     chosen.refuseAsAddress(before.id().value(), URI.create(before.clientUrl()).getHost());
+    chosen.refuseProxyPort(port, before.raft().host());
     if (port != oldPort && port != before.clients().formerPort()) {
       SetupChecks.requireFreePort(validPort(port), MachineOptions.ANOTHER_HTTP_PORT);
     }
@@ -55,6 +59,10 @@ record Reconfiguration(MachineOptions machine, NodeSettings before, SetupName ch
     boolean retries = chosen.acme().isPresent() && orders(before);
     if (retries) {
       requestOrder();
+    }
+    if (!restarts && chosen.proxy().isPresent()) {
+      out.print(instructions());
+      return;
     }
     if (!restarts) {
       out.println(
@@ -85,9 +93,15 @@ record Reconfiguration(MachineOptions machine, NodeSettings before, SetupName ch
                 before.id(),
                 chosen.url(port),
                 machine.startsService() ? "" : " Restart it now.",
-                hasOwnName ? ", each with its own --node-name" : ""));
+                hasOwnName
+                    ? ", each with its own --node-name"
+                    : chosen
+                        .proxy()
+                        .map(used -> ", with --proxy-address " + used.address())
+                        .orElse("")));
     int closed = before.clients().formerPort();
-    if (port != before.http().port()) {
+    if (port != before.http().port()
+        && chosen.proxy().filter(used -> used.port() == before.http().port()).isEmpty()) {
       out.println(
           "Port %d stays open for older links and webhooks%s."
               .formatted(
@@ -103,14 +117,26 @@ record Reconfiguration(MachineOptions machine, NodeSettings before, SetupName ch
       out.println("Users must sign in and allow notifications again under the new name.");
     }
     if (before.accounts().oidc().isPresent()
-        && (former.isPresent() || port != before.http().port())) {
+        && !SetupName.of(before)
+            .map(name -> name.url(before.http().port()))
+            .orElse("")
+            .equals(chosen.url(port))) {
       out.println("Add this redirect URI at your provider: " + chosen.url(port) + "/sign-in");
     }
     if (SetupName.of(before).filter(SetupName::isTrusted).isPresent() && !chosen.isTrusted()) {
       out.println("Browsers will show a warning until you add --certificate or --acme.");
     }
     out.println();
-    out.print(chosen.records(before.id().value(), before.raft().host()));
+    out.print(instructions());
+  }
+
+  private String instructions() {
+    List<URI> others =
+        chosen.proxy().isPresent() && before.data() instanceof DataPlace.Folder(Path data)
+            ? Installation.otherVoters(before, data)
+            : List.of();
+    URI own = URI.create("https://" + before.raft().host() + ":" + port);
+    return chosen.instructions(before.id().value(), own, others, machine.folder());
   }
 
   private static boolean orders(NodeSettings settings) {

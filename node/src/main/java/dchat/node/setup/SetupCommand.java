@@ -38,6 +38,7 @@ import picocli.CommandLine.Option;
       "  sudo dchat setup --restore chat.backup",
       "  sudo dchat setup --name chat.example.org --acme",
       "  sudo dchat setup --name chat.example.org --certificate fullchain.pem --key privkey.pem",
+      "  sudo dchat setup --address 10.0.0.10 --name chat.example.org --proxy caddy",
       "  sudo dchat setup --backups /mnt/backups/dchat",
       "",
       "Keep the join code secret: anyone who has it can become a member and read everything.",

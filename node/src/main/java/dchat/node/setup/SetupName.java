@@ -30,9 +30,14 @@ import java.util.stream.Stream;
  * @param nodeHost the name that leads to this machine only, or {@link #OFF}; empty for the default
  * @param files the certificate for them. With {@code acme}, it is used until the first order
  *     succeeds. Without both, the node's own certificate includes the names
+ * @param proxy that serves the name with its own certificate. The three others are then empty
  */
 record SetupName(
-    String host, Optional<String> nodeHost, Optional<TlsFiles> files, Optional<Acme> acme) {
+    String host,
+    Optional<String> nodeHost,
+    Optional<TlsFiles> files,
+    Optional<Acme> acme,
+    Optional<SetupProxy> proxy) {
   static final String CONFIG = "name.conf";
   static final String OFF = "off";
   static final int HTTPS = 443;
@@ -71,22 +76,38 @@ record SetupName(
       Optional<String> own =
           Optional.of(http.nodeHost()).filter(name -> !name.isEmpty()).map(HttpSettings::hostOf);
       return http.publicHost()
-          .map(common -> new SetupName(HttpSettings.hostOf(common), own, files, acme));
+          .map(
+              common -> {
+                Optional<SetupProxy> proxy = proxy(settings.config(), common);
+                return new SetupName(
+                    HttpSettings.hostOf(common),
+                    own.filter(any -> proxy.isEmpty()),
+                    files,
+                    acme,
+                    proxy);
+              });
     } catch (IllegalArgumentException e) {
       throw new BadSettings(e.getMessage(), e);
     }
+  }
+
+  private static Optional<SetupProxy> proxy(Config config, String authority) {
+    int port = URI.create("//" + authority).getPort();
+    String address = config.getString("dchat.http.proxy.address");
+    return ProxyOptions.kind(config.getString("dchat.http.proxy.kind"))
+        .map(kind -> new SetupProxy(kind, address, port < 0 ? HTTPS : port));
   }
 
   /** Returns the name that leads to the node with this id, if it can have one. */
   Optional<String> nodeHost(String id) {
     return nodeHost
         .or(() -> HttpSettings.defaultNodeHost(id, host))
-        .filter(name -> !name.equals(OFF));
+        .filter(name -> !name.equals(OFF) && proxy.isEmpty());
   }
 
   /** Returns whether the certificate comes from another CA than the cluster's. */
   boolean isTrusted() {
-    return files.isPresent() || acme.isPresent();
+    return files.isPresent() || acme.isPresent() || proxy.isPresent();
   }
 
   /** Commands on the servers and other nodes would get the public certificate, and refuse it. */
@@ -97,6 +118,13 @@ record SetupName(
       throw new BadSettings(
           "%s is this node's address in the cluster, so it can't be a public name, too. Choose another one with --node-name, or use an IP address with --address."
               .formatted(address));
+    }
+  }
+
+  /** The node listens on all addresses, so it can't share a port with a proxy on its machine. */
+  void refuseProxyPort(int port, String address) {
+    if (proxy.filter(own -> own.port() == port && own.address().equals(address)).isPresent()) {
+      throw new BadSettings("The proxy needs port " + port + ". Choose another with --http-port.");
     }
   }
 
@@ -133,12 +161,17 @@ record SetupName(
         + " --name "
         + host
         + nodeHost.filter(OFF::equals).map(off -> " --node-name off").orElse("")
-        + source;
+        + source
+        + proxy.map(SetupProxy::options).orElse("");
   }
 
   /** Returns the address that people open. */
   String url(int port) {
-    return "https://" + authority(host, port);
+    return "https://" + authority(port);
+  }
+
+  private String authority(int port) {
+    return authority(host, proxy.map(SetupProxy::port).orElse(port));
   }
 
   private static String authority(String name, int port) {
@@ -183,10 +216,16 @@ record SetupName(
   private String config(Machine machine) {
     var more = new StringBuilder();
     nodeHost.ifPresent(own -> more.append(line("node-host", authority(own, machine.port()))));
+    if (proxy.isPresent()) {
+      more.append(line("node-host", OFF));
+      more.append(line("proxy.kind", proxy.get().kind()));
+      more.append(line("proxy.address", proxy.get().address()));
+    }
     if (machine.hasMoved()) {
+      boolean isTaken = proxy.filter(own -> own.port() == machine.formerPort()).isPresent();
       more.append("  port = %d\n".formatted(machine.port()));
       more.append("  # For older links and webhooks. Set it to 0 when nothing uses it any more.\n");
-      more.append("  former-port = %d\n".formatted(machine.formerPort()));
+      more.append("  former-port = %d\n".formatted(isTaken ? 0 : machine.formerPort()));
     }
     if (files.isPresent()) {
       more.append("  public-tls {\n");
@@ -212,11 +251,23 @@ record SetupName(
       not-leader = forward
     %s}
     """
-        .formatted(authority(host, machine.port()), more);
+        .formatted(authority(machine.port()), more);
   }
 
   private static String line(String key, Object value) {
     return "  %s = %s\n".formatted(key, ConfigUtil.quoteString(value.toString()));
+  }
+
+  /**
+   * Returns what makes the name lead to a node: DNS records, or the proxy's configuration.
+   *
+   * @param others the URLs of the other members
+   */
+  String instructions(String id, URI own, List<URI> others, Path folder) {
+    List<URI> all = Stream.concat(Stream.of(own), others.stream()).toList();
+    return proxy
+        .map(used -> used.instructions(host, all, folder.resolve(SetupPlan.AUTHORITY)))
+        .orElseGet(() -> records(id, own.getHost()));
   }
 
   /** Returns the DNS records that the node with this id and address needs, with an explanation. */

@@ -64,7 +64,8 @@ record SetupRestore(Restoration restoration, PrintStream out) {
     NodeSettings settings = SetupName.settings(config);
     if (settings.clients().publicHost().isEmpty()) {
       out.println(
-          "Missing: a DNS name. If the chat had one, run: sudo dchat setup --name NAME --acme");
+          "Missing: a DNS name. If the chat had one, run: sudo dchat setup --name NAME --acme (or"
+              + " --proxy)");
     }
     if (settings.accounts().oidc().isEmpty() && !restored.issuers().isEmpty()) {
       out.printf(

@@ -314,6 +314,34 @@ class NodeSettingsTest {
         .isEqualTo(new DataPlace.Folder(Path.of(System.getProperty("user.home"), "dchat")));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"'/srv/chat'", "“/srv/chat”", "‘/srv/chat’", "„/srv/chat“", "~", "~ann/c"})
+  void a_data_folder_in_quotes_or_with_another_tilde_is_refused(String path) {
+    assertThatExceptionOfType(StartException.BadSettings.class)
+        .isThrownBy(() -> load(valid("dchat.node.data = " + path)))
+        .withMessageContaining("straight double quotes");
+  }
+
+  @Test
+  void a_folder_with_a_quote_opens_if_it_is_in_use() throws Exception {
+    Path folder = Files.createDirectory(temp.resolve("chat'"));
+    String setting = "dchat.node.data = \"" + folder + "\"";
+    assertThatExceptionOfType(StartException.BadSettings.class)
+        .isThrownBy(() -> load(valid(setting)));
+    Files.createFile(folder.resolve("journal.db"));
+    assertThat(load(valid(setting)).data()).isEqualTo(new DataPlace.Folder(folder));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/var/run/postgresql", "@abstract", "postgres://db/chat"})
+  void a_socket_or_url_as_the_database_host_is_refused(String host) {
+    String settings = "dchat.storage { kind = postgres, postgres.host = \"" + host + "\" }";
+    assertThatExceptionOfType(StartException.BadSettings.class)
+        .isThrownBy(() -> load(valid(settings)))
+        .withMessageContaining("Unix sockets and URLs");
+  }
+
   @Test
   void a_missing_file_is_refused() {
     Path file = temp.resolve("none.conf");

@@ -99,6 +99,47 @@ class SetupNameTest {
   }
 
   @Test
+  void behind_a_proxy_people_use_its_port_and_further_machines_trust_it() throws Exception {
+    assertThat(setup("--name", NAME, "--proxy", " Apache2", "--proxy-address", "10.0.0.5"))
+        .as("%s", err)
+        .isZero();
+    assertThat(out.toString())
+        .contains("<VirtualHost *:443>", "BalancerMember https://127.0.0.1:" + http)
+        .contains("--name " + NAME + " --proxy apache --proxy-address 10.0.0.5\n")
+        .doesNotContain("DNS records");
+    assertThat(settings().clients().publicHost()).contains(NAME);
+    assertThat(settings().clients().hasNoNodeHost()).isTrue();
+    assertThat(settings().clients().trustedProxies())
+        .anyMatch(proxy -> proxy.contains(new byte[] {10, 0, 0, 5}));
+
+    assertThat(setup("--name", "talk.example.org")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("ServerName talk.example.org", "on 10.0.0.5");
+    assertThat(setup("--proxy", "apache")).as("%s", err).isZero();
+    assertThat(out.toString()).as("nothing changes").startsWith("Put these lines");
+
+    assertThat(setup("--proxy", "off")).as("%s", err).isZero();
+    assertThat(settings().clients().publicHost()).contains("talk.example.org:" + http);
+    assertThat(settings().clients().trustedProxies()).isEmpty();
+    assertThat(out.toString()).contains("one.talk.example.org.");
+    assertThat(root.resolve("etc/join-command")).content().doesNotContain("--proxy");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--proxy caddy, need --name",
+    "--name chat.example.org --proxy traefik, adapt its lines",
+    "--name chat.example.org --proxy caddy --acme, --proxy off",
+    "--name chat.example.org --proxy-port 8443, need --proxy",
+    "--name chat.example.org --proxy caddy --proxy-port 0, 1 to 65535",
+    "--name chat.example.org --proxy caddy --http-port 443, The proxy needs port 443"
+  })
+  void wrong_options_for_a_proxy_change_nothing(String options, String why) {
+    assertThat(setup(options.split(" "))).isEqualTo(2);
+    assertThat(err.toString()).contains(why);
+    assertThat(root.resolve("etc")).doesNotExist();
+  }
+
+  @Test
   void a_node_that_runs_already_gets_a_name_and_later_new_certificates() throws Exception {
     assertThat(setup()).as("%s", err).isZero();
     String command = Files.readString(root.resolve("etc/join-command")).strip();

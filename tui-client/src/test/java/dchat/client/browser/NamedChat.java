@@ -58,9 +58,23 @@ final class NamedChat implements AutoCloseable {
 
   /** Sets the first node up, and starts none. */
   NamedChat(Path folder) throws Exception {
+    this(folder, false);
+  }
+
+  /** The same for a chat that is open to guests, and whose proxy the test starts. */
+  static NamedChat behindProxy(Path folder) throws Exception {
+    return new NamedChat(folder, true);
+  }
+
+  private NamedChat(Path folder, boolean hasProxy) throws Exception {
     this.folder = folder;
     firstPort = freePorts();
-    setUp(0, List.of("--cluster-name", "chat", "--name", HOST));
+    List<String> options = new ArrayList<>(List.of("--cluster-name", "chat", "--name", HOST));
+    if (hasProxy) {
+      options.addAll(
+          List.of("--open", "--proxy", "caddy", "--proxy-port", "" + address().getPort()));
+    }
+    setUp(0, options);
     client =
         new ClusterClient(
             ClientSettings.of(
@@ -70,7 +84,7 @@ final class NamedChat implements AutoCloseable {
                 Optional.of(read("admin-token"))));
     name =
         new SharedName(
-            firstPort + 3 * SIZE,
+            hasProxy ? 0 : address().getPort(),
             IntStream.range(0, SIZE).map(i -> firstPort + i).boxed().toList());
   }
 
@@ -84,6 +98,12 @@ final class NamedChat implements AutoCloseable {
       start(i);
     }
     awaitReady();
+  }
+
+  /** Runs the setup on the first node again, and returns its output. */
+  String reconfigure(String... options) throws IOException, InterruptedException {
+    setUp(0, List.of(options));
+    return Files.readString(folder.resolve("setup0.log"));
   }
 
   private void setUp(int i, List<String> options) throws IOException, InterruptedException {
@@ -107,6 +127,9 @@ final class NamedChat implements AutoCloseable {
         java(
             "-Xmx256m",
             "-Ddchat.http.public-host=" + address().getAuthority(),
+            // The stand-in for DNS is a TCP relay, which the nodes would report as a local proxy.
+            "-Ddchat.http.limits.exempt.0=192.0.2.1",
+            "-Ddchat.http.limits.commands-at-once=100000",
             "-Ddchat.presence.port=" + (firstPort + 2 * SIZE + i));
     command.addAll(1, RealNodes.NO_STRAY_ELECTIONS);
     command.addAll(List.of("--config", configuration(i).resolve("dchat.conf").toString()));

@@ -1,0 +1,36 @@
+package dchat.node.config;
+
+import dchat.node.config.StartException.BadSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Reads the path of a data folder, where a typo would start an empty chat in a strange place. */
+public final class DataPath {
+  /** HOCON keeps these quotes, and neither it nor Java knows the home folders of a shell. */
+  private static final Pattern MISTYPED = Pattern.compile("(?s)['\"`‘’‚“”„«»~].*|.*['\"`‘’“”«»]");
+
+  private DataPath() {}
+
+  /**
+   * Replaces {@code ~/} by the home folder. Earlier versions took all of these characters
+   * literally, so a folder of that name is still used.
+   *
+   * @throws BadSettings if the path is in quotes, or begins with another tilde
+   */
+  public static Path of(String text) {
+    Path literal = Path.of(text);
+    if (text.startsWith("~/")) {
+      return Files.exists(literal)
+          ? literal
+          : Path.of(System.getProperty("user.home"), text.substring(2));
+    }
+    String[] files = literal.toFile().list();
+    if (MISTYPED.matcher(text).matches() && (files == null || files.length == 0)) {
+      throw new BadSettings(
+          "The data folder %s would have a quote or a tilde in its name. Write the full path, in a configuration file with straight double quotes: \"/srv/chat\""
+              .formatted(text));
+    }
+    return literal;
+  }
+}
