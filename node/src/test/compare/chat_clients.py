@@ -6,6 +6,7 @@ import contextlib
 import itertools
 import random
 import re
+import time
 import uuid
 from time import monotonic as now
 
@@ -24,6 +25,11 @@ NUMBER = re.compile(rb'(?:<body>|"text":")(\d{8})')
 STANZA_ID = re.compile(rb"<stanza-id [^>]*?\bid='(\d+)'")
 HELLO = ("<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' "
          "to='localhost' version='1.0'>")
+
+
+def ordered_id():
+    """Begins with the time, like the ids of DChat's own clients."""
+    return uuid.UUID(int=time.time_ns() // 10**6 << 80 | random.getrandbits(80))
 
 
 class Link(asyncio.Protocol):
@@ -142,7 +148,7 @@ class DChatClient(Client):
                 await stream.next(None)
 
     async def post(self, number, text):
-        body, request = f'{{"text":"{text}"}}', self.head(f"PUT /v1/rooms/{self.room}/messages/{uuid.uuid4()}")
+        body, request = f'{{"text":"{text}"}}', self.head(f"PUT /v1/rooms/{self.room}/messages/{ordered_id()}")
         request += f"Content-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n{body}"
         for tries, port in enumerate(itertools.cycle(self.ports), 1):
             with contextlib.suppress(OSError):

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Gives three nodes of DChat and three of ejabberd the same work, one system at a time.
+"""Gives three nodes of DChat and three of ejabberd the same work, in turns.
 
 Needs idle Linux, Python 3.11, built checkouts, and Debian 12's ejabberd, erlang-p1-pgsql and postgresql, whose
 services can stay off. The exit code is 1 if a message of step 2 or 4 is unconfirmed, lost or duplicated.
@@ -93,7 +93,10 @@ async def writes(system, options, prefix, rooms, warmup, seconds):
     rate = sum(end - seconds < moment <= end for moment in confirmed) / seconds
     # Unlike an XMPP client, a DChat client doesn't wait for its own message, so its stream might fall behind.
     delivered = sum(client.received for client in clients) / (len(confirmed) * options.writers / rooms)
-    return f"{rate:,.0f} writes/s, {delivered:.1%} delivered; servers {servers:.2f} cores, clients {own:.2f} cores"
+    return (
+        f"{rate:,.0f} writes/s, {delivered:.1%} delivered; servers {servers:.2f} cores, clients {own:.2f} cores;"
+        f" {1e6 * servers / rate / len(system.ports):,.0f} µs of CPU per message and node"
+    )
 
 
 async def throughput(system, options):
@@ -220,7 +223,8 @@ def parse_options():
     about = "ejabberd, or LABEL=CHECKOUT, which JVM options may follow in the same argument"
     parser.add_argument("systems", nargs="+", type=contestant, metavar="SYSTEM", help=about)
     for name, default, meaning in [
-        ("warmup", 120.0, "seconds of writing before step 1"),
+        ("rounds", 3, "how often each system is measured, in turns"),
+        ("warmup", 240.0, "seconds of writing before step 1"),
         ("writers", 16, "in step 1"),
         ("write-seconds", 20.0, "length of each half of step 1"),
         ("settle", 60.0, "longest wait for deferred work after step 1"),
@@ -250,7 +254,7 @@ def main():
     gc.disable()  # Its pauses would count as latency.
     accounts = max(options.writers, PACED_WRITERS + options.readers, PACED_WRITERS + options.kill_readers)
     intact = True
-    for (label, dchat), port in zip(options.systems, itertools.count(options.port, 10)):
+    for (label, dchat), port in zip(options.systems * options.rounds, itertools.count(options.port, 10)):
         print(label)
         with contextlib.ExitStack() as cleanup:
             folder = cleanup.enter_context(tempfile.TemporaryDirectory(dir=options.data, prefix="compare"))
