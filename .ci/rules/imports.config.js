@@ -6,7 +6,7 @@ const LAYERS = ['lines', 'threads', 'counts', 'screen', 'writing', 'archiving'];
 /** The start of the page, `app/` itself, and two modules that feed stored events and messages through it. */
 const MAY_IMPORT_APP = ['app.js', 'app/*.js', 'threads/replies.js', 'offline/reading.js'];
 
-const NO_APP = { regex: '/app/', message: 'app/ imports every feature, so features may only use its types.' };
+const NO_APP = { regex: '/app[/.]', message: 'app/ imports every feature, so features may only use its types.' };
 
 const restricted = (...patterns) => ({ 'no-restricted-imports': ['error', { patterns }] });
 

@@ -40,8 +40,8 @@ final class ReadCommands {
     boolean isUrgent = isCalled || threads.stream().anyMatch(ReadCommands::calls);
     for (Pane pane : model.visible()) {
       Reading reading = model.chat().in(pane.place()).reading();
-      // A closed thread wouldn't remember what was overlooked.
       boolean hasDirect = pane.conversation().isDirect() && listing.badge(pane.conversation()) > 0;
+      // A closed thread wouldn't remember what was overlooked.
       if (isUrgent && !pane.place().isThread() && !hasDirect) {
         continue;
       }
