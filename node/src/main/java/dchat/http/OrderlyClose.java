@@ -42,9 +42,9 @@ final class OrderlyClose
           Content-Type: application/problem+json\r
           Connection: close\r
           \r
-          {"type":"urn:dchat:problem:unavailable","title":"The node can't answer at the moment",\
-          "status":503,"code":"unavailable","detail":"This port needs https://, also from a \
-          proxy. 'dchat setup --proxy' prints the lines for yours."}
+          {"type":"urn:dchat:problem:unavailable","title":"HTTPS is required","status":503,\
+          "code":"unavailable","detail":"This port needs https://, also from a proxy. To print \
+          your proxy's lines, run dchat setup --name NAME --proxy caddy (or nginx, haproxy, apache)."}
           """);
 
   private enum Timer {

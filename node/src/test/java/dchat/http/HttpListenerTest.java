@@ -124,7 +124,7 @@ class HttpListenerTest extends HttpTest {
     String[] response = rest(socket).split("\r\n\r\n");
     assertThat(response[0]).startsWith("HTTP/1.1 503");
     assertThat(new ObjectMapper().readTree(response[1]).path("detail").asText())
-        .contains("needs https://", "dchat setup --proxy");
+        .contains("needs https://", "--proxy caddy");
     assertThat(listener.terminate(LONG)).succeedsWithin(Duration.ofSeconds(30));
   }
 

@@ -158,18 +158,23 @@ record SetupProxy(Kind kind, String address, int port) {
             .collect(Collectors.joining("\n"));
     // A check would only keep people from reading, if there is no other server to turn to.
     String check = nodes.size() > 1 ? kind.check : "";
+    String intro =
+        nodes.size() > 1
+            ? "They replace those printed earlier, and must list every server."
+            : "You can add your own, such as for compression.";
     return """
-    Put these lines into %s on %s, in place of any earlier ones for %s, and reload the proxy.
-    They must list every server, so use those of the one that you set up last.
+    Put these lines into %s on %s, and reload the proxy.
+    %s
 
     %s
-    %3$s must resolve to the proxy. If that runs on another machine, copy %s there.
+    %s must resolve to the proxy. If that runs on another machine, copy %s there.
     """
         .formatted(
             kind.file,
             address,
-            host,
+            intro,
             kind.template.formatted(host, port, ca, servers, check).indent(2),
+            host,
             ca);
   }
 }

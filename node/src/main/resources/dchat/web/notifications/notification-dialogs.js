@@ -90,9 +90,8 @@ export const NotificationChoice = ({ model, actions }) => [
   model.personal &&
     h(
       'p',
-      null,
+      { class: 'buttons' },
       h('button', { onClick: () => actions.dialog({ kind: 'pause' }) }, 'Pause notifications …'),
-      ' ',
       h('button', { onClick: () => actions.dialog({ kind: 'quiet' }) }, 'Quiet hours …'),
     ),
 ];

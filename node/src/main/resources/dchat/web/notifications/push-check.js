@@ -39,7 +39,7 @@ async function localProblem({ me }) {
   if (!('Notification' in window)) return 'This browser doesn’t support notifications. Try another one.';
   if (Notification.permission === 'denied') return 'Allow notifications in this browser’s site settings, then reload.';
   if (Notification.permission !== 'granted' || chosen().who !== me?.name)
-    return 'Notifications are off on this device. Choose “Notify me on this device” first.';
+    return 'Notifications are off on this device. Choose “Notify me on this device”. If that has no effect, this browser can’t reach its push service.';
   const registration = await navigator.serviceWorker?.getRegistration();
   // The worker of an earlier version can't confirm a test.
   if (registration) return registration.installing ? 'The chat is updating. Try again in a moment.' : '';

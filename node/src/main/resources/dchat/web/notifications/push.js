@@ -10,6 +10,10 @@ import { api } from '../api/calls.js';
 /** Several conversations may be muted in a row. */
 const SOON = 1000;
 
+/** A browser that can't reach its push service may wait for minutes. */
+const SLOW = 8000;
+const STILL_WAITING = 'This browser is still waiting for its push service. A VPN or firewall may block it.';
+
 /**
  * What the reader has chosen on this device.
  *
@@ -57,8 +61,11 @@ export function pushes({ nodes, model, dispatch }) {
       const { me } = model();
       if ((await Notification.requestPermission()) === 'granted') {
         const choice = me?.token ? { who: me.name } : null;
+        const slow = setTimeout(() => dispatch({ type: 'set', change: { problem: STILL_WAITING } }), SLOW);
         // The dialog shows what is kept, so nothing is kept before the nodes have answered.
         const problem = await renew(nodes, model(), choice ?? {}).catch(() => 'This browser can only notify you while the chat is open.');
+        clearTimeout(slow);
+        if (model().problem === STILL_WAITING) dispatch({ type: 'set', change: { problem: '' } });
         if (problem || !choice) keep('push', choice);
         if (problem) dispatch({ type: 'set', change: { problem } });
       }
