@@ -40,6 +40,7 @@ final class OrderlyClose
           """
           HTTP/1.1 503 Service Unavailable\r
           Content-Type: application/problem+json\r
+          X-DChat-Needs-TLS: true\r
           Connection: close\r
           \r
           {"type":"urn:dchat:problem:unavailable","title":"HTTPS is required","status":503,\

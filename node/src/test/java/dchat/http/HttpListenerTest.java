@@ -122,7 +122,7 @@ class HttpListenerTest extends HttpTest {
     connect(LONG, keysOf(new Authority("the CA")));
     get(socket, "/", "");
     String[] response = rest(socket).split("\r\n\r\n");
-    assertThat(response[0]).startsWith("HTTP/1.1 503");
+    assertThat(response[0]).startsWith("HTTP/1.1 503").contains("X-DChat-Needs-TLS");
     assertThat(new ObjectMapper().readTree(response[1]).path("detail").asText())
         .contains("needs https://", "--proxy caddy");
     assertThat(listener.terminate(LONG)).succeedsWithin(Duration.ofSeconds(30));

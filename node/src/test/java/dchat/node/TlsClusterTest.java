@@ -133,7 +133,7 @@ class TlsClusterTest {
             .write("GET /leader HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         String answer =
             new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-        assertThat(answer).as("at " + port).doesNotContain("leader", "X-DChat");
+        assertThat(answer).as("at " + port).doesNotContain("leader", "X-DChat-Node");
         if (port == httpPort(0)) {
           assertThat(answer).startsWith("HTTP/1.1 503").contains("needs https://");
         } else {

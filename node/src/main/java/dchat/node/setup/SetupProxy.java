@@ -18,6 +18,8 @@ record SetupProxy(Kind kind, String address, int port) {
 
   private static final String CADDY_LINES =
       """
+      # The paths of webhooks contain secrets, and Caddy logs the path of a failed request.
+      # To prevent that, put "exclude http.log.error" into the global option "log".
       %1$s:%2$d {
         reverse_proxy {
       %4$s

@@ -3,6 +3,7 @@ package dchat.client.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.sun.net.httpserver.HttpServer;
 import dchat.client.api.cluster.ClusterChange;
 import dchat.client.api.common.ClientSettings;
 import dchat.client.api.common.Outcome;
@@ -11,6 +12,7 @@ import dchat.client.api.transport.Addresses;
 import dchat.client.fake.ClosedPort;
 import dchat.client.fake.TlsServer;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -115,6 +117,25 @@ class TlsTest {
       try (ClusterClient client = new ClusterClient(ClientSettings.of(List.of(node)))) {
         assertThat(client.reasons()).endsWith(" doesn't use TLS; try http://");
       }
+    }
+  }
+
+  @Test
+  void plain_http_at_a_port_for_https_is_not_taken_for_a_starting_node() throws Exception {
+    var node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          exchange.getResponseHeaders().add("X-DChat-Needs-TLS", "true");
+          exchange.sendResponseHeaders(503, -1);
+          exchange.close();
+        });
+    node.start();
+    URI url = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    try (ClusterClient client = new ClusterClient(ClientSettings.of(List.of(url)))) {
+      assertThat(client.reasons()).endsWith(" refused plain HTTP; try https://");
+    } finally {
+      node.stop(0);
     }
   }
 

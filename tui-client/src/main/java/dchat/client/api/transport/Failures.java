@@ -66,10 +66,16 @@ public final class Failures {
     return String.valueOf(e.getMessage()).startsWith("Tunnel failed");
   }
 
-  /** Throws if a proxy wants credentials, which Java reports as a response with a null body. */
+  /**
+   * Throws if a proxy wants credentials, which Java reports as a response with a null body, or if
+   * the node's port needs TLS.
+   */
   public static <T> HttpResponse<T> requireTunnel(HttpResponse<T> response) throws IOException {
     if (response.statusCode() == 407) {
       throw new IOException("Tunnel failed, got: 407");
+    }
+    if (response.headers().firstValue("X-DChat-Needs-TLS").isPresent()) {
+      throw new IOException("refused plain HTTP" + TRY_TLS);
     }
     return response;
   }

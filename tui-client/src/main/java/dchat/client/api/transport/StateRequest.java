@@ -113,16 +113,15 @@ public final class StateRequest {
       Duration patience = transport.settings.attemptTimeout();
       HttpRequest request = get(node, PATH, patience).build();
       HttpResponse<String> first = transport.http().send(request, TextBody.of(request));
-      HttpResponse<String> response =
-          withToken(node, PATH, Failures.requireTunnel(first), patience).join();
-      int status = response.statusCode();
+      int status =
+          withToken(node, PATH, Failures.requireTunnel(first), patience).join().statusCode();
       if (status == 200) {
         // It has answered now, but not when the caller asked.
         return "responds too slowly";
       }
       return status == 401 && transport.adminTokens.of(node).isPresent()
           ? "doesn't accept this admin token"
-          : status == 503 ? reason(response) : Failures.answered(status);
+          : Failures.answered(status);
     } catch (CompletionException e) {
       return e.getCause() instanceof IOException lost ? Failures.describe(lost) : "connection lost";
     } catch (IOException e) {
