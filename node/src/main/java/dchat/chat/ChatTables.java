@@ -61,9 +61,6 @@ public final class ChatTables implements AutoCloseable {
   private boolean checksValues;
   private boolean inTransaction;
 
-  /** Empty at first, because the pool may return a connection that has been used before. */
-  private Optional<Boolean> undoesInMemory = Optional.empty();
-
   private ChatTables(Connection connection) throws SQLException {
     this.connection = connection;
     sql = new Statements(connection, this::beforeStatement);
@@ -283,20 +280,8 @@ public final class ChatTables implements AutoCloseable {
   }
 
   /** For receiving and installing snapshots, between transactions. */
-  SnapshotTables snapshots() throws SQLException {
-    undoInMemory(false);
+  SnapshotTables snapshots() {
     return new SnapshotTables(connection, dialect);
-  }
-
-  /**
-   * To undo a statement with several rows, SQLite copies the pages that it changes, beyond 64 KiB
-   * into a temporary file. Only snapshots need such files, because they sort and drop whole tables.
-   */
-  private void undoInMemory(boolean wanted) throws SQLException {
-    if (dialect == SqlDialect.SQLITE && !undoesInMemory.equals(Optional.of(wanted))) {
-      sql.execute("PRAGMA temp_store = " + (wanted ? "MEMORY" : "DEFAULT"));
-      undoesInMemory = Optional.of(wanted);
-    }
   }
 
   /**
@@ -305,7 +290,6 @@ public final class ChatTables implements AutoCloseable {
    * transaction after every commit.
    */
   void begin() throws SQLException {
-    undoInMemory(true);
     begin.execute();
     inTransaction = true;
     oneByOne = false;
