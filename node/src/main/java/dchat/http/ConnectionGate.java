@@ -4,10 +4,8 @@ import dchat.http.api.AddressCounts;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.Sites;
 import dchat.http.message.Problem;
-import dchat.net.Subnet;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -49,14 +47,14 @@ final class ConnectionGate extends GraphStage<FlowShape<HttpRequest, HttpRequest
   private final FlowShape<HttpRequest, HttpRequest> shape = FlowShape.of(in, out);
   private final int most;
   private final int mostPerAddress;
-  private final List<Subnet> proxies;
+  private final HttpSettings settings;
   private final AtomicInteger open = new AtomicInteger();
   private final AddressCounts counts = new AddressCounts();
 
   ConnectionGate(HttpSettings settings) {
     most = settings.maxConnections();
     mostPerAddress = settings.connectionsPerAddress();
-    proxies = settings.trustedProxies();
+    this.settings = settings;
   }
 
   /** Answers the requests of one connection. */
@@ -127,14 +125,7 @@ final class ConnectionGate extends GraphStage<FlowShape<HttpRequest, HttpRequest
       int all = open.incrementAndGet();
       // Don't limit a proxy's connections, because they belong to many clients. Their streams are
       // counted by client instead.
-      int its =
-          address
-              .map(
-                  a ->
-                      proxies.stream().anyMatch(proxy -> proxy.contains(a))
-                          ? countUnlimited(a)
-                          : counts.add(a))
-              .orElse(0);
+      int its = address.map(a -> settings.isProxy(a) ? countUnlimited(a) : counts.add(a)).orElse(0);
       overLimit = all > most || its > mostPerAddress;
       if (its > mostPerAddress + SPARE_PER_ADDRESS) {
         completeStage();

@@ -30,20 +30,18 @@ public final class ClientAddress {
   private static final Pattern WITH_PORT = Pattern.compile("\\[(.*)](?::\\d+)?|([\\d.]+):\\d+");
 
   private final HttpSettings settings;
-  private final List<Subnet> proxies;
   private final ProxyWarnings warnings;
   private final AtomicBoolean warned = new AtomicBoolean();
 
   public ClientAddress(HttpSettings settings, ProxyWarnings warnings) {
     this.settings = settings;
     this.warnings = warnings;
-    proxies = settings.trustedProxies();
   }
 
   /** Returns empty only if there is no connection, for example in a test. */
   public Optional<InetAddress> of(HttpRequest request) {
     Optional<InetAddress> peer = peer(request);
-    return proxies.isEmpty() || peer.isEmpty() || !isProxy(peer.get())
+    return peer.isEmpty() || !settings.isProxy(peer.get())
         ? peer
         : forwarded(request).or(() -> peer);
   }
@@ -65,20 +63,11 @@ public final class ClientAddress {
       Optional<InetAddress> address =
           Subnet.address(withPort.matches() ? withPort.replaceFirst("$1$2") : hop);
       caller = address.isPresent() ? address : caller;
-      if (address.filter(this::isProxy).isEmpty()) {
+      if (address.filter(settings::isProxy).isEmpty()) {
         break;
       }
     }
     return caller;
-  }
-
-  private boolean isProxy(InetAddress address) {
-    for (Subnet proxy : proxies) {
-      if (proxy.contains(address)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /**
@@ -94,7 +83,7 @@ public final class ClientAddress {
     if (warnings.hidingProxy().filter(proxy -> proxy.equals(text(peer))).isPresent()) {
       return false;
     }
-    return isProxy(peer) && forwarded(request).isPresent() || !isProxied(request, peer);
+    return settings.isProxy(peer) && forwarded(request).isPresent() || !isProxied(request, peer);
   }
 
   private boolean isExempt(InetAddress address) {
@@ -110,8 +99,8 @@ public final class ClientAddress {
   /** For other machines, the URL is no sign, because a router may have changed the port. */
   private boolean isProxied(HttpRequest request, InetAddress peer) {
     return ProxySigns.inHeaders(request)
-        || (isProxy(peer) || peer.isLoopbackAddress())
-            && ProxySigns.inUrl(request, settings, isProxy(peer));
+        || (settings.isProxy(peer) || peer.isLoopbackAddress())
+            && ProxySigns.inUrl(request, settings, settings.isProxy(peer));
   }
 
   /** Raises a warning if the request came through a proxy, and its client is unknown. */
@@ -121,9 +110,9 @@ public final class ClientAddress {
       return;
     }
     String proxy = text(peer.get());
-    boolean isTrusted = isProxy(peer.get());
+    boolean isTrusted = settings.isProxy(peer.get());
     boolean hasHeader = request.getHeader(FORWARDED_FOR).isPresent();
-    // Monitors send other requests, often with the headers that they are told to.
+    // Ignore other GET requests, which may come from monitoring tools with unusual headers.
     boolean isFromClient =
         !request.method().equals(HttpMethods.GET) || request.getUri().path().equals("/v1/events");
     if (isTrusted && forwarded(request).isPresent()) {

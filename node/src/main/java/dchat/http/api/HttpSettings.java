@@ -6,6 +6,7 @@ import dchat.chat.event.EventFeed;
 import dchat.net.Subnet;
 import dchat.service.OutboundProxy;
 import dchat.service.RateLimiter;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -213,6 +214,16 @@ public record HttpSettings(
               .formatted(path(config, key), minMillis, maxMillis, value.toMillis()));
     }
     return value;
+  }
+
+  /** Returns whether the address is that of a trusted proxy. */
+  public boolean isProxy(InetAddress address) {
+    for (Subnet proxy : trustedProxies) {
+      if (proxy.contains(address)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether the administrator has given this node a public name. */

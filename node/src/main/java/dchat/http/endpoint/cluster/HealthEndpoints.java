@@ -55,8 +55,8 @@ public final class HealthEndpoints extends Endpoint {
   }
 
   /**
-   * Treats HAProxy's checks as probes. Unless it is told otherwise, it sends {@code OPTIONS}, and
-   * asks for {@code /}. A browser's {@code OPTIONS} always has an {@code Origin}.
+   * Treats HAProxy's checks as probes. By default, it sends {@code OPTIONS /}. A browser's {@code
+   * OPTIONS} always has an {@code Origin}.
    */
   public org.apache.pekko.japi.function.Function<HttpRequest, CompletionStage<HttpResponse>> before(
       org.apache.pekko.japi.function.Function<HttpRequest, CompletionStage<HttpResponse>> routes) {
