@@ -18,10 +18,18 @@ const ADDRESS = /^[\w.-]{1,32}[:,](?=\s)/;
 /** The beginning of a key, a package or a log's level. */
 const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;
 
+const COMMENT = /^(?:\/\/|\/\*|# |-- |\* |<!--)/;
+
+/** An annotation, a statement or the start of a block. */
+const CODE = /^@[\w.]+(?:\(|$)|[{;]$/;
+
 /** @typedef {(name: string) => boolean} IsKnown whether a name in lower case mentions somebody */
 
 /** @param {string} text @param {{at: number}} mention */
 const isData = (text, { at }) => Object.assign(DATA, { lastIndex: at }).test(text);
+
+/** @param {{typed: string}} mention */
+const nameOf = ({ typed }) => typed.replace(/^@|[:,._-]+$/g, '').toLowerCase();
 
 /** Returns the first mention of each name outside code and links, if possible one that isn't data. @param {string} text */
 function mentionsIn(text) {
@@ -48,6 +56,14 @@ export function missing(text, other) {
   return [...mentionsIn(text)].filter(([name]) => !kept.has(name)).map(([, mention]) => mention);
 }
 
+/** Returns the first line of pasted code if it is addressed to somebody, or an empty string. @param {string} code @param {IsKnown} isKnown */
+export function sentenceAbove(code, isKnown) {
+  const line = code.trimStart().split('\n', 1)[0].trimEnd();
+  if (line.length > MAX_LINE || line.includes('```') || COMMENT.test(line)) return '';
+  const mentions = missing(line, '').filter((mention) => !isData(line, mention));
+  return mentions.some((mention) => !CODE.test(line) || isKnown(nameOf(mention))) ? line : '';
+}
+
 /** Returns a mention's line, or in a long line the words around it. @param {string} text @param {{typed: string, at: number}} mention */
 function excerpt(text, { typed, at }) {
   const before = text.slice(text.lastIndexOf('\n', at) + 1, at);
@@ -69,8 +85,7 @@ export function withMentions(message, text, isKnown) {
   const all = missing(text, message);
   const [address] = (!message && text.match(ADDRESS)) || [];
   if (address) all.unshift({ typed: address, at: 0 });
-  const isWanted = (/** @type {{typed: string}} */ { typed }) =>
-    isKnown(typed.replace(/^@|[:,._-]+$/g, '').toLowerCase());
+  const isWanted = (/** @type {{typed: string}} */ mention) => isKnown(nameOf(mention));
   const lost = all.filter((mention) => !isData(text, mention) || isWanted(mention)).slice(0, MAX_NAMES);
   const names = lost.map(({ typed }) => typed).join(' ');
   const lines = [...new Set(lost.map((mention) => excerpt(text, mention)))].join('\n');

@@ -3,7 +3,7 @@
 
 import { firstLines, parts } from '../messages/text.js';
 import { languageOf } from './code-detection.js';
-import { addressOf, withMentions } from './excerpts.js';
+import { addressOf, sentenceAbove, withMentions } from './excerpts.js';
 import { hasSentence, isTooLong } from './long-text.js';
 import { blockAt, fenced } from './markup.js';
 import { formatsIn } from './rich-text.js';
@@ -119,8 +119,11 @@ export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text
   if (language === null && isFile && result.trim() === text.trim() && hasSentence(text)) return null;
   if (language === null && !isFile) return null;
   const edit = fenced(result, { from, to: from + text.length, code: text, language: language ?? '' });
-  // These fences must not silence the mentions of a paste that isn't code.
-  const mentions = language === null && withMentions('', value.slice(0, from).trim() ? `\n${text}` : text, isKnown);
+  // These fences must not silence the mentions of a paste, except those in code.
+  const mentions =
+    language === null
+      ? withMentions('', value.slice(0, from).trim() ? `\n${text}` : text, isKnown)
+      : isFile && sentenceAbove(text, isKnown);
   // "tom:" notifies only at the start.
   if (mentions && addressOf(mentions) && !value.slice(0, from).trim()) edit.text = `${mentions}\n${edit.text}`;
   else if (mentions) edit.text = `${edit.text.trimEnd()}\n${mentions}${value[to] === '\n' ? '' : '\n'}`;

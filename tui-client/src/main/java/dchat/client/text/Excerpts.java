@@ -35,6 +35,11 @@ public final class Excerpts {
   /** The beginning of a key, a package or a log's level. */
   private static final Pattern DATA = Pattern.compile("(?<=[\"'])@|@[\\w.-]+/\\w|[A-Z]+[:,]");
 
+  private static final Pattern COMMENT = Pattern.compile("//|/\\*|# |-- |\\* |<!--");
+
+  /** An annotation, a statement or the start of a block. */
+  private static final Pattern CODE = Pattern.compile("^@[\\w.]+(?:\\(|$)|[{;]$");
+
   public record Mention(String typed, int at) {
     String name() {
       return typed.replaceAll("^@|[:,._-]+$", "").toLowerCase(Locale.ROOT);
@@ -78,6 +83,19 @@ public final class Excerpts {
         lost.stream().anyMatch(one -> one.isKnown(known) || !one.typed.startsWith("@"));
     String added = isWanted && isFaithful && lines.length() <= MAX_LENGTH ? lines : names;
     return withLead((message + "\n" + added).strip(), text);
+  }
+
+  /** Returns the first line of pasted code if it is addressed to somebody, or an empty string. */
+  public static String sentenceAbove(String code, Predicate<String> known) {
+    String line = code.stripLeading().lines().findFirst().orElse("").stripTrailing();
+    if (line.length() > MAX_LINE || line.contains("```") || COMMENT.matcher(line).lookingAt()) {
+      return "";
+    }
+    boolean isAddressed =
+        missing(line, "").stream()
+            .filter(one -> !one.isData(line))
+            .anyMatch(one -> !CODE.matcher(line).find() || one.isKnown(known));
+    return isAddressed ? line : "";
   }
 
   /** Keeps a message from beginning with "tom:", which notifies Tom, unless its text does too. */

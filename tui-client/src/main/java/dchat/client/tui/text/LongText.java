@@ -46,8 +46,8 @@ public record LongText(String message, String file) {
   }
 
   /**
-   * Makes a paste the file, and keeps its mentions unless it is code. Without other words, it may
-   * have brought its own sentence.
+   * Makes a paste the file, and keeps its mentions except those in code. Without other words, it
+   * may have brought its own sentence.
    */
   public static LongText pasted(
       String before, String paste, String after, Predicate<String> known) {
@@ -57,7 +57,9 @@ public record LongText(String message, String file) {
       return of(text, known);
     }
     String mentions =
-        isCode ? "" : Excerpts.withMentions("", before.isBlank() ? text : "\n" + text, known);
+        isCode
+            ? Excerpts.sentenceAbove(text, known)
+            : Excerpts.withMentions("", before.isBlank() ? text : "\n" + text, known);
     String message = joined(joined(before, mentions), after);
     return new LongText(Excerpts.withLead(message, before + text), paste);
   }
