@@ -11,7 +11,7 @@ import { whoOf } from '../state/model.js';
 import { Externals, FormatOffer, Question, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
 import { withoutBlock } from './long-text.js';
-import { isMentionable } from './names.js';
+import { mentionable } from './names.js';
 import { fenceFor, formsOf, pasted, switchOf } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
@@ -274,7 +274,7 @@ export class Composer extends Component {
     const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
     if (text.trim().startsWith('//') && !input.selectionStart) this.pastedWord = text.trim().split(/\s/)[0];
     for (const name of text.split(':')) this.completion.typedNames.delete(name);
-    const fence = fenceFor(input, text, this.isKnown);
+    const fence = fenceFor(input, text, mentionable(this.props.model, this.props.chat.key));
     const formatted = fence ? text : pasted(input, text, html);
     this.lastPaste = formsOf(input, text, formatted, fence?.text);
     if (!fence && formatted === text) return;
@@ -292,12 +292,9 @@ export class Composer extends Component {
     if (edit && this.input) this.edit(this.input, edit);
   }
 
-  /** @type {import('./excerpts.js').IsKnown} */
-  isKnown = (name) => isMentionable(this.props.model, name, this.props.chat.key);
-
   attachBlock() {
     if (!this.input) return;
-    const { message, file } = withoutBlock(this.input.value, this.isKnown);
+    const { message, file } = withoutBlock(this.input.value, mentionable(this.props.model, this.props.chat.key));
     const { actions, chat } = this.props;
     const count = actions.attached(chat.key).length;
     actions.attachHere([new File([file], 'text.txt', { type: 'text/plain' })]);

@@ -23,15 +23,16 @@ function peopleIn(model, chat) {
   return [...authors, ...model.people.connected, ...model.people.spoke.filter(reads).map(({ user }) => user)];
 }
 
-/** Returns all names that mention somebody as far as this page knows, in lower case. @param {import('../state/model.js').Model} model */
-export function knownNames(model) {
+/**
+ * Returns a test of whether a name mentions somebody, as far as this page knows. Reuse it for all names of a text.
+ *
+ * @param {import('../state/model.js').Model} model @returns {import('./excerpts.js').IsKnown}
+ */
+export function mentionable(model, chat = model.pane.chat) {
   const named = [...everybody(model), ...groupsOf(model)].map(({ name }) => name);
-  return new Set([...named, ...peopleIn(model, model.pane.chat), ...EVERYBODY].map((name) => name.toLowerCase()));
+  const known = new Set([...named, ...peopleIn(model, chat), ...EVERYBODY].map((name) => name.toLowerCase()));
+  return (name) => known.has(name.toLowerCase());
 }
-
-/** Whether this page knows that a word after "@" mentions somebody. @param {import('../state/model.js').Model} model @param {string} word @param {import('../state/conversation.js').Key} chat */
-export const isMentionable = (model, word, chat) =>
-  [...peopleIn(model, chat), ...accountsLike(model, word), ...EVERYBODY, ...groupsOf(model).map(({ name }) => name)].some((name) => name.toLowerCase() === word.toLowerCase());
 
 /**
  * Returns who may be meant: people who write here first, then all others who are here, then groups. Enter takes the first one,

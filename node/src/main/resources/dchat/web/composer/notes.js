@@ -16,7 +16,7 @@ import { whoOf } from '../state/model.js';
 import { oneLine } from '../messages/text.js';
 import { commandKey, isTouch } from '../page/input.js';
 import { MAX_CHARACTERS, isTooLong, warningFor, withoutBlock } from './long-text.js';
-import { knownNames } from './names.js';
+import { mentionable } from './names.js';
 import { isShownIn } from './writing.js';
 import { externalWords } from '../accounts/limited.js';
 
@@ -67,8 +67,7 @@ export class Unnotified extends Component {
 
   /** @param {Writing} props */
   render({ text, model }) {
-    const known = knownNames(model);
-    const isKnown = (/** @type {string} */ name) => known.has(name);
+    const isKnown = mentionable(model);
     return warningFor(withoutBlock(text, isKnown), isKnown);
   }
 }

@@ -8,7 +8,7 @@
 
 import { isJoined } from '../state/model.js';
 import { endsInCode } from './markup.js';
-import { isMentionable, namesFor } from './names.js';
+import { mentionable, namesFor } from './names.js';
 import { commandsFor } from './slash.js';
 
 const MAX_CHOICES = 8;
@@ -57,7 +57,7 @@ export function offerFor(model, text, chat, registered = []) {
 function people(model, begun, chat, { registered, withOutsiders }) {
   const [first, ...rest] = begun.split(' ');
   // After a complete name, the words may be the message: "@will do" needn't be for Will Dodd.
-  const goesOn = rest.length > 0 && isMentionable(model, first, chat);
+  const goesOn = rest.length > 0 && mentionable(model, chat)(first);
   if (goesOn && !rest.join('')) return { values: [] };
   const values = namesFor(model, begun, registered, chat, withOutsiders).filter((name) => !goesOn || name !== first);
   return { values, sure: !goesOn };

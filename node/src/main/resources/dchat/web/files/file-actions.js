@@ -9,7 +9,7 @@
 import { POLICY } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { withoutBlock } from '../composer/long-text.js';
-import { isMentionable } from '../composer/names.js';
+import { mentionable } from '../composer/names.js';
 import { MOST_FILES, attachedTo, draftOf } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
 import { whoOf } from '../state/model.js';
@@ -54,7 +54,7 @@ export function fileActions(world) {
   return {
     /** Sends the long part of a refused text as a file. @param {import('../state/model.js').Outgoing} line */
     async asFile(line) {
-      const { message: text, file: code } = withoutBlock(line.text, (name) => isMentionable(model(), name, line.chat));
+      const { message: text, file: code } = withoutBlock(line.text, mentionable(model(), line.chat));
       const file = await prepared(new File([code], 'text.txt', { type: 'text/plain' }));
       if (typeof file !== 'string') dispatch({ type: 'as-file', id: line.id, text, file });
     },
