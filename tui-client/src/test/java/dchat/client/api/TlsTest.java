@@ -3,6 +3,7 @@ package dchat.client.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dchat.client.api.cluster.ClusterChange;
 import dchat.client.api.common.ClientSettings;
@@ -11,6 +12,7 @@ import dchat.client.api.messages.Command;
 import dchat.client.api.transport.Addresses;
 import dchat.client.fake.ClosedPort;
 import dchat.client.fake.TlsServer;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -123,20 +125,38 @@ class TlsTest {
   @Test
   void plain_http_at_a_port_for_https_is_not_taken_for_a_starting_node() throws Exception {
     var node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    node.createContext(
-        "/",
-        exchange -> {
-          exchange.getResponseHeaders().add("X-DChat-Needs-TLS", "true");
-          exchange.sendResponseHeaders(503, -1);
-          exchange.close();
-        });
+    node.createContext("/", TlsTest::refusePlainHttp);
     node.start();
     URI url = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
     try (ClusterClient client = new ClusterClient(ClientSettings.of(List.of(url)))) {
       assertThat(client.reasons()).endsWith(" refused plain HTTP; try https://");
+      assertThat(client.change(ClusterChange.remove("node1"), HANDSHAKE, progress -> {}))
+          .isInstanceOf(Outcome.Unavailable.class)
+          .asString()
+          .contains("try https://");
+      Command message = new Command.Say("id-1", "ann", ConversationId.GENERAL, "hello");
+      assertThat(client.send(message, HANDSHAKE, progress -> {}))
+          .isInstanceOf(Outcome.Unavailable.class)
+          .asString()
+          .contains("try https://");
     } finally {
       node.stop(0);
     }
+  }
+
+  @Test
+  void a_proxy_that_uses_plain_http_is_named_as_the_cause(@TempDir Path keys) throws Exception {
+    try (TlsServer proxy = new TlsServer(keys)) {
+      proxy.answerWith(TlsTest::refusePlainHttp);
+      assertThat(reasons(proxy.at("127.0.0.1"), Optional.of(proxy.certificate())))
+          .endsWith(" refused plain HTTP from its proxy, which must use https://");
+    }
+  }
+
+  private static void refusePlainHttp(HttpExchange exchange) throws IOException {
+    exchange.getResponseHeaders().add("X-DChat-Needs-TLS", "true");
+    exchange.sendResponseHeaders(503, -1);
+    exchange.close();
   }
 
   @Test
@@ -162,10 +182,14 @@ class TlsTest {
   }
 
   private static String reasons(String host, Optional<Path> authorities) throws Exception {
+    return reasons(encrypted.at(host), authorities);
+  }
+
+  private static String reasons(URI node, Optional<Path> authorities) throws Exception {
     Optional<SSLContext> trust =
         authorities.isPresent() ? Optional.of(Trust.in(authorities.get())) : Optional.empty();
     ClientSettings settings =
-        ClientSettings.of(List.of(encrypted.at(host)), Optional.empty(), trust, Optional.empty());
+        ClientSettings.of(List.of(node), Optional.empty(), trust, Optional.empty());
     try (ClusterClient client = new ClusterClient(settings)) {
       return client.reasons();
     }

@@ -1,5 +1,6 @@
 package dchat.client.fake;
 
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
@@ -90,6 +91,12 @@ public final class TlsServer implements AutoCloseable {
           exchange.close();
         });
     server.start();
+  }
+
+  /** Replaces the answer to all further requests. */
+  public void answerWith(HttpHandler handler) {
+    server.removeContext("/");
+    server.createContext("/", handler);
   }
 
   /** Returns the file with its certificate, for clients that trust it. */

@@ -37,7 +37,7 @@ public final class ChatIds {
   public Optional<String> ask(URI node, Duration timeout) throws IOException, InterruptedException {
     HttpRequest request =
         Routes.request(node.resolve("/v1/cluster")).timeout(timeout).GET().build();
-    return learn(node, Failures.requireTunnel(http.get().send(request, TextBody.of(request))));
+    return learn(node, Failures.requireConnected(http.get().send(request, TextBody.of(request))));
   }
 
   /** Learns a node's chat without sending a token. Returns why the node isn't ready, or empty. */
@@ -46,7 +46,7 @@ public final class ChatIds {
     Duration timeout = patience.compareTo(PROBE_TIMEOUT) > 0 ? patience : PROBE_TIMEOUT;
     HttpRequest request = Routes.request(node.resolve("/ready")).timeout(timeout).build();
     try {
-      var response = Failures.requireTunnel(http.get().send(request, TextBody.of(request)));
+      var response = Failures.requireConnected(http.get().send(request, TextBody.of(request)));
       learn(node, response);
       // A reverse proxy may hide this route, so only server errors count.
       return Optional.of("isn't ready").filter(any -> response.statusCode() >= 500);

@@ -21,6 +21,7 @@ public final class Failures {
   private static final String NO_TLS = "nrecognized SSL message";
   private static final String NOTHING_CAME = "header parser received no bytes";
 
+  private static final String NEEDS_TLS = "refused plain HTTP";
   private static final String TRY_TLS = "; try https://";
 
   /** The beginning of Java's messages about missing names or addresses. */
@@ -66,16 +67,23 @@ public final class Failures {
     return String.valueOf(e.getMessage()).startsWith("Tunnel failed");
   }
 
+  /** Returns whether the node has refused plain HTTP, without reading the request. */
+  static boolean needsTls(IOException e) {
+    return String.valueOf(e.getMessage()).startsWith(NEEDS_TLS);
+  }
+
   /**
    * Throws if a proxy wants credentials, which Java reports as a response with a null body, or if
    * the node's port needs TLS.
    */
-  public static <T> HttpResponse<T> requireTunnel(HttpResponse<T> response) throws IOException {
+  public static <T> HttpResponse<T> requireConnected(HttpResponse<T> response) throws IOException {
     if (response.statusCode() == 407) {
       throw new IOException("Tunnel failed, got: 407");
     }
     if (response.headers().firstValue("X-DChat-Needs-TLS").isPresent()) {
-      throw new IOException("refused plain HTTP" + TRY_TLS);
+      boolean isProxied = "https".equalsIgnoreCase(response.uri().getScheme());
+      throw new IOException(
+          NEEDS_TLS + (isProxied ? " from its proxy, which must use https://" : TRY_TLS));
     }
     return response;
   }

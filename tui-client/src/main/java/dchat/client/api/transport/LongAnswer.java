@@ -61,7 +61,7 @@ public final class LongAnswer extends InputStream {
       throws IOException, InterruptedException {
     CompletableFuture<HttpResponse<T>> answer = http.sendAsync(request, handler);
     try {
-      return Failures.requireTunnel(answer.get(patience.toMillis(), TimeUnit.MILLISECONDS));
+      return Failures.requireConnected(answer.get(patience.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       answer.cancel(true);
       throw new HttpTimeoutException("no answer in " + patience.toMillis() + " ms");

@@ -115,7 +115,7 @@ final class Sender {
           : new Answer.Unknown("connection lost");
     } catch (IOException e) {
       failed(node, e);
-      return Failures.isFromRelay(e)
+      return Failures.isFromRelay(e) || Failures.needsTls(e)
           ? new Answer.NotThere(Failures.describe(e))
           : new Answer.Unknown("connection lost");
     }
@@ -128,7 +128,7 @@ final class Sender {
     try {
       CompletableFuture.anyOf(response, abandoned).get();
       return response.isDone()
-          ? Answer.of(Failures.requireTunnel(response.get()), request)
+          ? Answer.of(Failures.requireConnected(response.get()), request)
           : new Answer.Unknown("hangs");
     } catch (ExecutionException e) {
       throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());

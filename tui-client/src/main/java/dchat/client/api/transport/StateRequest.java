@@ -114,7 +114,7 @@ public final class StateRequest {
       HttpRequest request = get(node, PATH, patience).build();
       HttpResponse<String> first = transport.http().send(request, TextBody.of(request));
       int status =
-          withToken(node, PATH, Failures.requireTunnel(first), patience).join().statusCode();
+          withToken(node, PATH, Failures.requireConnected(first), patience).join().statusCode();
       if (status == 200) {
         // It has answered now, but not when the caller asked.
         return "responds too slowly";
@@ -186,7 +186,8 @@ public final class StateRequest {
   public Optional<String> whyNotReady(URI node) {
     try {
       HttpRequest request = get(node, "/ready", transport.settings.attemptTimeout()).build();
-      var response = Failures.requireTunnel(transport.http().send(request, TextBody.of(request)));
+      var response =
+          Failures.requireConnected(transport.http().send(request, TextBody.of(request)));
       int status = response.statusCode();
       return status == 200
           ? Optional.empty()
