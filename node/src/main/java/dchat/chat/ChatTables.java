@@ -60,6 +60,7 @@ public final class ChatTables implements AutoCloseable {
   private boolean oneByOne;
   private boolean checksValues;
   private boolean inTransaction;
+  private long lastConversation;
 
   private ChatTables(Connection connection) throws SQLException {
     this.connection = connection;
@@ -191,6 +192,13 @@ public final class ChatTables implements AutoCloseable {
 
   public void insert(ChatEvent event, long conversation, Optional<SessionRef> session)
       throws SQLException {
+    // To undo a statement with several rows, SQLite copies the pages that it changes, beyond 64 KiB
+    // into a temporary file. Each conversation adds pages of three indexes. temp_store = MEMORY
+    // would avoid the file too, but restoring a room would then hold all of its pages in memory.
+    if (dialect == SqlDialect.SQLITE && conversation != lastConversation) {
+      events.insertAll();
+    }
+    lastConversation = conversation;
     events.add(
         event.index(),
         event.type().wireName(),
