@@ -18,10 +18,11 @@ const ADDRESS = /^[\w.-]{1,32}[:,](?=\s)/;
 /** The beginning of a key, a package or a log's level. */
 const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;
 
-const COMMENT = /^(?:\/\/|\/\*|# |-- |\* |<!--)/;
+/** A comment, an annotation with arguments, or a statement. */
+const CODE = /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\()|;$/;
 
-/** An annotation, a statement or the start of a block. */
-const CODE = /^@[\w.]+(?:\(|$)|[{;]$/;
+/** An annotation or the start of a block, unless it has somebody's name. */
+const LIKELY_CODE = /^@[A-Z][\w.]*$|\{$/;
 
 /** @typedef {(name: string) => boolean} IsKnown whether a name in lower case mentions somebody */
 
@@ -59,9 +60,11 @@ export function missing(text, other) {
 /** Returns the first line of pasted code if it is addressed to somebody, or an empty string. @param {string} code @param {IsKnown} isKnown */
 export function sentenceAbove(code, isKnown) {
   const line = code.trimStart().split('\n', 1)[0].trimEnd();
-  if (line.length > MAX_LINE || line.includes('```') || COMMENT.test(line)) return '';
-  const mentions = missing(line, '').filter((mention) => !isData(line, mention));
-  return mentions.some((mention) => !CODE.test(line) || isKnown(nameOf(mention))) ? line : '';
+  if (line.length > MAX_LINE || line.includes('```') || CODE.test(line)) return '';
+  const isAddressed = missing(line, '').some(
+    (mention) => isKnown(nameOf(mention)) || !(isData(line, mention) || LIKELY_CODE.test(line)),
+  );
+  return isAddressed ? line : '';
 }
 
 /** Returns a mention's line, or in a long line the words around it. @param {string} text @param {{typed: string, at: number}} mention */

@@ -35,10 +35,12 @@ public final class Excerpts {
   /** The beginning of a key, a package or a log's level. */
   private static final Pattern DATA = Pattern.compile("(?<=[\"'])@|@[\\w.-]+/\\w|[A-Z]+[:,]");
 
-  private static final Pattern COMMENT = Pattern.compile("//|/\\*|# |-- |\\* |<!--");
+  /** A comment, an annotation with arguments, or a statement. */
+  private static final Pattern CODE =
+      Pattern.compile("^(?://|/\\*|# |-- |\\* |<!--|@[\\w.]+\\()|;$");
 
-  /** An annotation, a statement or the start of a block. */
-  private static final Pattern CODE = Pattern.compile("^@[\\w.]+(?:\\(|$)|[{;]$");
+  /** An annotation or the start of a block, unless it has somebody's name. */
+  private static final Pattern LIKELY_CODE = Pattern.compile("^@[A-Z][\\w.]*$|\\{$");
 
   public record Mention(String typed, int at) {
     String name() {
@@ -88,13 +90,14 @@ public final class Excerpts {
   /** Returns the first line of pasted code if it is addressed to somebody, or an empty string. */
   public static String sentenceAbove(String code, Predicate<String> known) {
     String line = code.stripLeading().lines().findFirst().orElse("").stripTrailing();
-    if (line.length() > MAX_LINE || line.contains("```") || COMMENT.matcher(line).lookingAt()) {
+    if (line.length() > MAX_LINE || line.contains("```") || CODE.matcher(line).find()) {
       return "";
     }
     boolean isAddressed =
         missing(line, "").stream()
-            .filter(one -> !one.isData(line))
-            .anyMatch(one -> !CODE.matcher(line).find() || one.isKnown(known));
+            .anyMatch(
+                one ->
+                    one.isKnown(known) || !(one.isData(line) || LIKELY_CODE.matcher(line).find()));
     return isAddressed ? line : "";
   }
 
