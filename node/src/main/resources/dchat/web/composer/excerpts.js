@@ -18,11 +18,11 @@ const ADDRESS = /^[\w.-]{1,32}[:,](?=\s)/;
 /** The beginning of a key, a package or a log's level. */
 const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;
 
-/** A comment, an annotation with arguments, or a statement. */
-const CODE = /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\()|;$/;
+/** A comment, an annotation with arguments, a statement or an assignment. */
+const CODE = /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\(|[^@].*;$)|@\w+ *:?=/;
 
-/** An annotation or the start of a block, unless it has somebody's name. */
-const LIKELY_CODE = /^@[A-Z][\w.]*$|\{$/;
+/** An annotation, a directive or the start of a block, unless it has somebody's name. */
+const LIKELY_CODE = /^@[A-Z][\w.]*$|[{;]$/;
 
 /** @typedef {(name: string) => boolean} IsKnown whether a name in lower case mentions somebody */
 
@@ -62,7 +62,7 @@ export function sentenceAbove(code, isKnown) {
   const line = code.trimStart().split('\n', 1)[0].trimEnd();
   if (line.length > MAX_LINE || line.includes('```') || CODE.test(line)) return '';
   const isAddressed = missing(line, '').some(
-    (mention) => isKnown(nameOf(mention)) || !(isData(line, mention) || LIKELY_CODE.test(line)),
+    (mention) => (mention.at === 0 || !isData(line, mention)) && (isKnown(nameOf(mention)) || !LIKELY_CODE.test(line)),
   );
   return isAddressed ? line : '';
 }

@@ -35,12 +35,12 @@ public final class Excerpts {
   /** The beginning of a key, a package or a log's level. */
   private static final Pattern DATA = Pattern.compile("(?<=[\"'])@|@[\\w.-]+/\\w|[A-Z]+[:,]");
 
-  /** A comment, an annotation with arguments, or a statement. */
+  /** A comment, an annotation with arguments, a statement or an assignment. */
   private static final Pattern CODE =
-      Pattern.compile("^(?://|/\\*|# |-- |\\* |<!--|@[\\w.]+\\()|;$");
+      Pattern.compile("^(?://|/\\*|# |-- |\\* |<!--|@[\\w.]+\\(|[^@].*;$)|@\\w+ *:?=");
 
-  /** An annotation or the start of a block, unless it has somebody's name. */
-  private static final Pattern LIKELY_CODE = Pattern.compile("^@[A-Z][\\w.]*$|\\{$");
+  /** An annotation, a directive or the start of a block, unless it has somebody's name. */
+  private static final Pattern LIKELY_CODE = Pattern.compile("^@[A-Z][\\w.]*$|[{;]$");
 
   public record Mention(String typed, int at) {
     String name() {
@@ -95,9 +95,8 @@ public final class Excerpts {
     }
     boolean isAddressed =
         missing(line, "").stream()
-            .anyMatch(
-                one ->
-                    one.isKnown(known) || !(one.isData(line) || LIKELY_CODE.matcher(line).find()));
+            .filter(one -> one.at == 0 || !one.isData(line))
+            .anyMatch(one -> one.isKnown(known) || !LIKELY_CODE.matcher(line).find());
     return isAddressed ? line : "";
   }
 
