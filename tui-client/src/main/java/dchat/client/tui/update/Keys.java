@@ -284,7 +284,11 @@ public final class Keys {
             || model.chat().shown().reading().hasNews()
             || SlashCommands.actsOnMessage(text)
                 && (picker.highlighted(model).isPresent() || picker.isScrolledBack(model));
-    Model cleared = Seen.leaving(stays ? taken(model, text) : toNow(taken(model, text)), true);
+    // If nothing is unread, the command mustn't keep later messages from being read.
+    boolean mayLeave =
+        SlashCommands.navigates(text)
+            || model.visible().stream().anyMatch(pane -> model.chat().in(pane.place()).reading().hasNews());
+    Model cleared = Seen.leaving(stays ? taken(model, text) : toNow(taken(model, text)), mayLeave);
     return commands
         .run(cleared, text)
         .orElseGet(

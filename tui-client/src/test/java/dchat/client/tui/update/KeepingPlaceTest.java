@@ -269,6 +269,16 @@ class KeepingPlaceTest {
   }
 
   @Test
+  void messages_that_scroll_by_after_a_command_are_read() {
+    Account ann = inOps(80, 24, 1);
+    ann.c.send(new Msg.Focused(true));
+    ann.enter("/remind 20m").c.drawsAtOnce = false;
+    long last = ann.chatter("ops", 60).post("ops", "the last one", Optional.empty());
+    ann.c.send(new Msg.Drawn());
+    assertThat(ann.settle().c.model.chat().shown().reading().seen()).isEqualTo(last);
+  }
+
+  @Test
   void a_badge_here_does_not_put_what_scrolled_by_before_a_direct_message() {
     Account ann = inOps(80, 24, 1);
     ann.c.send(new Msg.Focused(false)).pass(Duration.ofMinutes(1));
