@@ -80,7 +80,8 @@ final class Notifications {
     Step step =
         Step.of(due.isEmpty() ? model : delaying(model, all.subList(due.size(), all.size())));
     for (Alerts.Delayed one : due) {
-      step = isNews(model, one.event()) ? step.then(m -> announce(m, one.event())) : step;
+      boolean isOff = model.listing().level(one.event().conversation()) == Level.NOTHING;
+      step = !isOff && isNews(model, one.event()) ? step.then(m -> announce(m, one.event())) : step;
     }
     return step;
   }

@@ -29,7 +29,8 @@ public class SimulationTest {
   void they_hold_for_more_seeds_which_reach_every_situation() {
     Map<Situation, Integer> reached = new EnumMap<>(Situation.class);
     run(
-        LongStream.range(2, 160),
+        // In the last seed, a room is silenced while its notification is delayed.
+        LongStream.concat(LongStream.range(2, 160), LongStream.of(657_714_071)),
         seed ->
             simulate(seed)
                 .forEach((situation, count) -> reached.merge(situation, count, Integer::sum)));
