@@ -199,7 +199,12 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
     }
     if (dice.chance(0.5)) await calmDown();
     assert.equal(unseenAbove(page.model), MAIN, 'wrong start: next unread leaves the open room');
+    // An edit may have added a mention to an older message, and mentions come first.
+    const older = here.items.filter(
+      ({ read, message }) => !read && message?.index < first && node.counts(here).mentions,
+    );
     await perform({ type: 'first-unread' });
+    if (older.some(({ read }) => read) && !referee.shown.has(first)) return;
     referee.count('next unread here');
     assert.ok(referee.shown.has(first) && !unseenAbove(page.model), 'wrong start: next unread misses the place');
   }
@@ -226,6 +231,8 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
     const where = view && joined.find((one) => keyOf(one) === view.chat.key);
     if (!other || !where) return;
     const { top } = view.screen;
+    // Marking a conversation as read gives up its place, and at the first message, scrolling up makes no new one.
+    if (view.pane.doneAt === top) return;
     const thread = openThread(page.model)?.id;
     await perform({ type: 'open', chat: keyOf(other) });
     for (let left = dice.pick([0, 3, 125]); left > 0; left--) post(where, { thread });

@@ -49,6 +49,9 @@ final class ReadingCheck {
   /** The states that the user has looked at. Layout is slow, so it waits until a check needs it. */
   private final List<Screen> screens = new ArrayList<>();
 
+  /** Whether the last key ran a command below unread messages, which it must leave unread. */
+  private boolean ranCommandBelowUnread;
+
   /** The latest version of each message in the screens that were laid out. */
   private final Map<String, Long> seen = new HashMap<>();
 
@@ -95,6 +98,13 @@ final class ReadingCheck {
 
   void checkStep(Model before, Msg msg) {
     look(c.model);
+    if (msg instanceof Msg.Pressed(Key key)) {
+      ranCommandBelowUnread =
+          key.name() == Key.Name.ENTER
+              && before.pane().editor().text().startsWith("/")
+              && before.chat().current().equals(c.model.chat().current())
+              && before.chat().shown().reading().hasNews();
+    }
     boolean skips =
         msg instanceof Msg.Pressed(Key key)
             && (key.name() == Key.Name.END
@@ -402,7 +412,7 @@ final class ReadingCheck {
                   news.isMention()
                       && news.since() <= simulation.witnessed()
                       && shown.contains(news.index()));
-      if (isAtEndOfRoom(c.model, pane) && !shown.isEmpty()) {
+      if (isAtEndOfRoom(c.model, pane) && !shown.isEmpty() && !ranCommandBelowUnread) {
         long mention =
             mentions(pane.place()).mapToLong(Mention::index).min().orElse(Long.MAX_VALUE);
         simulation.count(Situation.READ_AT_END, true);
