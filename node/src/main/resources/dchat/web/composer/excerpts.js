@@ -61,8 +61,10 @@ export function missing(text, other) {
 export function sentenceAbove(code, isKnown) {
   const line = code.trimStart().split('\n', 1)[0].trimEnd();
   if (line.length > MAX_LINE || line.includes('```') || CODE.test(line)) return '';
-  const isAddressed = missing(line, '').some(
-    (mention) => (mention.at === 0 || !isData(line, mention)) && (isKnown(nameOf(mention)) || !LIKELY_CODE.test(line)),
+  const isAddressed = missing(line, '').some((mention) =>
+    isKnown(nameOf(mention))
+      ? mention.at === 0 || !isData(line, mention)
+      : !isData(line, mention) && !LIKELY_CODE.test(line),
   );
   return isAddressed ? line : '';
 }

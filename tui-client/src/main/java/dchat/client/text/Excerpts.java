@@ -95,7 +95,7 @@ public final class Excerpts {
     }
     boolean isAddressed =
         missing(line, "").stream()
-            .filter(one -> one.at == 0 || !one.isData(line))
+            .filter(one -> !one.isData(line) || one.at == 0 && one.isKnown(known))
             .anyMatch(one -> one.isKnown(known) || !LIKELY_CODE.matcher(line).find());
     return isAddressed ? line : "";
   }
