@@ -204,7 +204,8 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
       ({ read, message }) => !read && message?.index < first && node.counts(here).mentions,
     );
     await perform({ type: 'first-unread' });
-    if (older.some(({ read }) => read) && !referee.shown.has(first)) return;
+    if (older.some(({ read }) => read) && !referee.shown.has(first))
+      return assert.ok(here.marker < first || page.model.pane.overlooked, 'read unseen: on the way to a mention');
     referee.count('next unread here');
     assert.ok(referee.shown.has(first) && !unseenAbove(page.model), 'wrong start: next unread misses the place');
   }
@@ -231,7 +232,7 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
     const where = view && joined.find((one) => keyOf(one) === view.chat.key);
     if (!other || !where) return;
     const { top } = view.screen;
-    // Marking a conversation as read gives up its place, and at the first message, scrolling up makes no new one.
+    // Marking a conversation as read gives up its place, until the reader scrolls elsewhere.
     if (view.pane.doneAt === top) return;
     const thread = openThread(page.model)?.id;
     await perform({ type: 'open', chat: keyOf(other) });

@@ -287,7 +287,8 @@ public final class Keys {
     // If nothing is unread, the command mustn't keep later messages from being read.
     boolean mayLeave =
         SlashCommands.navigates(text)
-            || model.visible().stream().anyMatch(pane -> model.chat().in(pane.place()).reading().hasNews());
+            || model.visible().stream()
+                .anyMatch(pane -> model.chat().in(pane.place()).reading().hasNews());
     Model cleared = Seen.leaving(stays ? taken(model, text) : toNow(taken(model, text)), mayLeave);
     return commands
         .run(cleared, text)

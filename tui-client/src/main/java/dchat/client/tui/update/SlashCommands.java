@@ -419,7 +419,10 @@ final class SlashCommands {
         .orElseGet(
             () ->
                 Outgoing.sayHere(
-                    model, newId.get(), Timeline.action(model.me(), what), Optional.empty()));
+                    Seen.leaving(model, false),
+                    newId.get(),
+                    Timeline.action(model.me(), what),
+                    Optional.empty()));
   }
 
   /** {@code /node}: shows the serving node, or switches to another one. */

@@ -279,6 +279,15 @@ class KeepingPlaceTest {
   }
 
   @Test
+  void posting_an_action_reads_the_messages_above_the_screen() {
+    Account ann = inOps(80, 24, 1);
+    ann.c.send(new Msg.Focused(false)).pass(Duration.ofMinutes(1));
+    ann.chatter("ops", 60).settle();
+    typed("/me waves").forEach(ann.c::press);
+    assertThat(ann.c.model.chat().shown().unread()).isZero();
+  }
+
+  @Test
   void a_badge_here_does_not_put_what_scrolled_by_before_a_direct_message() {
     Account ann = inOps(80, 24, 1);
     ann.c.send(new Msg.Focused(false)).pass(Duration.ofMinutes(1));

@@ -101,9 +101,11 @@ final class ReadingCheck {
     if (msg instanceof Msg.Pressed(Key key)) {
       ranCommandBelowUnread =
           key.name() == Key.Name.ENTER
-              && before.pane().editor().text().startsWith("/")
+              && before.pane().editor().text().matches("/(?!/|read\\b|me\\b).*")
               && before.chat().current().equals(c.model.chat().current())
               && before.chat().shown().reading().hasNews();
+    } else if (msg.equals(new Msg.Focused(true))) {
+      ranCommandBelowUnread = false;
     }
     boolean skips =
         msg instanceof Msg.Pressed(Key key)
