@@ -14,7 +14,7 @@ const examples = (name) => JSON.parse(readFileSync(`${process.env.EXAMPLES}/${na
 const joined = (pieces) => pieces.map((piece) => (Array.isArray(piece) ? piece[0].repeat(piece[1]) : piece)).join('');
 
 /** The people of the examples, except "quiet". */
-const isKnown = (name) => /^(ann|omar|eva|tom|here|u0|u5\d)$/.test(name);
+const isKnown = (name) => /^(ann|omar|eva|tom|here|all|u0|u5\d)$/.test(name);
 
 /** Returns the input after a paste. */
 function afterPaste(before, clipboard, after) {

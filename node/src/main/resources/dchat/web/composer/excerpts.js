@@ -18,8 +18,8 @@ const ADDRESS = /^[\w.-]{1,32}[:,](?=\s)/;
 /** The beginning of a key, a package or a log's level. */
 const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;
 
-/** A comment, an annotation with arguments, a statement or an assignment. */
-const CODE = /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\(|[^@].*;$)|@\w+ *:?=/;
+/** A comment, an annotation with arguments, a statement, a loop, a name in a string, or an assignment. */
+const CODE = /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\(|[^@].*(?:;|\) *\{)$|[^"@]*"[^"]*@)|@\w+ *:?=/;
 
 /** An annotation, a directive or the start of a block, unless it has somebody's name. */
 const LIKELY_CODE = /^@[A-Z][\w.]*$|[{;]$/;

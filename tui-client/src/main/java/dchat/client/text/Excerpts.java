@@ -35,9 +35,14 @@ public final class Excerpts {
   /** The beginning of a key, a package or a log's level. */
   private static final Pattern DATA = Pattern.compile("(?<=[\"'])@|@[\\w.-]+/\\w|[A-Z]+[:,]");
 
-  /** A comment, an annotation with arguments, a statement or an assignment. */
+  /**
+   * A comment, an annotation with arguments, a statement, a loop, a name in a string, or an
+   * assignment.
+   */
   private static final Pattern CODE =
-      Pattern.compile("^(?://|/\\*|# |-- |\\* |<!--|@[\\w.]+\\(|[^@].*;$)|@\\w+ *:?=");
+      Pattern.compile(
+          "^(?://|/\\*|# |-- |\\* |<!--|@[\\w.]+\\(|[^@].*(?:;|\\) *\\{)$|[^\"@]*\"[^\"]*@)"
+              + "|@\\w+ *:?=");
 
   /** An annotation, a directive or the start of a block, unless it has somebody's name. */
   private static final Pattern LIKELY_CODE = Pattern.compile("^@[A-Z][\\w.]*$|[{;]$");
