@@ -158,8 +158,15 @@ final class ChatWindow {
         () -> assertThat(session.run(script, message(id) + " img").asInt()).isEqualTo(width));
   }
 
+  /** Leaves out the button that every message has if it might need folding. */
   List<String> texts(String selector) {
-    String script = "return [...document.querySelectorAll(arguments[0])].map((e) => e.textContent)";
+    String script =
+        """
+        return [...document.querySelectorAll(arguments[0])].map((element) => {
+          const copy = element.cloneNode(true);
+          copy.querySelector('button.fold')?.remove();
+          return copy.textContent;
+        })""";
     return session.run(script, selector).valueStream().map(JsonNode::asText).toList();
   }
 
