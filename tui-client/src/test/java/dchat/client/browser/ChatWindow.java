@@ -166,7 +166,8 @@ final class ChatWindow {
           const copy = element.cloneNode(true);
           copy.querySelector('button.fold')?.remove();
           return copy.textContent;
-        })""";
+        })\
+        """;
     return session.run(script, selector).valueStream().map(JsonNode::asText).toList();
   }
 

@@ -22,6 +22,7 @@ import dchat.client.cli.common.ProgressNotes;
 import dchat.client.cli.common.TimeoutOption;
 import dchat.client.local.LocalFile;
 import dchat.client.local.NameFile;
+import dchat.client.text.CodeDetection;
 import dchat.client.text.Excerpts;
 import dchat.client.text.PipedText;
 import dchat.client.unicode.Sanitizer;
@@ -196,7 +197,10 @@ public final class Send implements Callable<Integer> {
     }
     Answers.complain(spec, "too long for a message, so it is sent as the file " + LocalFile.TEXT);
     Predicate<String> known = known(client);
-    String mentions = Excerpts.withMentions("", line.text(), known);
+    String mentions =
+        CodeDetection.language(line.text()).isPresent()
+            ? Excerpts.withLead(Excerpts.sentenceAbove(line.text(), known), line.text())
+            : Excerpts.withMentions("", line.text(), known);
     String warning = Excerpts.warning(mentions, line.text(), known);
     if (!warning.isEmpty()) {
       Answers.note(spec, warning.strip());

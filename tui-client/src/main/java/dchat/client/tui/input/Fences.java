@@ -1,8 +1,8 @@
 package dchat.client.tui.input;
 
+import dchat.client.text.CodeDetection;
 import dchat.client.text.Excerpts;
 import dchat.client.text.Languages;
-import dchat.client.tui.text.CodeDetection;
 import dchat.client.tui.text.LongText;
 import dchat.client.unicode.Sanitizer;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package dchat.client.tui.text;
 
+import dchat.client.text.CodeDetection;
 import dchat.client.text.Excerpts;
 import dchat.client.text.KnownNames;
 import dchat.client.text.Token;

@@ -271,6 +271,17 @@ class SignedInTest {
   }
 
   @Test
+  void names_in_code_that_is_sent_as_a_file_notify_nobody() throws Exception {
+    cluster.node(0).setBehavior(new FakeNode.Behavior.LimitsText(100));
+    cluster.node(0).respond("/v1/accounts", "{\"names\":[\"omar\"]}");
+    String code =
+        "class A {\n  // @omar owns this\n" + "  @Override\n  void a() {\n  }\n".repeat(9) + "}";
+    assertThat(dchatReading(code, "send", "ops", "-")).contains("It won't notify @omar.");
+    dchatReading("cc @omar\n" + code, "send", "ops", "-");
+    assertThat(cluster.log()).extracting("text").containsExactly("message.txt", "cc @omar");
+  }
+
+  @Test
   void a_file_goes_into_its_thread_and_a_refused_text_from_a_pipe_is_kept() throws Exception {
     FakeNode node = cluster.node(0);
     node.respond("/v1/rooms/ops/messages", "{\"index\":7}");

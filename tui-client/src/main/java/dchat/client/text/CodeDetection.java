@@ -1,6 +1,5 @@
-package dchat.client.tui.text;
+package dchat.client.text;
 
-import dchat.client.text.Pasted;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
