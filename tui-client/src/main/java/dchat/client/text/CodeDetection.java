@@ -65,7 +65,7 @@ public final class CodeDetection {
 
   /** Drops the middle of a long line, to keep the patterns fast. */
   private static String ends(String line) {
-    return line.replaceFirst("^(.{100}).+(.{100})$", "$1$2").stripTrailing();
+    return line.replaceFirst("(?s)^(.{100}).+(.{100})$", "$1$2").stripTrailing();
   }
 
   private static Predicate<String> anyOf(String... patterns) {
