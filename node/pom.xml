@@ -374,8 +374,6 @@
               <jvmFlag>-XX:GCTimeRatio=2</jvmFlag>
               <jvmFlag>-XX:MinHeapFreeRatio=5</jvmFlag>
               <jvmFlag>-XX:MaxHeapFreeRatio=60</jvmFlag>
-              <jvmFlag>-XX:-G1UseAdaptiveIHOP</jvmFlag>
-              <jvmFlag>-XX:InitiatingHeapOccupancyPercent=70</jvmFlag>
               <jvmFlag>-XX:G1PeriodicGCInterval=30000</jvmFlag>
               <jvmFlag>-XX:+UseTransparentHugePages</jvmFlag>
               <jvmFlag>-XX:InlineSmallCode=1000</jvmFlag>

@@ -67,10 +67,7 @@ final class BenchNodes implements Victims {
     if (Files.isReadable(defaults)) {
       Files.readAllLines(defaults).stream()
           .filter(line -> line.startsWith("-"))
-          .filter(
-              line ->
-                  Runtime.version().feature() < 26
-                      || !line.matches(".*(GCTimeRatio|IHOP|InitiatingHeap).*"))
+          .filter(line -> Runtime.version().feature() < 26 || !line.contains("GCTimeRatio"))
           .filter(line -> Runtime.version().feature() < 27 || !line.contains("ServerClassMachine"))
           .forEach(options::add);
     }

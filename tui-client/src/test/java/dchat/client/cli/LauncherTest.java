@@ -143,9 +143,7 @@ class LauncherTest {
     assertThat(nodeOptions("27"))
         .contains("-XX:MaxGCPauseMillis=50", "-Xss16m")
         .doesNotContain("ServerClassMachine", "GCTimeRatio", "jvm.options", "#");
-    assertThat(nodeOptions("26"))
-        .contains("ServerClassMachine")
-        .doesNotContain("GCTimeRatio", "IHOP", "Initiating");
+    assertThat(nodeOptions("26")).contains("ServerClassMachine").doesNotContain("GCTimeRatio");
     assertThat(nodeOptions("25")).contains("jvm.options");
   }
 
