@@ -20,7 +20,7 @@ const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;
 
 /** A comment, an annotation with arguments, a statement, a loop, a name in a string, or an assignment. */
 const CODE =
-  /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\(|[^@].*(?:;|\) *\{)$|[^"@]*(?:"[^"]*|(?<!\w)'(?=[^']*'(?!\w))[^']*)(?<!\w)@|for.*\(@all\))|@\w+ *:?=/;
+  /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\(|[^@].*(?:;|\) *\{)$|[^"@]*(?:"[^"]*|(?<![^\s=([{,:])'(?=[^']*'(?!\w))[^']*)(?<!\w)@|for(?:each)?(?: my)?(?: \$\w+)? *\(@all\))|@\w+ *:?=/;
 
 /** An annotation, a directive or the start of a block, unless it has somebody's name. */
 const LIKELY_CODE = /^@[A-Z][\w.]*$|[{;]$/;

@@ -42,8 +42,8 @@ public final class Excerpts {
   private static final Pattern CODE =
       Pattern.compile(
           "^(?://|/\\*|# |-- |\\* |<!--|@[\\w.]+\\(|[^@].*(?:;|\\) *\\{)$"
-              + "|[^\"@]*(?:\"[^\"]*|(?<!\\w)'(?=[^']*'(?!\\w))[^']*)(?<!\\w)@"
-              + "|for.*\\(@all\\))|@\\w+ *:?=");
+              + "|[^\"@]*(?:\"[^\"]*|(?<![^\\s=(\\[{,:])'(?=[^']*'(?!\\w))[^']*)(?<!\\w)@"
+              + "|for(?:each)?(?: my)?(?: \\$\\w+)? *\\(@all\\))|@\\w+ *:?=");
 
   /** An annotation, a directive or the start of a block, unless it has somebody's name. */
   private static final Pattern LIKELY_CODE = Pattern.compile("^@[A-Z][\\w.]*$|[{;]$");
