@@ -78,7 +78,8 @@ test('so do combinations of them', () => {
     let text = '';
     while (!isTooLong(text)) {
       const next = MESSAGES[below(MESSAGES.length)].text;
-      text += `${next.includes('```') || below(3) ? next : next.replaceAll('\n', ' ')}\n`;
+      // Joined to a line of a log, @here stays silent, as the examples show.
+      text += `${next.includes('```') || below(3) || next.includes('@here') ? next : next.replaceAll('\n', ' ')}\n`;
     }
     assertSurvives(text, `seed ${seed}`);
   }

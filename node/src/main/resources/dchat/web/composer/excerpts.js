@@ -2,6 +2,7 @@
 /** Repeats the mentions of a file in its message, because nodes don't read files. Mirrors the terminal's `Excerpts`. */
 
 import { inlineParts } from '../messages/text.js';
+import { EVERYBODY } from './audience.js';
 
 /** A text with more names is data rather than a request. */
 const MAX_NAMES = 50;
@@ -18,9 +19,9 @@ const ADDRESS = /^[\w.-]{1,32}[:,](?=\s)/;
 /** The beginning of a key, a package or a log's level. */
 const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;
 
-/** A comment, an annotation with arguments, a statement, a loop, a name in a string, or an assignment. */
+/** A comment, an annotation with arguments, a statement, a loop, a name in a string or an option, or an assignment. */
 const CODE =
-  /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\(|[^@].*(?:;|\) *\{)$|[^"@]*(?:"[^"]*|(?<![^\s=([{,:])'(?=[^']*'(?!\w))[^']*)(?<!\w)@|for(?:each)?(?: my)?(?: \$\w+)? *\(@all\))|@\w+ *:?=/;
+  /^(?:\/\/|\/\*|# |-- |\* |<!--|@[\w.]+\(|[^@].*(?:;|\) *\{)$|[^"@]*(?:"[^"]*|(?<![^\s=([{,:])'(?=[^']*'(?!\w))[^']*)(?<!\w)@|for(?:each)?(?: my)?(?: \$\w+)? *\(@all\))| --\w+ @|@\w+ *:?=/;
 
 /** An annotation, a directive or the start of a block, unless it has somebody's name. */
 const LIKELY_CODE = /^@[A-Z][\w.]*$|[{;]$/;
@@ -33,7 +34,10 @@ const isData = (text, { at }) => Object.assign(DATA, { lastIndex: at }).test(tex
 /** @param {{typed: string}} mention */
 const nameOf = ({ typed }) => typed.replace(/^@|[:,._-]+$/g, '').toLowerCase();
 
-/** Returns the first mention of each name outside code and links, if possible one that isn't data. @param {string} text */
+/** Whether a line begins with a name for the whole room. @param {string} text @param {{typed: string, at: number}} mention */
+const callsRoom = (text, mention) => text[mention.at - 1] === '\n' && EVERYBODY.includes(nameOf(mention));
+
+/** Returns a mention of each name outside code and links: one that calls the room, or the first that isn't data. @param {string} text */
 function mentionsIn(text) {
   /** @type {Map<string, {typed: string, at: number}>} */ const found = new Map();
   let at = 0;
@@ -41,7 +45,8 @@ function mentionsIn(text) {
     for (const { 0: typed, index } of part.kind === 'text' ? part.text.matchAll(MENTION) : []) {
       const name = typed.toLowerCase().replace(/[._-]+$/, '');
       const earlier = found.get(name);
-      if (name !== '@' && (!earlier || isData(text, earlier))) found.set(name, { typed, at: at + index });
+      const later = { typed, at: at + index };
+      if (name !== '@' && (!earlier || isData(text, earlier) || callsRoom(text, later))) found.set(name, later);
     }
     at += part.before.length + part.text.length + part.after.length;
   }
@@ -82,6 +87,19 @@ function excerpt(text, { typed, at }) {
 }
 
 /**
+ * Whether a name for the whole room may be a variable or quoted in a log. People write it in the first or last line, or
+ * in one that begins with a name.
+ *
+ * @param {string} text @param {{typed: string, at: number}} mention
+ */
+function isStray(text, mention) {
+  if (!EVERYBODY.includes(nameOf(mention))) return false;
+  const line = excerpt(text, mention);
+  const isInside = text.slice(0, mention.at).trimStart().includes('\n') && text.slice(mention.at).trimEnd().includes('\n');
+  return (isInside && !line.startsWith('@')) || isData(text, mention) || CODE.test(line);
+}
+
+/**
  * Appends an excerpt for each mention of a text that its message lacks. No client knows every account, so unknown names
  * are kept unless they look like data, but are worth no excerpts.
  *
@@ -92,11 +110,16 @@ export function withMentions(message, text, isKnown) {
   const [address] = (!message && text.match(ADDRESS)) || [];
   if (address) all.unshift({ typed: address, at: 0 });
   const isWanted = (/** @type {{typed: string}} */ mention) => isKnown(nameOf(mention));
-  const lost = all.filter((mention) => !isData(text, mention) || isWanted(mention)).slice(0, MAX_NAMES);
+  const lost = all
+    .filter((mention) => !isStray(text, mention) && (!isData(text, mention) || isWanted(mention)))
+    .slice(0, MAX_NAMES);
   const names = lost.map(({ typed }) => typed).join(' ');
   const lines = [...new Set(lost.map((mention) => excerpt(text, mention)))].join('\n');
-  // Cutting a line can change what is a link or code.
-  const isFaithful = !missing(lines, text).length && !missing(names, lines).length;
+  // Cutting a line can change what is a link or code, and a whole line may contain a stray name.
+  const isFaithful =
+    !missing(lines, text).length &&
+    !missing(names, lines).length &&
+    !missing(lines, `${names}\n${message}`).some((mention) => EVERYBODY.includes(nameOf(mention)));
   // A leading word alone, such as "Hi,", would make no sense.
   const needsLines = lost.some((mention) => isWanted(mention) || mention.typed === address);
   const added = needsLines && isFaithful && lines.length <= MAX_LENGTH ? lines : names;

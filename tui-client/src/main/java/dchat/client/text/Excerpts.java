@@ -36,14 +36,14 @@ public final class Excerpts {
   private static final Pattern DATA = Pattern.compile("(?<=[\"'])@|@[\\w.-]+/\\w|[A-Z]+[:,]");
 
   /**
-   * A comment, an annotation with arguments, a statement, a loop, a name in a string, or an
-   * assignment.
+   * A comment, an annotation with arguments, a statement, a loop, a name in a string or an option,
+   * or an assignment.
    */
   private static final Pattern CODE =
       Pattern.compile(
           "^(?://|/\\*|# |-- |\\* |<!--|@[\\w.]+\\(|[^@].*(?:;|\\) *\\{)$"
               + "|[^\"@]*(?:\"[^\"]*|(?<![^\\s=(\\[{,:])'(?=[^']*'(?!\\w))[^']*)(?<!\\w)@"
-              + "|for(?:each)?(?: my)?(?: \\$\\w+)? *\\(@all\\))|@\\w+ *:?=");
+              + "|for(?:each)?(?: my)?(?: \\$\\w+)? *\\(@all\\))| --\\w+ @|@\\w+ *:?=");
 
   /** An annotation, a directive or the start of a block, unless it has somebody's name. */
   private static final Pattern LIKELY_CODE = Pattern.compile("^@[A-Z][\\w.]*$|[{;]$");
@@ -53,8 +53,17 @@ public final class Excerpts {
       return typed.replaceAll("^@|[:,._-]+$", "").toLowerCase(Locale.ROOT);
     }
 
+    boolean isEverybody() {
+      return EVERYBODY.matcher(name()).matches();
+    }
+
+    /** Returns whether a line begins with this name, and it means the whole room. */
+    boolean callsRoom(String text) {
+      return text.startsWith("\n", at - 1) && isEverybody();
+    }
+
     boolean isKnown(Predicate<String> names) {
-      return EVERYBODY.matcher(name()).matches() || names.test(name());
+      return isEverybody() || names.test(name());
     }
 
     boolean isData(String text) {
@@ -78,14 +87,17 @@ public final class Excerpts {
     }
     List<Mention> lost =
         all.stream()
-            .filter(one -> !one.isData(text) || one.isKnown(known))
+            .filter(one -> !isStray(text, one) && (!one.isData(text) || one.isKnown(known)))
             .limit(MAX_NAMES)
             .toList();
     String names = lost.stream().map(Mention::typed).collect(Collectors.joining(" "));
     String lines =
         lost.stream().map(one -> excerpt(text, one)).distinct().collect(Collectors.joining("\n"));
-    // Cutting a line can change what is a link or code.
-    boolean isFaithful = missing(lines, text).isEmpty() && missing(names, lines).isEmpty();
+    // Cutting a line can change what is a link or code, and a whole line may contain a stray name.
+    boolean isFaithful =
+        missing(lines, text).isEmpty()
+            && missing(names, lines).isEmpty()
+            && missing(lines, names + "\n" + message).stream().noneMatch(Mention::isEverybody);
     // A leading word alone, such as "Hi,", would make no sense.
     boolean isWanted =
         lost.stream().anyMatch(one -> one.isKnown(known) || !one.typed.startsWith("@"));
@@ -135,7 +147,8 @@ public final class Excerpts {
   }
 
   /**
-   * Returns the first mention of each name outside code and links, if possible one that isn't data.
+   * Returns a mention of each name outside code and links: one that calls the room, or the first
+   * that isn't data.
    */
   private static Map<String, Mention> mentionsIn(String text) {
     Map<String, Mention> found = new LinkedHashMap<>();
@@ -146,12 +159,27 @@ public final class Excerpts {
         found.merge(
             nameOf(mention.group()).toLowerCase(Locale.ROOT),
             new Mention(mention.group(), at + mention.start()),
-            (earlier, later) -> earlier.isData(text) ? later : earlier);
+            (earlier, later) -> earlier.isData(text) || later.callsRoom(text) ? later : earlier);
       }
       at += token.typed().length();
     }
     found.remove("@");
     return found;
+  }
+
+  /**
+   * Returns whether a name for the whole room may be a variable or quoted in a log. People write it
+   * in the first or last line, or in one that begins with a name.
+   */
+  private static boolean isStray(String text, Mention mention) {
+    if (!mention.isEverybody()) {
+      return false;
+    }
+    String line = excerpt(text, mention);
+    boolean isInside =
+        text.substring(0, mention.at).stripLeading().contains("\n")
+            && text.substring(mention.at).stripTrailing().contains("\n");
+    return isInside && !line.startsWith("@") || mention.isData(text) || CODE.matcher(line).find();
   }
 
   private static String nameOf(String typed) {

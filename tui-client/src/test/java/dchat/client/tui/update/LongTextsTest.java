@@ -108,7 +108,9 @@ class LongTextsTest {
       StringBuilder text = new StringBuilder();
       while (!LongText.isTooLong(text.toString())) {
         String next = messages.get(random.nextInt(messages.size())).path("text").asText();
-        boolean keepsLines = next.contains("```") || random.nextInt(3) > 0;
+        // Joined to a line of a log, @here stays silent, as the examples show.
+        boolean keepsLines =
+            next.contains("```") || random.nextInt(3) > 0 || next.contains("@here");
         text.append(keepsLines ? next : next.replace('\n', ' ')).append('\n');
       }
       assertSurvives(text.toString(), "seed " + seed);
