@@ -26,6 +26,7 @@ public final class Excerpts {
 
   private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9]_{0,3}|@)@[\\w.-]{1,38}");
   private static final Pattern ADDRESS = Pattern.compile("[\\w.-]{1,32}[:,](?=\\s)");
+  private static final Pattern TIMESTAMP = Pattern.compile("\\d\\d:\\d\\d:\\d\\d");
 
   /** Whatever nodes may take for an address, except a time. */
   private static final Pattern LEADING_NAME = Pattern.compile("[\\w.-]+[:,](?!(?<=\\d:)\\d)");
@@ -169,7 +170,7 @@ public final class Excerpts {
 
   /**
    * Returns whether a name for the whole room may be a variable or quoted in a log. People write it
-   * in the first or last line, or in one that begins with a name.
+   * in a line that begins with a name, or in a first or last line without a timestamp.
    */
   private static boolean isStray(String text, Mention mention) {
     if (!mention.isEverybody()) {
@@ -179,7 +180,9 @@ public final class Excerpts {
     boolean isInside =
         text.substring(0, mention.at).stripLeading().contains("\n")
             && text.substring(mention.at).stripTrailing().contains("\n");
-    return isInside && !line.startsWith("@") || mention.isData(text) || CODE.matcher(line).find();
+    return (isInside || TIMESTAMP.matcher(line).find()) && !line.startsWith("@")
+        || mention.isData(text)
+        || CODE.matcher(line).find();
   }
 
   private static String nameOf(String typed) {
