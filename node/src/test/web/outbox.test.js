@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
+import { afterEach, test } from 'node:test';
 import { outcomeOf } from './api/client.js';
 import { Nodes } from './api/nodes.js';
 import { firstModel } from './state/model.js';
@@ -8,9 +8,14 @@ import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed }
 import { itemsOf } from './storage/keeper.js';
 import { update } from './app/update.js';
 
-// A long wait mustn't keep this process alive.
+// A sender that is still waiting mustn't keep this process alive, or wake up in a later test with mocked timers.
 const { setTimeout: realTimeout } = globalThis;
-globalThis.setTimeout = (...given) => realTimeout(...given).unref();
+const pending = [];
+globalThis.setTimeout = (...given) => {
+  pending.push(realTimeout(...given).unref());
+  return pending.at(-1);
+};
+afterEach(() => pending.splice(0).forEach(clearTimeout));
 
 const ok = { status: 200, data: {}, wait: 0 };
 const problem = (status, code, wait = 0) => ({ status, data: { code, detail: code }, wait });
