@@ -48,9 +48,9 @@ function browser() {
     async ask(method, path) {
       const messages = device.lines.filter(({ room }) => path.includes(`/${room}/`));
       device.reads++;
-      const { status, conversationId = path.includes('/ops/') ? 1 : undefined } = device;
+      const { status, applied, conversationId = path.includes('/ops/') ? 1 : undefined } = device;
       await device.delay;
-      return { status, data: { messages, more: false, conversationId } };
+      return { status, applied, data: { messages, more: false, conversationId } };
     },
   };
 
@@ -372,6 +372,19 @@ test('a late answer about a deleted room leaves the copy of the room that has ta
   await device.pass(1000, 4);
   assert.ok(device.stored().includes('line 3'));
 });
+
+for (const status of [200, 404])
+  test(`a lagging node's ${status} leaves the copy as it is, until a current node answers`, async () => {
+    const { device } = await visited();
+    const stored = device.stored();
+    Object.assign(device, { status, applied: 1, lines: [line(1)] });
+    await returned(device);
+    await device.pass(1000, 10);
+    assert.deepEqual(device.stored(), stored);
+    Object.assign(device, { status: 200, applied: 9, lines: [...START[1].lines, line(9)] });
+    await device.pass(1000, 10);
+    assert.deepEqual(device.stored(), [...stored, 'line 9']);
+  });
 
 test("a lagging node's snapshot keeps the stored messages that are newer than it", () => {
   const chat = { kind: 'room', name: 'general', conversationId: 0 };
