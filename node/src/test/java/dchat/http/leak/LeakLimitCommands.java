@@ -47,7 +47,7 @@ final class LeakLimitCommands extends LeakCommands {
           "/v1/accounts/" + person + "/display-name",
           "{'displayName':'Dr %s'}".formatted(person));
     }
-    asOwner("PUT", "/v1/groups/" + LeakTraces.SECRET_GROUP, "{'members':['olga','mona']}");
+    asOwner("PUT", "/v1/groups/" + LeakTraces.SECRET_GROUP, "{'members':['olga']}");
     asOwner(
         "PUT",
         "/v1/groups/crew",
