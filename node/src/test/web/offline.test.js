@@ -50,7 +50,7 @@ function browser() {
       device.reads++;
       const { status, applied, conversationId = path.includes('/ops/') ? 1 : undefined } = device;
       await device.delay;
-      return { status, applied, data: { messages, more: false, conversationId } };
+      return { status, applied, data: { messages, more: false, conversationId }, ...device.answerTo?.(path) };
     },
   };
 
@@ -384,6 +384,23 @@ for (const status of [200, 404])
     Object.assign(device, { status: 200, applied: 9, lines: [...START[1].lines, line(9)] });
     await device.pass(1000, 10);
     assert.deepEqual(device.stored(), [...stored, 'line 9']);
+  });
+
+for (const [lagging, reads] of [
+  ['first', 2],
+  ['second', 4],
+])
+  test(`a room with many replies is kept and read every five seconds if its ${lagging} page lags`, async () => {
+    const { device } = await visited();
+    const stored = device.stored();
+    device.answerTo = (path) => ({
+      applied: path.includes('collapsed') === (lagging === 'second') ? 1 : 9,
+      data: { messages: [reply(4)], more: true },
+    });
+    await returned(device);
+    device.reads = 0;
+    await device.pass(1000, 10);
+    assert.deepEqual([device.stored(), device.reads], [stored, reads]);
   });
 
 test("a lagging node's snapshot keeps the stored messages that are newer than it", () => {

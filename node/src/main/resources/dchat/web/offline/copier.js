@@ -156,12 +156,13 @@ export class Copier {
     const readAt = Date.now();
     const page = (more = {}) => this.readPage(api.messages(key, { limit: MAX_LINES, ...more }));
     const all = await page();
-    const isCrowded = all?.ok && all.data.more && all.data.messages.filter(isInRoom).length < MAX_LINES / 2;
+    const isCrowded =
+      all?.ok && !all.isBehind && all.data.more && all.data.messages.filter(isInRoom).length < MAX_LINES / 2;
     const inRoom = isCrowded ? await page({ threads: 'collapsed', before: all.data.messages[0].index }) : all;
     // The part under this key may be another room's by now.
     if (!all || !inRoom || this.world.model().chats[key]?.conversationId !== conversationId) return;
     // The stream doesn't repeat what a lagging node lacks.
-    if (all.isBehind || inRoom.isBehind) return;
+    if (inRoom.isBehind) return;
     // Saving moves a renamed room's part to its new key.
     if (isOther(chat, parts.get(key) ?? {})) this.save();
     const fresh = { since: all.since, joinIndex, readAt, at: readAt, isStale: false };
