@@ -15,7 +15,9 @@ const CONTEXT = 200;
 
 const MENTION = /(?<![A-Za-z0-9]_{0,3}|@)@[\w.-]{1,38}/g;
 const ADDRESS = /^[\w.-]{1,32}[:,](?=\s)/;
-const TIMESTAMP = /\d\d:\d\d:\d\d/;
+
+/** What logs put before a message: a time, a field, a source or a level. */
+const LOG_PREFIX = /[\d:=|<[{]|INFO|WARN|ERROR|DEBUG/;
 
 /** The beginning of a key, a package or a log's level. */
 const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;
@@ -88,17 +90,19 @@ function excerpt(text, { typed, at }) {
 }
 
 /**
- * Whether a name for the whole room may be a variable or quoted in a log. People write it in a line that begins with a
- * name, or in a first or last line without a timestamp.
+ * Whether a name for the whole room may be a variable or quoted in a log. People write it after plain words, in the
+ * first or last line or in one that begins with a name.
  *
  * @param {string} text @param {{typed: string, at: number}} mention
  */
 function isStray(text, mention) {
   if (!EVERYBODY.includes(nameOf(mention))) return false;
-  const line = excerpt(text, mention);
+  const before = text.slice(text.lastIndexOf('\n', mention.at) + 1, mention.at).trim();
+  const beginsWithName = !before || before.startsWith('@');
   const isInside =
     text.slice(0, mention.at).trimStart().includes('\n') && text.slice(mention.at).trimEnd().includes('\n');
-  return ((isInside || TIMESTAMP.test(line)) && !line.startsWith('@')) || isData(text, mention) || CODE.test(line);
+  const isQuoted = (isInside && !beginsWithName) || LOG_PREFIX.test(before.replace(MENTION, ''));
+  return isQuoted || isData(text, mention) || CODE.test(excerpt(text, mention));
 }
 
 /**

@@ -26,7 +26,9 @@ public final class Excerpts {
 
   private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9]_{0,3}|@)@[\\w.-]{1,38}");
   private static final Pattern ADDRESS = Pattern.compile("[\\w.-]{1,32}[:,](?=\\s)");
-  private static final Pattern TIMESTAMP = Pattern.compile("\\d\\d:\\d\\d:\\d\\d");
+
+  /** What logs put before a message: a time, a field, a source or a level. */
+  private static final Pattern LOG_PREFIX = Pattern.compile("[\\d:=|<\\[{]|INFO|WARN|ERROR|DEBUG");
 
   /** Whatever nodes may take for an address, except a time. */
   private static final Pattern LEADING_NAME = Pattern.compile("[\\w.-]+[:,](?!(?<=\\d:)\\d)");
@@ -170,19 +172,21 @@ public final class Excerpts {
 
   /**
    * Returns whether a name for the whole room may be a variable or quoted in a log. People write it
-   * in a line that begins with a name, or in a first or last line without a timestamp.
+   * after plain words, in the first or last line or in one that begins with a name.
    */
   private static boolean isStray(String text, Mention mention) {
     if (!mention.isEverybody()) {
       return false;
     }
-    String line = excerpt(text, mention);
+    String before = text.substring(text.lastIndexOf('\n', mention.at) + 1, mention.at).strip();
+    boolean beginsWithName = before.isEmpty() || before.startsWith("@");
     boolean isInside =
         text.substring(0, mention.at).stripLeading().contains("\n")
             && text.substring(mention.at).stripTrailing().contains("\n");
-    return (isInside || TIMESTAMP.matcher(line).find()) && !line.startsWith("@")
-        || mention.isData(text)
-        || CODE.matcher(line).find();
+    boolean isQuoted =
+        isInside && !beginsWithName
+            || LOG_PREFIX.matcher(MENTION.matcher(before).replaceAll("")).find();
+    return isQuoted || mention.isData(text) || CODE.matcher(excerpt(text, mention)).find();
   }
 
   private static String nameOf(String typed) {
