@@ -17,7 +17,10 @@ const MENTION = /(?<![A-Za-z0-9]_{0,3}|@)@[\w.-]{1,38}/g;
 const ADDRESS = /^[\w.-]{1,32}[:,](?=\s)/;
 
 /** What logs put before a message: a time, a field, a source or a level. */
-const LOG_PREFIX = /[\d:=|<[{]|INFO|WARN|ERROR|DEBUG/;
+const LOG_PREFIX = /[\d:=|<[{]|^(?:info|warn|warning|error|debug|trace|fatal) /i;
+
+/** The same for a first line, where people also write "Urgent:" or a number. */
+const LOG_START = /^\[? *\d+[-:./]\d|^\{|\d\d:\d\d:\d\d/;
 
 /** The beginning of a key, a package or a log's level. */
 const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;
@@ -90,18 +93,18 @@ function excerpt(text, { typed, at }) {
 }
 
 /**
- * Whether a name for the whole room may be a variable or quoted in a log. People write it after plain words, in the
- * first or last line or in one that begins with a name.
+ * Whether a name for the whole room may be a variable or quoted in a log. People write it in the first or last line, or
+ * in one that begins with a name, and not after a log's prefix.
  *
  * @param {string} text @param {{typed: string, at: number}} mention
  */
 function isStray(text, mention) {
   if (!EVERYBODY.includes(nameOf(mention))) return false;
-  const before = text.slice(text.lastIndexOf('\n', mention.at) + 1, mention.at).trim();
-  const beginsWithName = !before || before.startsWith('@');
-  const isInside =
-    text.slice(0, mention.at).trimStart().includes('\n') && text.slice(mention.at).trimEnd().includes('\n');
-  const isQuoted = (isInside && !beginsWithName) || LOG_PREFIX.test(before.replace(MENTION, ''));
+  const before = text.slice(text.lastIndexOf('\n', mention.at) + 1, mention.at);
+  const isFirst = !text.slice(0, mention.at).trimStart().includes('\n');
+  const isInside = !isFirst && text.slice(mention.at).trimEnd().includes('\n');
+  const prefix = isFirst && before.length <= MAX_LINE ? LOG_START : LOG_PREFIX;
+  const isQuoted = (isInside && /^\s*[^\s@]/.test(before)) || prefix.test(before.replace(/@[\w.-]+:?/g, ''));
   return isQuoted || isData(text, mention) || CODE.test(excerpt(text, mention));
 }
 

@@ -28,7 +28,12 @@ public final class Excerpts {
   private static final Pattern ADDRESS = Pattern.compile("[\\w.-]{1,32}[:,](?=\\s)");
 
   /** What logs put before a message: a time, a field, a source or a level. */
-  private static final Pattern LOG_PREFIX = Pattern.compile("[\\d:=|<\\[{]|INFO|WARN|ERROR|DEBUG");
+  private static final Pattern LOG_PREFIX =
+      Pattern.compile("(?i)[\\d:=|<\\[{]|^(?:info|warn|warning|error|debug|trace|fatal) ");
+
+  /** The same for a first line, where people also write "Urgent:" or a number. */
+  private static final Pattern LOG_START =
+      Pattern.compile("^\\[? *\\d+[-:./]\\d|^\\{|\\d\\d:\\d\\d:\\d\\d");
 
   /** Whatever nodes may take for an address, except a time. */
   private static final Pattern LEADING_NAME = Pattern.compile("[\\w.-]+[:,](?!(?<=\\d:)\\d)");
@@ -172,20 +177,19 @@ public final class Excerpts {
 
   /**
    * Returns whether a name for the whole room may be a variable or quoted in a log. People write it
-   * after plain words, in the first or last line or in one that begins with a name.
+   * in the first or last line, or in one that begins with a name, and not after a log's prefix.
    */
   private static boolean isStray(String text, Mention mention) {
     if (!mention.isEverybody()) {
       return false;
     }
-    String before = text.substring(text.lastIndexOf('\n', mention.at) + 1, mention.at).strip();
-    boolean beginsWithName = before.isEmpty() || before.startsWith("@");
-    boolean isInside =
-        text.substring(0, mention.at).stripLeading().contains("\n")
-            && text.substring(mention.at).stripTrailing().contains("\n");
+    String before = text.substring(text.lastIndexOf('\n', mention.at) + 1, mention.at);
+    boolean isFirst = !text.substring(0, mention.at).stripLeading().contains("\n");
+    boolean isInside = !isFirst && text.substring(mention.at).stripTrailing().contains("\n");
+    Pattern prefix = isFirst && before.length() <= MAX_LINE ? LOG_START : LOG_PREFIX;
     boolean isQuoted =
-        isInside && !beginsWithName
-            || LOG_PREFIX.matcher(MENTION.matcher(before).replaceAll("")).find();
+        isInside && before.matches("(?s)\\h*[^\\h@].*")
+            || prefix.matcher(before.replaceAll("@[\\w.-]+:?", "")).find();
     return isQuoted || mention.isData(text) || CODE.matcher(excerpt(text, mention)).find();
   }
 
