@@ -29,11 +29,14 @@ public final class Excerpts {
 
   /** What logs put before a message: a time, a field, a source or a level. */
   private static final Pattern LOG_PREFIX =
-      Pattern.compile("(?i)[\\d:=|<\\[{]|^(?:info|warn|warning|error|debug|trace|fatal) ");
+      Pattern.compile(
+          "[\\d:=|<\\[{]|INFO|WARN|ERROR|DEBUG|FATAL|^\\s*(?:info|warn|error|debug|fatal) ");
 
   /** The same for a first line, where people also write "Urgent:" or a number. */
   private static final Pattern LOG_START =
-      Pattern.compile("^\\[? *\\d+[-:./]\\d|^\\{|\\d\\d:\\d\\d:\\d\\d");
+      Pattern.compile(
+          "^\\[? *(?:\\d{4}[-/]\\d|\\d\\d?:\\d\\d|\\d+\\.\\d{3}|[{<]|\\w+="
+              + "|(?:INFO|WARN|DEBUG)\\b)|\\d\\d:\\d\\d:\\d\\d");
 
   /** Whatever nodes may take for an address, except a time. */
   private static final Pattern LEADING_NAME = Pattern.compile("[\\w.-]+[:,](?!(?<=\\d:)\\d)");
