@@ -129,8 +129,8 @@ export function withMentions(message, text, isKnown) {
     !missing(lines, text).length &&
     !missing(names, lines).length &&
     !missing(lines, `${names}\n${message}`).some((mention) => EVERYBODY.includes(nameOf(mention)));
-  // A leading word alone, such as "Hi,", would make no sense.
-  const needsLines = lost.some((mention) => isWanted(mention) || mention.typed === address);
+  // A leading word alone, such as "Hi,", would make no sense, and a leading name begins a sentence.
+  const needsLines = lost.some((mention) => isWanted(mention) || mention.at === 0);
   const added = needsLines && isFaithful && lines.length <= MAX_LENGTH ? lines : names;
   const result = `${message}\n${added}`.trim();
   // At the start of a message, "tom:" would notify Tom.

@@ -109,9 +109,9 @@ public final class Excerpts {
         missing(lines, text).isEmpty()
             && missing(names, lines).isEmpty()
             && missing(lines, names + "\n" + message).stream().noneMatch(Mention::isEverybody);
-    // A leading word alone, such as "Hi,", would make no sense.
-    boolean isWanted =
-        lost.stream().anyMatch(one -> one.isKnown(known) || !one.typed.startsWith("@"));
+    // A leading word alone, such as "Hi,", would make no sense, and a leading name begins a
+    // sentence.
+    boolean isWanted = lost.stream().anyMatch(one -> one.isKnown(known) || one.at == 0);
     String added = isWanted && isFaithful && lines.length() <= MAX_LENGTH ? lines : names;
     return withLead((message + "\n" + added).strip(), text);
   }
