@@ -17,10 +17,11 @@ const MENTION = /(?<![A-Za-z0-9]_{0,3}|@)@[\w.-]{1,38}/g;
 const ADDRESS = /^[\w.-]{1,32}[:,](?=\s)/;
 
 /** What logs put before a message: a time, a field, a source or a level. */
-const LOG_PREFIX = /[\d:=|<[{]|INFO|WARN|ERROR|DEBUG|FATAL|^\s*(?:info|warn|error|debug|fatal) /;
+const LOG_PREFIX = /[\d:=|<[{]|INFO|WARN|ERROR|DEBUG|TRACE|FATAL|^\s*(?:info|[Ww]arn|[Ee]rror|debug|trace|fatal)/;
 
 /** The same for a first line, where people also write "Urgent:" or a number. */
-const LOG_START = /^\[? *(?:\d{4}[-/]\d|\d\d?:\d\d|\d+\.\d{3}|[{<]|\w+=|(?:INFO|WARN|DEBUG)\b)|\d\d:\d\d:\d\d/;
+const LOG_START =
+  /^\[? *(?:\d{4}[-/]\d|[\d./-]+[-./]\d{4}|(?:[\d./-]+ )?\d\d?:\d\d|\d+\.\d{3}|[{<]|\w+=|(?:INFO|WARN|DEBUG|TRACE)\b|ERROR\])|\d\d:\d\d:\d\d/;
 
 /** The beginning of a key, a package or a log's level. */
 const DATA = /(?<=["'])@|@[\w.-]+\/\w|[A-Z]+[:,]/y;

@@ -30,13 +30,14 @@ public final class Excerpts {
   /** What logs put before a message: a time, a field, a source or a level. */
   private static final Pattern LOG_PREFIX =
       Pattern.compile(
-          "[\\d:=|<\\[{]|INFO|WARN|ERROR|DEBUG|FATAL|^\\s*(?:info|warn|error|debug|fatal) ");
+          "[\\d:=|<\\[{]|INFO|WARN|ERROR|DEBUG|TRACE|FATAL"
+              + "|^\\s*(?:info|[Ww]arn|[Ee]rror|debug|trace|fatal)");
 
   /** The same for a first line, where people also write "Urgent:" or a number. */
   private static final Pattern LOG_START =
       Pattern.compile(
-          "^\\[? *(?:\\d{4}[-/]\\d|\\d\\d?:\\d\\d|\\d+\\.\\d{3}|[{<]|\\w+="
-              + "|(?:INFO|WARN|DEBUG)\\b)|\\d\\d:\\d\\d:\\d\\d");
+          "^\\[? *(?:\\d{4}[-/]\\d|[\\d./-]+[-./]\\d{4}|(?:[\\d./-]+ )?\\d\\d?:\\d\\d|\\d+\\.\\d{3}"
+              + "|[{<]|\\w+=|(?:INFO|WARN|DEBUG|TRACE)\\b|ERROR\\])|\\d\\d:\\d\\d:\\d\\d");
 
   /** Whatever nodes may take for an address, except a time. */
   private static final Pattern LEADING_NAME = Pattern.compile("[\\w.-]+[:,](?!(?<=\\d:)\\d)");
