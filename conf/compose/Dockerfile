@@ -1,7 +1,7 @@
 # Makes an image from a release. The build context is the folder with its archive: run
 # "mvn -Prelease package", or put dchat-VERSION-linux-x64.tar.gz or -linux-arm64.tar.gz into target/release.
 FROM debian:bookworm-slim
-ARG VERSION=0.10.0
+ARG VERSION=0.11.0
 ADD dchat-${VERSION}-linux-*.tar.gz /opt/
 RUN ln -s "dchat-${VERSION}-linux-$(dpkg --print-architecture | sed s/amd64/x64/)" /opt/dchat \
   && test -x /opt/dchat/bin/dchat \

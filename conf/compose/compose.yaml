@@ -7,7 +7,7 @@
 name: dchat
 
 x-node: &node
-  image: dchat:0.10.0
+  image: dchat:0.11.0
   build:
     context: ../../target/release
     dockerfile: ../../conf/compose/Dockerfile
