@@ -69,7 +69,28 @@ test('a change with a key gets a second attempt, even if the first has used up t
 
 test('a rejection is not final if the answer to its copy was lost, but the next one is', async () => {
   const { hedge, current } = new Nodes('https://chat.test.example', []);
-  hedge.copy = { id: 'm1', answer: Promise.resolve({ status: 0 }) };
+  hedge.copies.set('m1', [Promise.resolve({ status: 0 })]);
   const status = async () => (await hedge.send('m1', current, async () => ({ status: 403 }))).status;
   assert.deepEqual([await status(), await status()], [0, 403]);
+});
+
+test('a rejection waits for a copy, even if another copy was sent since', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout', 'Date'], now: 1_000_000 });
+  const nodes = new Nodes('https://chat.test.example', []);
+  nodes.trusts = () => true;
+  const replies = { m1: [], m2: [] };
+  async function sendLate(id) {
+    const answer = nodes.hedge.send(id, nodes.current, () => new Promise((reply) => replies[id].push(reply)));
+    t.mock.timers.tick(1100);
+    await new Promise(setImmediate);
+    return { answer };
+  }
+  nodes.probes.findLiveConnection = async () => false;
+  const { answer } = await sendLate('m1');
+  await sendLate('m2');
+  assert.deepEqual([replies.m1.length, replies.m2.length], [2, 2]);
+  replies.m1[0]({ status: 403 });
+  await new Promise(setImmediate);
+  replies.m1[1]({ status: 200 });
+  assert.equal((await answer).status, 200);
 });

@@ -232,3 +232,13 @@ test('texts that belong to no room wait only for those under the same name', () 
   const outbox = ['#ops', '#pets'].map((chat) => ({ who: 'ann', chat, conversationId: Number.MAX_SAFE_INTEGER, state: 'waiting' }));
   assert.deepEqual(aheadOf(outbox, outbox[1]), []);
 });
+
+test('a refusal after an attempt without an answer says that the message may still arrive', async () => {
+  const refusedAfter = async (first) => {
+    const answers = (count) => (count === 1 ? first : problem(403, 'muted'));
+    const { page } = await deliver(after(firstModel(kept), sent('a')), answers, (now) => now.outbox[0].state === 'rejected');
+    return page.outbox[0].reason;
+  };
+  assert.match(await refusedAfter(problem(504, 'timeout')), /^muted .*may still arrive/);
+  assert.equal(await refusedAfter(problem(503, 'no-leader')), 'muted');
+});

@@ -408,3 +408,10 @@ test('typing a command is not reported, unless it posts here', () => {
     '/etc/hosts',
   ]);
 });
+
+test('a reply follows its thread, although an older page arrives afterwards', () => {
+  const loading = after(member(), { type: 'thread', thread: 'm1' });
+  const [replied] = receive(loading, ['chat', reply(3, { user: 'ann', member: true })]);
+  const following = (since) => isFollowing(inThread(replied, page(2, { since })), line(1));
+  assert.deepEqual([following(2), following(3)], [true, false]);
+});

@@ -6,12 +6,15 @@ import { FIRST_HEDGE_PAUSE, HEDGE_DELAY, LONGEST_HEDGE_PAUSE } from './timings.j
 /** @import { Answer, Nodes, Options } from './nodes.js' */
 
 const succeeded = (/** @type {Answer} */ { status }) => status >= 200 && status < 300;
+const isRejection = (/** @type {Answer} */ { status }) => status >= 400 && status < 500;
+const isUnknown = (/** @type {Answer} */ { status }) => !status || status === 504;
 
 export class Hedge {
   allowedAt = 0;
   /** How many copies in a row weren't faster. */
   useless = 0;
-  /** The latest copy. @type {{id: string, answer: Promise<Answer>} | null} */ copy = null;
+  /** The answers to each message's copies, until its outcome is known. @type {Map<string, Promise<Answer>[]>} */
+  copies = new Map();
 
   /** @param {Nodes} nodes */
   constructor(nodes) {
@@ -42,8 +45,9 @@ export class Hedge {
     /** @param {string} to @param {string} fallback */
     const copy = async (to, fallback) => {
       for (let failures = 0; isNeeded(); failures++) {
-        this.copy = { id, answer: sendTo(to, { lane: 'copy' }) };
-        const answer = await this.copy.answer;
+        const pending = sendTo(to, { lane: 'copy' });
+        this.copies.set(id, [...(this.copies.get(id) ?? []), pending]);
+        const answer = await pending;
         if (isNeeded() && succeeded(answer)) {
           this.allowedAt = this.useless = 0;
           isDone = true;
@@ -81,12 +85,12 @@ export class Hedge {
     });
     const answer = await Promise.race([first, second]);
     isDone = true;
-    // A rejection isn't final while the copy may still be stored.
-    const copied = answer.status >= 400 && answer.status < 500 && this.copy?.id === id && (await this.copy.answer);
-    if (!copied) return answer;
-    // If the copy's outcome is unknown, the next attempt decides.
-    if (this.copy?.id === id) this.copy = null;
-    return succeeded(copied) || !copied.status || copied.status === 504 ? copied : answer;
+    if (!succeeded(answer) && !isRejection(answer)) return answer;
+    const copies = this.copies.get(id) ?? [];
+    this.copies.delete(id);
+    // A rejection isn't final while a copy may still be stored. If a copy's outcome is unknown, the next attempt decides.
+    const answers = isRejection(answer) ? await Promise.all(copies) : [];
+    return answers.find(succeeded) ?? answers.find(isUnknown) ?? answer;
   }
 
   /** Returns whether the pause after the last useless copy is over, and if so begins the next one. */

@@ -222,7 +222,12 @@ export class Outbox {
       }
       // The stream has brought a new name while the old one was on its way.
       if (!answer.passing && this.model().outbox.some(({ id, chat }) => id === line.id && chat !== present.chat)) continue;
-      if (!answer.passing) return report({ ...refusal(line, answer), ...(line.files && { uploaded: false }) });
+      if (!answer.passing) {
+        const refused = refusal(line, answer);
+        const mayArrive = state === 'unknown' && answer.status === 403;
+        if (mayArrive) refused.reason += ' An earlier attempt got no answer, and may still arrive.';
+        return report({ ...refused, ...(line.files && { uploaded: false }) });
+      }
       if (answer.status === 0 || answer.status === 504) report({ state: (state = 'unknown') });
       else if (answer.wait > WORTH_TELLING) report({ state, reason: waitWords(answer) });
       await retry.wait(retry.failed(answer));

@@ -90,7 +90,9 @@ const HANDLERS = {
     /** @type {Thread} */
     let next = { ...thread, ...part, id: root.id, root, loading: false, gone: false };
     if (isReplaced) next.screen = null;
-    const known = withKnown(withSummary(model, root), root.index, { following: isFollowed(model, root) });
+    const isOvertaken = (model.threads.get(root.index)?.followedAt ?? 0) > page.since;
+    const stated = isOvertaken ? {} : { following: isFollowed(model, root) };
+    const known = withKnown(withSummary(model, root), root.index, stated);
     if (!thread.root) {
       const hasTarget = thread.jump || thread.start;
       next = { ...next, marker, atEnd: !hasTarget };

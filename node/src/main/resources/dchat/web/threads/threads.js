@@ -14,6 +14,7 @@
  * @typedef {object} Known        what may be newer than a loaded root
  * @prop {Summary} [summary]
  * @prop {boolean} [following]
+ * @prop {number} [followedAt]    the last event that made the reader follow
  * @prop {number} [newest]        the last reply by somebody else that arrived on this page
  * @prop {number} [readTo]        the last reply that was read on this page
  * @prop {number} [leftAt]        the last reply when the reader stopped following on this page
@@ -118,11 +119,11 @@ export function withOpened(model, id, reply) {
 
 const startsFollowing = (cause = '') => !/^(here|channel|)$/.test(cause);
 
-/** An edit that adds a mention to a reply makes the reader follow its thread. @param {Model} model @param {Key} key @param {{message: string, cause?: string}} edit */
-export function withEditedReply(model, key, { message, cause }) {
+/** An edit that adds a mention to a reply makes the reader follow its thread. @param {Model} model @param {Key} key @param {{index: number, message: string, cause?: string}} edit */
+export function withEditedReply(model, key, { index, message, cause }) {
   const old = linesIn(model, key).find(({ id }) => id === message);
   return old?.root && cause !== old.cause && startsFollowing(cause)
-    ? withKnown(model, old.root.index, { following: true })
+    ? withKnown(model, old.root.index, { following: true, followedAt: index })
     : model;
 }
 
@@ -134,7 +135,7 @@ export function withReply([before, earlier], key, line) {
   const follows = line.member && line.user === before.me?.name ? before.personal : startsFollowing(cause);
   const noted = withKnown(withSummary(before, root), root.index, {
     ...(isNews && { newest: index }),
-    ...(follows && { following: true }),
+    ...(follows && { following: true, followedAt: index }),
   });
   const model = cause || follows ? { ...noted, activityAt: index } : noted;
   // After @here, everybody's page asks, so these requests are spread.
