@@ -38,8 +38,8 @@ function withDraft(model, chat, pane, draft) {
   return { ...model, drafts: draft.text || draft.about || draft.alsoInRoom || draft.files?.length ? { ...drafts, [key]: placed } : drafts };
 }
 
-/** Includes slips such as "/dm@bob", which would otherwise post a private text. */
-const COMMAND = /^\/([a-z\d-]+|\?)(?:(?:[\s\p{Cf}]+|(?=[@#]))([^]*))?$/iu;
+/** Includes slips such as "/dm@bob" and "/dm,bob", which would otherwise post a private text. */
+const COMMAND = /^\/([a-z\d-]+|\?)(?:(?:[\s\p{Cf}]+|(?=[@#])|(?=[,;:])(?<=\/(?:dm|msg|query)))([^]*))?$/iu;
 
 /**
  * Reads what was typed: a command, or a text to send. "/home/ann/notes" and "// a comment" are texts, and "//x" sends "/x". Blanks and

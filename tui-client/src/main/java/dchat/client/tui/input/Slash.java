@@ -1,6 +1,8 @@
 package dchat.client.tui.input;
 
+import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Tells commands from messages. */
@@ -13,18 +15,21 @@ public final class Slash {
   private static final Pattern POSTING = Pattern.compile("/(?:me|msg|dm|query|forward|upload)\\s");
 
   private static final Pattern PRIVATE =
-      Pattern.compile("(?i)^/(?:dm|msg|query|forward|report|login|register|pair)\\b");
+      Pattern.compile("^/(?:dm|msg|query|forward|report|login|register|pair)\\b");
 
   private Slash() {}
 
   /**
    * Returns the command in {@code typed}, or empty if it is a message. Blanks and invisible
    * characters before the slash don't count, because {@code /dm} would otherwise be posted together
-   * with what follows.
+   * with what follows. The command's name is returned in lower case.
    */
   public static Optional<String> command(String typed) {
     String text = typed.substring(start(typed));
-    return COMMAND.matcher(text).lookingAt() ? Optional.of(text) : Optional.empty();
+    Matcher name = COMMAND.matcher(text);
+    return name.lookingAt()
+        ? Optional.of(name.group().toLowerCase(Locale.ROOT) + text.substring(name.end()))
+        : Optional.empty();
   }
 
   /** Returns whether a paste only looks like a command: it has several lines. */

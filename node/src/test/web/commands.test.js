@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { update } from './app/update.js';
+import { run } from './composer/slash.js';
+import { parse } from './composer/writing.js';
+import { MEMBER, opened, snapshot } from './sample.js';
+
+// The store's channel to other tabs would keep this process alive.
+globalThis.BroadcastChannel = class {};
+const { actionsOf } = await import('./app/actions.js');
+
+const { cases } = JSON.parse(readFileSync(`${process.env.EXAMPLES}/commands.json`, 'utf8'));
+const JOINED = ['general', 'ops', 'dev'];
+
+/** Names the change that a call asks for, in the words of the table. */
+function effectOf({ method, path, body }) {
+  const [, room, part] = path.match(/^\/v1\/rooms\/(\w+)\/.*?(\w+)$/) ?? [];
+  const isPut = method === 'PUT';
+  if (part === 'me') return `${isPut ? 'join' : 'leave'} #${room}`;
+  if (part === 'star') return `${isPut ? 'star' : 'unstar'} #${room}`;
+  return part === 'notifications' ? `level #${room} ${body.level}` : `${method} ${path}`;
+}
+
+function effectsOf(typed) {
+  const rooms = [...JOINED, 'random'].map((name) => ({ name, topic: '' }));
+  const unread = { cursor: 2, rooms: JOINED.map((room) => ({ room, joined: true })), dms: [] };
+  let model = opened({ me: MEMBER, current: '#ops' }, snapshot({ rooms, unread }));
+  const calls = [];
+  function dispatch(message) {
+    const [next, commands] = update(model, message);
+    model = next;
+    calls.push(...commands.flatMap(({ call }) => call ?? []));
+  }
+  const actions = actionsOf({ model: () => model, dispatch });
+  const say = (text) => actions.send('#ops', text, 'ann');
+  const command = parse(typed);
+  const problem = 'text' in command ? say(command.text) : run(command, model, { ...actions, say });
+  return [
+    ...(problem ? ['refuse'] : []),
+    ...(model.pane.chat === '#ops' ? [] : [`open ${model.pane.chat}`]),
+    ...model.outbox.map(({ chat, text }) => `post ${chat}: ${text}`),
+    ...calls.map(effectOf),
+  ];
+}
+
+// Opening a conversation moves the focus afterwards.
+globalThis.document = { querySelector: () => null, getElementById: () => null, activeElement: null };
+globalThis.matchMedia = () => ({ matches: false });
+
+for (const { typed, does, browser = does } of cases) {
+  test(`typing ${JSON.stringify(typed)} has its listed effects`, () => assert.deepEqual(effectsOf(typed), browser));
+}
