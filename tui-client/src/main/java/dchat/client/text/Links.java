@@ -26,6 +26,10 @@ public final class Links {
   /** Each opening bracket before the one that closes it. */
   private static final String BRACKETS = "()[]{}";
 
+  /** Group 1 is an IPv6 host, which keeps its brackets. */
+  private static final Pattern UNSAFE =
+      Pattern.compile("(^\\w+://\\[[\\p{XDigit}:.]+])|[\\[\\]{}|^\\\\\"<>`#]|%(?!\\p{XDigit}{2})");
+
   /** An address and its position in the text. */
   public record Link(int start, int end, String url) {}
 
@@ -44,9 +48,25 @@ public final class Links {
 
   /** Returns where an address leads to, or empty if it isn't valid. */
   public static Optional<String> url(String address) {
+    String url = address.replaceFirst("(?i)^(?=www\\.)", "https://");
+    return strict(url).or(() -> strict(encoded(url)));
+  }
+
+  /** Percent-encodes the characters that browsers accept in a URL, but {@link URI} doesn't. */
+  private static String encoded(String url) {
+    int fragment = url.indexOf('#');
+    return UNSAFE
+        .matcher(url)
+        .replaceAll(
+            sign ->
+                sign.group(1) != null || sign.start() == fragment
+                    ? "$0"
+                    : "%%%02X".formatted((int) sign.group().charAt(0)));
+  }
+
+  private static Optional<String> strict(String url) {
     try {
-      return Optional.of(
-          URI.create(address.replaceFirst("(?i)^(?=www\\.)", "https://")).toASCIIString());
+      return Optional.of(URI.create(url).toASCIIString());
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
