@@ -141,7 +141,8 @@ public final class PlainChat {
   private void read(InputStream in) {
     try (BufferedReader reader = new BufferedReader(decoded(in))) {
       for (Optional<String> line = line(reader); line.isPresent(); line = line(reader)) {
-        inputs.add(new Read(line));
+        boolean hasLostLetters = !isPipe() && line.get().contains("\uFFFD");
+        inputs.add(hasLostLetters ? Msg.Told.notUtf8("that line is ignored") : new Read(line));
       }
     } catch (IOException e) {
       inputs.add(new Msg.Told(String.valueOf(e.getMessage()), true));

@@ -175,7 +175,9 @@ public final class SettingsFile {
       lines.add(at, line);
     }
     PrivateFile.createFolder(file.getParent());
-    PrivateFile.write(file, (String.join("\n", lines) + "\n").getBytes(bytes));
+    // Replacing a link would detach the settings from the reader's dotfiles.
+    Path target = Files.isSymbolicLink(file) ? file.toRealPath() : file;
+    PrivateFile.write(target, (String.join("\n", lines) + "\n").getBytes(bytes));
   }
 
   /** Returns the line after a value, which may be a list with several lines. */

@@ -172,7 +172,11 @@ public sealed interface Msg {
   record PeopleCame(ActivePeople people) implements Msg {}
 
   /** A notice of the surrounding program. */
-  record Told(String text, boolean bad) implements Msg {}
+  record Told(String text, boolean bad) implements Msg {
+    public static Told notUtf8(String consequence) {
+      return new Told("your terminal isn't set to UTF-8: " + consequence, true);
+    }
+  }
 
   /** The demo has news. */
   record BoardChanged(Board board) implements Msg {}

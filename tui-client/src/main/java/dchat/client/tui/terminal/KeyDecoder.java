@@ -4,6 +4,8 @@ import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Msg;
 import dchat.client.unicode.Sanitizer;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,6 +38,7 @@ final class KeyDecoder {
   private final StringBuilder typed = new StringBuilder();
   private byte[] rest = {};
   private boolean pasting;
+  private boolean hasLostLetters;
   private boolean wantsMouse;
   private Key.Pointer pressedAt = new Key.Pointer(0, 0);
   private Instant doubleClickUntil = Instant.MIN;
@@ -104,10 +107,7 @@ final class KeyDecoder {
     }
     if (matching == PASTE_ENDS.length) {
       pasting = false;
-      messages.add(
-          pasted.size() > LONGEST_PASTE_BYTES
-              ? new Msg.Told("can't paste more than 1 MiB; /upload sends a file", true)
-              : new Msg.Pasted(Sanitizer.sendable(pasted.toString(StandardCharsets.UTF_8))));
+      messages.add(endOfPaste());
       pasted.reset();
       return matching;
     }
@@ -120,6 +120,18 @@ final class KeyDecoder {
     return 1;
   }
 
+  private Msg endOfPaste() {
+    if (pasted.size() > LONGEST_PASTE_BYTES) {
+      return new Msg.Told("can't paste more than 1 MiB; /upload sends a file", true);
+    }
+    try {
+      var text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(pasted.toByteArray()));
+      return new Msg.Pasted(Sanitizer.sendable(text.toString()));
+    } catch (CharacterCodingException e) {
+      return Msg.Told.notUtf8("nothing was pasted");
+    }
+  }
+
   /** Takes one key. Returns the number of its bytes, or 0 if more are needed. */
   private int key(byte[] bytes, int at, boolean complete) {
     int first = bytes[at] & 0xFF;
@@ -130,7 +142,12 @@ final class KeyDecoder {
       return character(bytes, at, complete, false);
     }
     endOfText();
-    plain(first, false);
+    if (first == '\r' && hasLostLetters) {
+      hasLostLetters = false;
+      messages.add(Msg.Told.notUtf8("check your text, and press Enter again"));
+    } else {
+      plain(first, false);
+    }
     return 1;
   }
 
@@ -172,6 +189,9 @@ final class KeyDecoder {
       } else {
         typed.append(text);
       }
+    } else if (!hasLostLetters) {
+      hasLostLetters = true;
+      messages.add(Msg.Told.notUtf8("some letters are left out"));
     }
     return there;
   }

@@ -128,4 +128,16 @@ class SettingsFileTest {
         .isEqualTo(new Settings(Theme.LIGHT, Settings.Ringing.ALL));
     assertThat(Files.readString(toml, StandardCharsets.ISO_8859_1)).contains("# Gr\u00fc\u00dfe\n");
   }
+
+  @Test
+  void a_symbolic_link_stays_and_its_target_changes() throws IOException {
+    Path target = Files.writeString(folder.resolve("dotfile.toml"), "# mine\n");
+    Path link = Files.createDirectory(folder.resolve("dchat")).resolve("client.toml");
+    Files.createSymbolicLink(link, Path.of("../dotfile.toml"));
+
+    file(Theme.DARK).write("theme", "light");
+
+    assertThat(link).isSymbolicLink();
+    assertThat(target).hasContent("theme = \"light\"\n# mine\n");
+  }
 }

@@ -190,4 +190,28 @@ class KeyDecoderTest {
   void shift_enter_of_xterm_starts_a_new_line() {
     assertThat(feed("\u001b[27;2;13~")).isEqualTo(feed("\n"));
   }
+
+  private List<Msg> feedLatin1(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+    return decoder.feed(bytes, bytes.length);
+  }
+
+  @Test
+  void a_line_that_has_lost_letters_needs_a_second_enter() {
+    List<Msg> first = feedLatin1("sch\u00f6ne Gr\u00fc\u00dfe\r");
+
+    assertThat(first).doesNotContain(key(Key.Name.ENTER));
+    assertThat(first).filteredOn(Msg.Told.class::isInstance).hasSize(2);
+    assertThat(first.getLast()).asString().contains("UTF-8");
+    assertThat(feed("\r")).containsExactly(key(Key.Name.ENTER));
+  }
+
+  @Test
+  void a_paste_in_another_encoding_is_refused() {
+    assertThat(feedLatin1("\u001b[200~caf\u00e9\u001b[201~"))
+        .singleElement()
+        .isInstanceOfSatisfying(Msg.Told.class, told -> assertThat(told.text()).contains("UTF-8"));
+    assertThat(feed("\u001b[200~caf\ufffd\u001b[201~"))
+        .containsExactly(new Msg.Pasted("caf\ufffd"));
+  }
 }
