@@ -34,7 +34,8 @@ class OlderSnapshotTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4", "83c4353"
+        "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4", "83c4353",
+        "ed19a31"
       })
   void it_replaces_the_present_state_on_both_databases(String version) throws Exception {
     OldData.unpack(version, folder);
