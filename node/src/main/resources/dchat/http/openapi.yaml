@@ -3999,6 +3999,7 @@ components:
               typed: {type: string, description: "the name as it stands in the text, without its `@`"}
               accounts: {type: array, items: {type: string}, description: up to three accounts that may be meant}
         confirm: {type: boolean, description: "whether to warn the sender: it reaches more than 20 people, or somebody is unreachable or misnamed"}
+        mentions: {type: array, items: {type: string}, description: "the names in the text that mean somebody, in lower case; missing before 0.11.0"}
     Activity:
       type: object
       required: [items, more, unread]

@@ -182,12 +182,13 @@ class ActivityTest extends HttpTest {
     }
     String everybody = "{\"text\":\"@all\"}";
     assertThat(ann.ask("POST", OPS + "/audience", everybody).body())
-        .isEqualTo("{\"notified\":20,\"unreachable\":[],\"confirm\":false}");
+        .isEqualTo("{\"notified\":20,\"unreachable\":[],\"confirm\":false,\"mentions\":[\"all\"]}");
     chat.join("last");
     assertThat(ann.ask("POST", OPS + "/audience", everybody).json().path("confirm").asBoolean())
         .isTrue();
-    assertThat(ann.ask("POST", "/v1/dms/bob/audience", "{\"text\":\"@bob @carl\"}").body())
-        .isEqualTo("{\"notified\":1,\"unreachable\":[\"carl\"],\"confirm\":true}");
+    assertThat(ann.ask("POST", "/v1/dms/bob/audience", "{\"text\":\"@Bob @carl. @nobody\"}").body())
+        .isEqualTo(
+            "{\"notified\":1,\"unreachable\":[\"carl\"],\"confirm\":true,\"mentions\":[\"bob\",\"carl\"]}");
   }
 
   @Test

@@ -57,12 +57,14 @@ public final class SubscriptionEndpoints extends ConversationResource {
    *
    * @param unreachable the names of people in it who can't read the conversation
    * @param misnamed those whom it calls by their display name, which isn't a mention
+   * @param mentions the names in it that mean somebody
    */
   private record Preview(
       long notified,
       List<String> unreachable,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Misnamed> misnamed,
-      boolean confirm) {}
+      boolean confirm,
+      List<String> mentions) {}
 
   /** Makes a command from the sender's session and the conversation in the path. */
   private interface Change extends BiFunction<SessionRef, Conversation, AttentionCommand> {}
@@ -197,7 +199,7 @@ public final class SubscriptionEndpoints extends ConversationResource {
               .toList();
     }
     boolean confirm = notified > MAX_UNASKED || !unreachable.isEmpty() || !misnamed.isEmpty();
-    return Json.response(new Preview(notified, unreachable, misnamed, confirm));
+    return Json.response(new Preview(notified, unreachable, misnamed, confirm, found.names()));
   }
 
   private boolean mayPost(Conversation where, Caller member) {
