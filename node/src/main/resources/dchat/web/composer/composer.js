@@ -10,8 +10,6 @@ import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Externals, FormatOffer, Question, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
-import { withoutBlock } from './long-text.js';
-import { mentionable } from './names.js';
 import { fenceFor, formsOf, pasted, switchOf } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
@@ -72,7 +70,7 @@ export class Composer extends Component {
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
       model.preparing?.pane === pane.id && model.preparing.chat === chat.key && h('p', { class: 'about', role: 'status' }, h('span', null, `Preparing ${model.preparing.name} …`)),
       this.props.children,
-      h(TooLong, { text, model, actions, onClick: model.me.token && about?.act !== 'edit' && files.length < MOST_FILES && !('name' in parse(text)) ? () => this.attachBlock() : undefined }),
+      h(TooLong, { text, chat: chat.key, actions, onChoose: model.me.token && about?.act !== 'edit' && files.length < MOST_FILES && !('name' in parse(text)) ? (choose) => this.attachBlock(choose) : undefined }),
       h(FormatOffer, { offer: switchOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(text),
       h('textarea', {
@@ -274,7 +272,7 @@ export class Composer extends Component {
     const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
     if (text.trim().startsWith('//') && !input.selectionStart) this.pastedWord = text.trim().split(/\s/)[0];
     for (const name of text.split(':')) this.completion.typedNames.delete(name);
-    const fence = fenceFor(input, text, mentionable(this.props.model, this.props.chat.key));
+    const fence = fenceFor(input, text);
     const formatted = fence ? text : pasted(input, text, html);
     this.lastPaste = formsOf(input, text, formatted, fence?.text);
     if (!fence && formatted === text) return;
@@ -292,9 +290,11 @@ export class Composer extends Component {
     if (edit && this.input) this.edit(this.input, edit);
   }
 
-  attachBlock() {
+  /** @param {import('./long-text.js').Choice} choose */
+  attachBlock(choose) {
     if (!this.input) return;
-    const { message, file } = withoutBlock(this.input.value, mentionable(this.props.model, this.props.chat.key));
+    // The screen may be behind, so what counts is the input itself.
+    const { message, file } = choose(this.input.value);
     const { actions, chat } = this.props;
     const count = actions.attached(chat.key).length;
     actions.attachHere([new File([file], 'text.txt', { type: 'text/plain' })]);

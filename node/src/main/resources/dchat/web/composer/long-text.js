@@ -2,46 +2,70 @@
 /** Divides a text that is too long for a message into a file and the words around it. Pure. */
 
 import { pastedIn } from '../messages/pasted.js';
-import { MAX_LINE, missing, withMentions } from './excerpts.js';
+import { MAX_LINE, isEverybody, missing, nameOf, withLead, withMentions } from './excerpts.js';
 import { blocksIn, withCodeEnded } from './markup.js';
 
 /** The nodes' default limit, and the highest that they accept. */
 export const MAX_CHARACTERS = 16_384;
+
+/** The language of the fences that the page puts around a long paste. Unlike the sender's own, they hide no names. */
+export const LONG_PASTE = 'plain';
+
+/**
+ * @typedef {{message: string, file: string, whole: string}} Parts `whole` is the text as the sender wrote it
+ * @typedef {(text: string) => {message: string, file: string}} Choice divides a text in the way that the sender chose
+ */
 
 /** Nodes count characters of Unicode. @param {string} text */
 export const isTooLong = (text) =>
   text.length > 2 * MAX_CHARACTERS || (text.length > MAX_CHARACTERS && [...text].length > MAX_CHARACTERS);
 
 /** Whether a paste has its own fences, or mentions somebody in a short first line. @param {string} text */
-export const hasSentence = (text) => /```|^(?=.{0,500}\n).*(?<![\w"'/])@[\w.-]+(?![\w.-]|\/\w)/.test(text);
+export const hasSentence = (text) => /```|^(?=.{0,500}\n).*(?<!\w)@\w/.test(text);
 
 /**
  * Takes out the longest block. If it is small, or the rest is still too long, the file has everything, and the message
- * repeats a short first line. Either way, the message mentions the same people as the text.
+ * repeats a short first line.
  *
- * @param {string} text @param {import('./excerpts.js').IsKnown} isKnown
+ * @param {string} draft
+ * @returns {Parts}
  */
-export function withoutBlock(text, isKnown = () => true) {
-  const whole = withCodeEnded(text);
+export function withoutBlock(draft) {
+  const text = withCodeEnded(draft);
+  const blocks = blocksIn(text);
+  const whole = blocks
+    .filter(({ language }) => language === LONG_PASTE)
+    .reduceRight((all, { from, to, code }) => all.slice(0, from) + code + all.slice(to), text);
   const output = pastedIn(text).map(({ from, to }) => ({ from, to: to + 1, code: text.slice(from, to) }));
-  const [block] = [...blocksIn(text), ...output].sort((a, b) => b.code.length - a.code.length);
+  const [block] = [...blocks, ...output].sort((a, b) => b.code.length - a.code.length);
   if (block?.code.length > text.length / 4) {
     const around = [text.slice(0, block.from).trimEnd(), text.slice(block.to).replace(/^\n+/, '')];
-    const message = withMentions(around.join('\n').trim(), whole, isKnown);
-    if (!isTooLong(message) && !missing(message, whole).length) return { message, file: block.code };
+    const message = withLead(around.join('\n').trim(), whole);
+    if (!isTooLong(message) && !missing(message, whole).length) return { message, file: block.code, whole };
   }
   const [first] = text.split('\n', 1);
-  return {
-    message: withMentions(first.length > MAX_LINE || first.includes('```') ? '' : first, whole, isKnown),
-    file: text,
-  };
+  const isHeading = first.length <= MAX_LINE && !first.includes('```');
+  return { message: isHeading ? withLead(first.trim(), text) : '', file: draft, whole };
 }
 
-/** Returns a sentence about the mentions that only the file has, or an empty string. @param {{message: string, file: string}} parts @param {(name: string) => boolean} [isKnown] */
-export function warningFor({ message, file }, isKnown = () => true) {
-  const [first, ...others] = missing(file, message)
-    .map(({ typed }) => typed.replace(/[._-]+$/, ''))
-    .filter((typed) => isKnown(typed.slice(1).toLowerCase()));
-  if (!first) return '';
-  return `It won’t notify ${first}${others.length ? ` and ${others.length} more` : ''}.`;
+/**
+ * Returns the names that only the file has, and that may be people or groups.
+ *
+ * @param {Parts} parts
+ */
+export const candidatesIn = ({ whole, message }) => missing(whole, message).filter((one) => !isEverybody(one));
+
+/**
+ * Returns whom the sender can choose to notify, the message that does so, and the names that never notify from a file.
+ *
+ * @param {Parts} parts
+ * @param {string[]} [existing] the names that a node knows. Without its answer, all may exist
+ */
+export function offerFor({ message, file, whole }, existing) {
+  const known = existing && new Set(existing.map(nameOf));
+  const found = missing(whole, message).filter((one) => isEverybody(one) || !known || known.has(one.name));
+  const people = found.filter((one) => !isEverybody(one));
+  const notifying = withMentions(message, whole, people);
+  if (isTooLong(notifying)) return { people: [], silent: found, message, file };
+  return { people, silent: found.filter(isEverybody), message: notifying, file };
 }

@@ -24,9 +24,9 @@ function peopleIn(model, chat) {
 }
 
 /**
- * Returns a test of whether a name mentions somebody, as far as this page knows. Reuse it for all names of a text.
+ * Returns a test of whether a name mentions somebody, as far as this page knows.
  *
- * @param {import('../state/model.js').Model} model @returns {import('./excerpts.js').IsKnown}
+ * @param {import('../state/model.js').Model} model @returns {(name: string) => boolean}
  */
 export function mentionable(model, chat = model.pane.chat) {
   const named = [...everybody(model), ...groupsOf(model)].map(({ name }) => name);

@@ -5,7 +5,10 @@
  * @import { Actions } from '../app/actions.js'
  * @import { Chat, Model } from '../state/model.js'
  * @import { Pane } from '../state/panes.js'
- * @typedef {{text: string, model: Model, actions: Actions}} Writing
+ * @import { Key } from '../state/conversation.js'
+ * @typedef {{text: string, chat: Key, actions: Actions}} Writing
+ * @typedef {(choose: import('./long-text.js').Choice) => void} OnChoose
+ * @typedef {Writing & {label: string, verb: string, onChoose: OnChoose}} Offering
  */
 
 import { Component, h } from '../preact.js';
@@ -15,10 +18,12 @@ import { statusWords } from '../accounts/faces.js';
 import { whoOf } from '../state/model.js';
 import { oneLine } from '../messages/text.js';
 import { commandKey, isTouch } from '../page/input.js';
-import { MAX_CHARACTERS, isTooLong, warningFor, withoutBlock } from './long-text.js';
-import { mentionable } from './names.js';
+import { listed, marked } from './excerpts.js';
+import { MAX_CHARACTERS, candidatesIn, isTooLong, offerFor, withoutBlock } from './long-text.js';
 import { isShownIn } from './writing.js';
 import { externalWords } from '../accounts/limited.js';
+
+const LOOKUP_TIMEOUT = 5000;
 
 /** Returns the message that waits for its sender's confirmation. @param {Model} model @param {Pane} pane */
 export const askingIn = (model, pane) =>
@@ -54,33 +59,58 @@ export function FormatOffer({ offer, onClick }) {
   return h('p', { class: 'offered', role: 'status' }, offer.isCode ? code : 'Pasted as text.', button);
 }
 
-/** Says whom a text won't notify once its long part is a file. @extends {Component<Writing>} */
-export class Unnotified extends Component {
-  componentDidMount() {
-    this.props.actions.read(api.groups());
+/**
+ * Offers to make the long part of a text a file, with or without notifying the people in it.
+ *
+ * @extends {Component<Offering, {names?: string, existing?: string[]}>}
+ */
+export class FileOffer extends Component {
+  /**
+   * Dividing a megabyte takes a tenth of a second.
+   *
+   * @param {Offering} next
+   * @param {object} state
+   */
+  shouldComponentUpdate({ text }, state) {
+    return text !== this.props.text || state !== this.state;
   }
 
-  /** Dividing a megabyte takes a tenth of a second. @param {Writing} next */
-  shouldComponentUpdate({ text, model }) {
-    return text !== this.props.text || model.data !== this.props.model.data;
+  /** @param {string} names */
+  async lookUp(names) {
+    this.asked = names;
+    const { data } = await this.props.actions.ask(api.audience(this.props.chat, names), { patience: LOOKUP_TIMEOUT });
+    if (names === this.asked) this.setState({ names, existing: data?.mentions });
   }
 
-  /** @param {Writing} props */
-  render({ text, model }) {
-    const isKnown = mentionable(model);
-    return warningFor(withoutBlock(text, isKnown), isKnown);
+  render() {
+    const { text, label, verb } = this.props;
+    const parts = withoutBlock(text);
+    const names = marked(candidatesIn(parts));
+    if (names && names !== this.asked) this.lookUp(names);
+    // No button appears before the answer, so that none moves under the pointer.
+    if (names && names !== this.state.names) return 'Looking up names … ';
+    const { people, silent } = offerFor(parts, this.state.existing);
+    const shown = people.map(({ name }) => name);
+    /** @type {import('./long-text.js').Choice} */
+    const notifying = (now) => offerFor(withoutBlock(now), shown);
+    /** @type {(words: string, choose: import('./long-text.js').Choice) => unknown} */
+    const button = (words, choose) => h('button', { onClick: () => this.props.onChoose(choose) }, words);
+    return [
+      silent.length > 0 && h('span', null, `The file won’t notify ${listed(silent)}. `),
+      button(label, withoutBlock),
+      people.length > 0 && button(`${verb} and notify ${listed(people)}`, notifying),
+    ];
   }
 }
 
-/** @param {Writing & {onClick?: () => void}} props without `onClick` if the writer can't add a file */
-export const TooLong = ({ text, model, actions, onClick }) =>
-  isTooLong(text.trim()) &&
+/** @param {Writing & {onChoose?: OnChoose}} props without `onChoose` if the writer can't add a file */
+export const TooLong = ({ onChoose, ...writing }) =>
+  isTooLong(writing.text.trim()) &&
   h(
     'p',
     { class: 'offered too-long', role: 'status' },
-    `Too long: a message can have ${MAX_CHARACTERS.toLocaleString('en')} characters.`,
-    onClick && h('button', { onClick }, 'Attach the long part as a file'),
-    onClick && h(Unnotified, { text, model, actions }),
+    h('span', null, `Too long: a message can have ${MAX_CHARACTERS.toLocaleString('en')} characters.`),
+    onChoose && h(FileOffer, { ...writing, label: 'Attach the long part as a file', verb: 'Attach', onChoose }),
   );
 
 /** @param {{model: Model, chat: Chat}} props */

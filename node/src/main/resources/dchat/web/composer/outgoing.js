@@ -7,7 +7,7 @@ import { content } from '../messages/content.js';
 import { Files } from '../files/attachments.js';
 import { faceOf, nameTag } from '../accounts/faces.js';
 import { aheadOf } from './outbox.js';
-import { Unnotified } from './notes.js';
+import { FileOffer } from './notes.js';
 import { MOST_FILES, isShownIn } from './writing.js';
 /** @import { Key } from '../state/conversation.js' */
 
@@ -51,7 +51,7 @@ function outgoing(line, model, actions) {
       line.state !== 'asking' && (refused || line.reason || idle || uploading || behind) && h('p', { class: behind ? 'reason queued' : 'reason' },
         behind && ['Waiting for the upload above. ', button('send-now', 'Send now')],
         line.kind === 'edit' && 'Your edit wasn’t saved. ', !mine && `Written as ${line.who}, and not sent. `, line.reason, ' ',
-        free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && [h(Unnotified, { text: line.text, model, actions }), ' ', h('button', { onClick: () => actions.asFile(line) }, 'Send as a file')],
+        free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && h(FileOffer, { text: line.text, chat: line.chat, actions, label: 'Send as a file', verb: 'Send', onChoose: (choose) => actions.asFile(line, choose) }),
         free && refused && button('rewrite', 'Edit'),
         free && refused && !line.tooLong && button('retry', mine ? 'Try again' : `Send as ${me?.name}`),
         uploading ? button('cancel-upload', 'Cancel') : (refused || idle || isHeld) && button('drop', 'Discard'))));

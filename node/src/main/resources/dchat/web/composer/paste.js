@@ -3,8 +3,7 @@
 
 import { firstLines, parts } from '../messages/text.js';
 import { languageOf } from './code-detection.js';
-import { addressOf, sentenceAbove, withMentions } from './excerpts.js';
-import { hasSentence, isTooLong } from './long-text.js';
+import { LONG_PASTE, hasSentence, isTooLong } from './long-text.js';
 import { blockAt, fenced } from './markup.js';
 import { formatsIn } from './rich-text.js';
 import { parse } from './writing.js';
@@ -96,9 +95,8 @@ function isLiteral(value, at) {
  * Returns the edit that fences pasted code once it has been inserted, or null. A block around it may need longer fences.
  *
  * @param {{value: string, selectionStart: number, selectionEnd: number}} input before the paste @param {string} text
- * @param {import('./excerpts.js').IsKnown} isKnown
  */
-export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text, isKnown = () => true) {
+export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text) {
   if (text.length > MAX_FENCED || /`{16}/.test(text)) return null;
   const result = value.slice(0, from) + text + value.slice(to);
   const block = blockAt(value, from);
@@ -115,18 +113,10 @@ export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text
   if (isLiteral(value, from) || 'name' in parse(result)) return null;
   // Whatever such a paste is, fences keep it apart from the sentence when it becomes a file. It may bring its own sentence.
   const isFile = isTooLong(result) && text.length > value.length;
-  const language = languageOf(text);
-  if (language === null && isFile && result.trim() === text.trim() && hasSentence(text)) return null;
-  if (language === null && !isFile) return null;
-  const edit = fenced(result, { from, to: from + text.length, code: text, language: language ?? '' });
-  // These fences must not silence the mentions of a paste, except those in code.
-  const mentions =
-    language === null
-      ? withMentions('', value.slice(0, from).trim() ? `\n${text}` : text, isKnown)
-      : isFile && sentenceAbove(text, isKnown);
-  // "tom:" notifies only at the start.
-  if (mentions && addressOf(mentions) && !value.slice(0, from).trim()) edit.text = `${mentions}\n${edit.text}`;
-  else if (mentions) edit.text = `${edit.text.trimEnd()}\n${mentions}${value[to] === '\n' ? '' : '\n'}`;
+  if (isFile && result.trim() === text.trim() && hasSentence(text)) return null;
+  const language = isFile ? LONG_PASTE : languageOf(text);
+  if (language === null) return null;
+  const edit = fenced(result, { from, to: from + text.length, code: text, language });
   return { ...edit, start: from + edit.text.length, end: from + edit.text.length };
 }
 

@@ -8,8 +8,6 @@
 
 import { POLICY } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
-import { withoutBlock } from '../composer/long-text.js';
-import { mentionable } from '../composer/names.js';
 import { MOST_FILES, attachedTo, draftOf } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
 import { whoOf } from '../state/model.js';
@@ -52,9 +50,14 @@ export function fileActions(world) {
   const saving = new Set();
 
   return {
-    /** Sends the long part of a refused text as a file. @param {import('../state/model.js').Outgoing} line */
-    async asFile(line) {
-      const { message: text, file: code } = withoutBlock(line.text, mentionable(model(), line.chat));
+    /**
+     * Sends the long part of a refused text as a file.
+     *
+     * @param {import('../state/model.js').Outgoing} line
+     * @param {import('../composer/long-text.js').Choice} choose
+     */
+    async asFile(line, choose) {
+      const { message: text, file: code } = choose(line.text);
       const file = await prepared(new File([code], 'text.txt', { type: 'text/plain' }));
       if (typeof file !== 'string') dispatch({ type: 'as-file', id: line.id, text, file });
     },

@@ -1,213 +1,158 @@
 package dchat.client.text;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Repeats the mentions of a file in its message, because nodes don't read files. Mirrors the
- * browser's {@code excerpts.js}.
+ * Finds the names in a text that becomes a file, and repeats them in its message, because nodes
+ * don't read files. Mirrors the browser's {@code excerpts.js}.
  */
 public final class Excerpts {
   public static final int MAX_LINE = 500;
   private static final int CONTEXT = 200;
 
-  /** A text with more names is data rather than a request. */
-  private static final int MAX_NAMES = 50;
-
   /** Leaves room on nodes with a lower limit. */
   private static final int MAX_LENGTH = 2_000;
 
   private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9]_{0,3}|@)@[\\w.-]{1,38}");
-  private static final Pattern ADDRESS = Pattern.compile("[\\w.-]{1,32}[:,](?=\\s)");
 
-  /** What logs put before a message: a time, a field, a source or a level. */
-  private static final Pattern LOG_PREFIX =
-      Pattern.compile(
-          "[\\d:=|<\\[{]|INFO|WARN|ERROR|DEBUG|TRACE|FATAL"
-              + "|^\\s*(?:info|[Ww]arn|[Ee]rror|debug|trace|fatal)");
-
-  /** The same for a first line, where people also write "Urgent:" or a number. */
-  private static final Pattern LOG_START =
-      Pattern.compile(
-          "^\\[? *(?:\\d{4}[-/]\\d|[\\d./-]+[-./]\\d{4}|(?:[\\d./-]+ )?\\d\\d?:\\d\\d|\\d+\\.\\d{3}"
-              + "|[{<]|\\w+=|(?:INFO|WARN|DEBUG|TRACE)\\b|ERROR\\])|\\d\\d:\\d\\d:\\d\\d");
+  private static final Pattern OPENING = Pattern.compile("[\\w.-]{1,32}[:,](?!\\S)");
 
   /** Whatever nodes may take for an address, except a time. */
-  private static final Pattern LEADING_NAME = Pattern.compile("[\\w.-]+[:,](?!(?<=\\d:)\\d)");
+  private static final Pattern ADDRESS = Pattern.compile("[\\w.-]{1,32}[:,](?!//|(?<=\\d:)\\d)");
 
-  private static final Pattern EVERYBODY = Pattern.compile("here|channel|all|everyone");
-
-  /** The beginning of a key, a package or a log's level. */
-  private static final Pattern DATA = Pattern.compile("(?<=[\"'])@|@[\\w.-]+/\\w|[A-Z]+[:,]");
-
-  /**
-   * A comment, an annotation with arguments, a statement, a loop, a name in a string or an option,
-   * or an assignment.
-   */
-  private static final Pattern CODE =
-      Pattern.compile(
-          "^(?://|/\\*|# |-- |\\* |<!--|@[\\w.]+\\(|[^@].*(?:;|\\) *\\{)$"
-              + "|[^\"@]*(?:\"[^\"]*|(?<![^\\s=(\\[{,:])'(?=[^']*'(?!\\w))[^']*)(?<!\\w)@"
-              + "|for(?:each)?(?: my)?(?: \\$\\w+)? *\\(@all\\))| --\\w+ @|@\\w+ *:?=");
-
-  /** An annotation, a directive or the start of a block, unless it has somebody's name. */
-  private static final Pattern LIKELY_CODE = Pattern.compile("^@[A-Z][\\w.]*$|[{;]$");
+  private static final Pattern LINE = Pattern.compile("\\S[^\n]*");
 
   public record Mention(String typed, int at) {
-    String name() {
-      return typed.replaceAll("^@|[:,._-]+$", "").toLowerCase(Locale.ROOT);
+    public String name() {
+      return nameOf(typed);
     }
 
-    boolean isEverybody() {
-      return EVERYBODY.matcher(name()).matches();
+    String marked() {
+      return typed.replaceFirst("^@?(.*?)[:,]?$", "@$1");
     }
 
-    /** Returns whether a line begins with this name, and it means the whole room. */
-    boolean callsRoom(String text) {
-      return text.startsWith("\n", at - 1) && isEverybody();
-    }
-
-    boolean isKnown(Predicate<String> names) {
-      return isEverybody() || names.test(name());
-    }
-
-    boolean isData(String text) {
-      return DATA.matcher(text).useTransparentBounds(true).region(at, text.length()).lookingAt();
+    public boolean isEverybody() {
+      return name().matches("here|channel|all|everyone");
     }
   }
 
   private Excerpts() {}
 
-  /**
-   * Appends an excerpt for each mention of a text that its message lacks. No client knows every
-   * account, so unknown names are kept unless they look like data, but are worth no excerpts.
-   *
-   * @param known tests the name of a person or group, in lower case
-   */
-  public static String withMentions(String message, String text, Predicate<String> known) {
-    List<Mention> all = new ArrayList<>(missing(text, message));
-    Matcher address = ADDRESS.matcher(text);
-    if (message.isEmpty() && address.lookingAt()) {
-      all.addFirst(new Mention(address.group(), 0));
-    }
-    List<Mention> lost =
-        all.stream()
-            .filter(one -> !isStray(text, one) && (!one.isData(text) || one.isKnown(known)))
-            .limit(MAX_NAMES)
-            .toList();
-    String names = lost.stream().map(Mention::typed).collect(Collectors.joining(" "));
-    String lines =
-        lost.stream().map(one -> excerpt(text, one)).distinct().collect(Collectors.joining("\n"));
-    // Cutting a line can change what is a link or code, and a whole line may contain a stray name.
-    boolean isFaithful =
-        missing(lines, text).isEmpty()
-            && missing(names, lines).isEmpty()
-            && missing(lines, names + "\n" + message).stream().noneMatch(Mention::isEverybody);
-    // A leading word alone, such as "Hi,", would make no sense, and a leading name begins a
-    // sentence.
-    boolean isWanted = lost.stream().anyMatch(one -> one.isKnown(known) || one.at == 0);
-    String added = isWanted && isFaithful && lines.length() <= MAX_LENGTH ? lines : names;
-    return withLead((message + "\n" + added).strip(), text);
+  /** Returns a name in lower case, without the signs around it. */
+  public static String nameOf(String typed) {
+    return typed.replaceAll("^@|[:,._-]+$", "").toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the first line of pasted code if it is addressed to somebody, or an empty string. */
-  public static String sentenceAbove(String code, Predicate<String> known) {
-    String line = code.stripLeading().lines().findFirst().orElse("").stripTrailing();
-    if (line.length() > MAX_LINE || line.contains("```") || CODE.matcher(line).find()) {
-      return "";
+  /** Returns the first mention of each name in a text that another text lacks. */
+  public static List<Mention> missing(String text, String other) {
+    Set<String> seen = new HashSet<>(mentionsIn(other).stream().map(Mention::name).toList());
+    return mentionsIn(text).stream().filter(one -> seen.add(one.name())).toList();
+  }
+
+  /** Returns the mentions outside code and links, including an opening "tom:". */
+  private static List<Mention> mentionsIn(String text) {
+    List<Mention> found = new ArrayList<>();
+    Matcher opening = OPENING.matcher(text);
+    if (opening.lookingAt() && !new Mention(opening.group(), 0).isEverybody()) {
+      found.add(new Mention(opening.group(), 0));
     }
-    boolean isAddressed =
-        missing(line, "").stream()
-            .filter(one -> !one.isData(line) || one.at == 0 && one.isKnown(known))
-            .anyMatch(one -> one.isKnown(known) || !LIKELY_CODE.matcher(line).find());
-    return isAddressed ? line : "";
+    int at = 0;
+    String prose = text.contains("@") ? text : "";
+    for (Token token : Token.inProse(prose, KnownNames.NOTHING, false)) {
+      Matcher mention = MENTION.matcher(token.kind() == Token.Kind.WORDS ? token.text() : "");
+      while (mention.find()) {
+        found.add(new Mention(mention.group(), at + mention.start()));
+      }
+      at += token.typed().length();
+    }
+    return found.stream().filter(one -> !one.name().isEmpty()).toList();
+  }
+
+  /** Returns the names as a text that mentions them. */
+  public static String marked(List<Mention> mentions) {
+    return mentions.stream().map(Mention::marked).distinct().collect(Collectors.joining(" "));
+  }
+
+  /** Returns a few names for a sentence, and how many others there are. */
+  public static String listed(List<Mention> mentions, int max) {
+    List<String> names = mentions.stream().limit(max).map(one -> "@" + one.name()).toList();
+    int others = mentions.size() - names.size();
+    return String.join(", ", names) + (others > 0 ? " and " + others + " more" : "");
+  }
+
+  /** Appends the line of each chosen name to a message. No such line mentions everybody. */
+  public static String withMentions(String message, String text, List<Mention> chosen) {
+    List<Mention> allowed = mentionsIn(text).stream().filter(one -> !one.isEverybody()).toList();
+    return withLead((message + "\n" + repeated(text, chosen, allowed, "@")).strip(), text);
+  }
+
+  /**
+   * Returns those of the first two and last two lines that have a name, for a sender who can't be
+   * asked. Blank lines don't count, nor does the middle of a long line.
+   */
+  public static String outerLines(String text) {
+    List<MatchResult> lines = new ArrayList<>(LINE.matcher(text).results().toList());
+    if (lines.size() > 4) {
+      lines.subList(2, lines.size() - 2).clear();
+    }
+    List<Mention> kept =
+        mentionsIn(text).stream()
+            .filter(one -> lines.stream().anyMatch(line -> isNearEnds(one.at, line)))
+            .toList();
+    return withLead(repeated(text, kept, kept, ""), text);
+  }
+
+  private static boolean isNearEnds(int at, MatchResult line) {
+    int distance = Math.min(at - line.start(), line.end() - at);
+    return distance >= 0 && distance <= MAX_LINE / 2;
+  }
+
+  /**
+   * Returns an excerpt for each name, or only the name if its excerpt would notify differently.
+   *
+   * @param sign goes before an opening "tom:", which notifies only at the start of a message
+   */
+  private static String repeated(
+      String text, List<Mention> wanted, List<Mention> allowed, String sign) {
+    String bare = marked(wanted);
+    if (bare.length() > MAX_LENGTH) {
+      return bare;
+    }
+    Set<String> names = allowed.stream().map(Mention::name).collect(Collectors.toSet());
+    Set<String> excerpts = new LinkedHashSet<>();
+    for (Mention one : wanted) {
+      String excerpt = excerpt(text, one, one.typed.startsWith("@") ? one.typed : sign + one.typed);
+      // Cutting a line can change what is code or a link.
+      List<String> named = mentionsIn(withLead(excerpt, text)).stream().map(Mention::name).toList();
+      excerpts.add(named.contains(one.name()) && names.containsAll(named) ? excerpt : one.marked());
+    }
+    String lines = String.join("\n", excerpts);
+    return lines.length() <= MAX_LENGTH ? lines : bare;
   }
 
   /** Keeps a message from beginning with "tom:", which notifies Tom, unless its text does too. */
   public static String withLead(String message, String text) {
-    Matcher address = LEADING_NAME.matcher(message);
-    return address.lookingAt() && !text.stripLeading().startsWith(address.group())
-        ? "… " + message
-        : message;
-  }
-
-  /** Returns a sentence about the known names that a message lacks, or an empty string. */
-  public static String warning(String message, String text, Predicate<String> known) {
-    List<Mention> lost = missing(text, message).stream().filter(one -> one.isKnown(known)).toList();
-    if (lost.isEmpty()) {
-      return "";
-    }
-    String others = lost.size() > 1 ? " and " + (lost.size() - 1) + " more" : "";
-    return "It won't notify " + nameOf(lost.getFirst().typed) + others + ". ";
-  }
-
-  /** Returns the mentions of a text that another text lacks. */
-  public static List<Mention> missing(String text, String other) {
-    if (!text.contains("@")) {
-      return List.of();
-    }
-    Map<String, Mention> found = mentionsIn(text);
-    found.keySet().removeAll(mentionsIn(other).keySet());
-    return List.copyOf(found.values());
-  }
-
-  /**
-   * Returns a mention of each name outside code and links: one that calls the room, or the first
-   * that isn't data.
-   */
-  private static Map<String, Mention> mentionsIn(String text) {
-    Map<String, Mention> found = new LinkedHashMap<>();
-    int at = 0;
-    for (Token token : Token.inProse(text, KnownNames.NOTHING, false)) {
-      Matcher mention = MENTION.matcher(token.kind() == Token.Kind.WORDS ? token.text() : "");
-      while (mention.find()) {
-        found.merge(
-            nameOf(mention.group()).toLowerCase(Locale.ROOT),
-            new Mention(mention.group(), at + mention.start()),
-            (earlier, later) -> earlier.isData(text) || later.callsRoom(text) ? later : earlier);
-      }
-      at += token.typed().length();
-    }
-    found.remove("@");
-    return found;
-  }
-
-  /**
-   * Returns whether a name for the whole room may be a variable or quoted in a log. People write it
-   * in the first or last line, or in one that begins with a name, and not after a log's prefix.
-   */
-  private static boolean isStray(String text, Mention mention) {
-    if (!mention.isEverybody()) {
-      return false;
-    }
-    String before = text.substring(text.lastIndexOf('\n', mention.at) + 1, mention.at);
-    boolean isFirst = !text.substring(0, mention.at).stripLeading().contains("\n");
-    boolean isInside = !isFirst && text.substring(mention.at).stripTrailing().contains("\n");
-    Pattern prefix = isFirst && before.length() <= MAX_LINE ? LOG_START : LOG_PREFIX;
-    boolean isQuoted =
-        isInside && before.matches("(?s)\\h*[^\\h@].*")
-            || prefix.matcher(before.replaceAll("@[\\w.-]+:?", "")).find();
-    return isQuoted || mention.isData(text) || CODE.matcher(excerpt(text, mention)).find();
-  }
-
-  private static String nameOf(String typed) {
-    return typed.replaceFirst("[._-]+$", "");
+    Matcher address = ADDRESS.matcher(message);
+    return address.lookingAt() && !text.startsWith(address.group()) ? "… " + message : message;
   }
 
   /** Returns a mention's line, or in a long line the words around it. */
-  private static String excerpt(String text, Mention mention) {
-    String before = text.substring(text.lastIndexOf('\n', mention.at) + 1, mention.at);
-    String after = text.substring(mention.at + mention.typed.length()).split("\n", 2)[0];
-    String line = before + mention.typed + after;
-    if (line.length() <= MAX_LINE && !line.contains("```")) {
-      return line.strip();
+  private static String excerpt(String text, Mention mention, String name) {
+    int end = mention.at + mention.typed.length();
+    String before = text.substring(Math.max(0, mention.at - MAX_LINE), mention.at);
+    before = before.substring(before.lastIndexOf('\n') + 1);
+    String after = text.substring(end, Math.min(text.length(), end + MAX_LINE)).split("\n", 2)[0];
+    if ((before + name + after).length() <= MAX_LINE && !(before + after).contains("```")) {
+      return (before + name + after).strip();
     }
     String left =
         before.length() > CONTEXT
@@ -218,7 +163,7 @@ public final class Excerpts {
             ? after.substring(0, CONTEXT).replaceFirst("[^ {}\\[\\]`]*$", "") + "…"
             : after;
     return (left.replaceFirst("(?s)^.*(?:[.!?] |[{}\\[\\]`])", "")
-            + mention.typed
+            + name
             + right.replaceFirst("(?s)[{}\\[\\]`].*", ""))
         .strip();
   }

@@ -545,13 +545,18 @@ public final class FakeNode implements AutoCloseable {
       List<SharedFile> files = new ArrayList<>();
       message.path("files").forEach(id -> files.add(cluster.descriptions().get(id.asText())));
       String text = message.path("text").asText();
+      String shown = text.isEmpty() ? SharedFile.names(files) : text;
+      if (cluster.log().stream().anyMatch(e -> e.id().equals(path[5]) && !e.text().equals(shown))) {
+        problem(exchange, 422, "id-reused", "The id was used for another command.");
+        return;
+      }
       long index =
           cluster.commit(
               path[5],
               ChatEvent.Type.CHAT,
               nameInSessions,
               room,
-              text.isEmpty() ? SharedFile.names(files) : text,
+              shown,
               MessageDetails.answering(Optional.empty(), files));
       answer(exchange, 201, "{\"index\":" + index + "}");
       return;

@@ -8,10 +8,16 @@ import java.util.Optional;
  *
  * @param unreachable the people it names who can't read the conversation
  * @param misnamed display names after an {@code @}, which are no mentions
+ * @param mentions the names in it that exist, unless the node is too old to report them
  */
-public record Audience(int notified, List<String> unreachable, Optional<List<Misnamed>> misnamed) {
+public record Audience(
+    int notified,
+    List<String> unreachable,
+    Optional<List<Misnamed>> misnamed,
+    Optional<List<String>> mentions) {
   /** Lets a message go without a question. */
-  public static final Audience NOBODY = new Audience(0, List.of(), Optional.empty());
+  public static final Audience NOBODY =
+      new Audience(0, List.of(), Optional.empty(), Optional.of(List.of()));
 
   public Audience {
     unreachable = List.copyOf(unreachable);

@@ -22,7 +22,6 @@ import dchat.client.cli.common.ProgressNotes;
 import dchat.client.cli.common.TimeoutOption;
 import dchat.client.local.LocalFile;
 import dchat.client.local.NameFile;
-import dchat.client.text.CodeDetection;
 import dchat.client.text.Excerpts;
 import dchat.client.text.PipedText;
 import dchat.client.unicode.Sanitizer;
@@ -32,13 +31,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -71,8 +67,6 @@ import picocli.CommandLine.Spec;
       "that is printed. It won't be posted twice."
     })
 public final class Send implements Callable<Integer> {
-  private static final int MAX_LOOKUPS = 20;
-
   /** Far more than a message may have, also if most of it is colours. */
   private static final int LONGEST_INPUT = 1 << 20;
 
@@ -196,35 +190,23 @@ public final class Send implements Callable<Integer> {
       return outcome;
     }
     Answers.complain(spec, "too long for a message, so it is sent as the file " + LocalFile.TEXT);
-    Predicate<String> known = known(client);
-    String mentions =
-        CodeDetection.language(line.text()).isPresent()
-            ? Excerpts.withLead(Excerpts.sentenceAbove(line.text(), known), line.text())
-            : Excerpts.withMentions("", line.text(), known);
-    String warning = Excerpts.warning(mentions, line.text(), known);
-    if (!warning.isEmpty()) {
-      Answers.note(spec, warning.strip());
+    // The caption depends only on the text, so that a repeated command sends the same message.
+    String caption = Excerpts.outerLines(line.text());
+    if (!Excerpts.missing(line.text(), caption).isEmpty()) {
+      Answers.note(spec, "names in the file notify nobody");
     }
-    Say caption = new Say(line.id(), line.user(), line.conversation(), mentions).in(line.thread());
-    return send(client, caption, List.of(LocalFile.ofText(line.text(), "the message")), patience);
+    Outcome<Reply> sent = sendAsFile(client, line, caption, patience);
+    // Version 0.9.0 sent no caption, and may have made the first attempt.
+    return sent.isRejected("id-reused") && !caption.isEmpty()
+        ? sendAsFile(client, line, "", patience)
+        : sent;
   }
 
-  /** Asks a node once about each of the first names. A name without an answer is unknown. */
-  private static Predicate<String> known(ClusterClient client) {
-    Map<String, Boolean> asked = new HashMap<>();
-    client
-        .library()
-        .groups()
-        .answer()
-        .ifPresent(all -> all.groups().forEach(group -> asked.put(group.name(), true)));
-    int limit = asked.size() + MAX_LOOKUPS;
-    return name ->
-        asked.computeIfAbsent(
-            name,
-            any ->
-                asked.size() < limit
-                    && client.library().names(name).answer().orElse(List.of()).stream()
-                        .anyMatch(name::equalsIgnoreCase));
+  private Outcome<Reply> sendAsFile(
+      ClusterClient client, Say line, String caption, Duration patience)
+      throws IOException, InterruptedException {
+    Say say = new Say(line.id(), line.user(), line.conversation(), caption).in(line.thread());
+    return send(client, say, List.of(LocalFile.ofText(line.text(), "the message")), patience);
   }
 
   /** Keeps a text that came through a pipe, because its writer has no other copy. */

@@ -1,12 +1,10 @@
 package dchat.client.tui.input;
 
 import dchat.client.text.CodeDetection;
-import dchat.client.text.Excerpts;
 import dchat.client.text.Languages;
 import dchat.client.tui.text.LongText;
 import dchat.client.unicode.Sanitizer;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -74,11 +72,12 @@ public final class Fences {
       String head = before.substring(0, old.start()) + fenced(old.group("language"), all);
       return Optional.of(input.paste(code).with(head, input.text().substring(old.end())));
     }
+    boolean isInCode = around.isPresent() || before.replaceAll("(?s)(`++).+?\\1", "").contains("`");
     // A fence before /dm would post a private message in the room.
     return CodeDetection.language(code)
         .filter(
             any ->
-                !isInCode(input)
+                !isInCode
                     && Slash.command(before + code).or(() -> Slash.command(input.text())).isEmpty())
         .map(
             language ->
@@ -86,24 +85,10 @@ public final class Fences {
         .filter(result -> !LongText.isTooLong(result.text()));
   }
 
-  /** Makes a paste a file, and the input its message. An empty block around it is dropped. */
-  public static LongText pasteAsFile(Editor input, String pasted, Predicate<String> known) {
-    if (isInCode(input)) {
-      String words = input.message().replaceFirst("```\n\n```\n?", "").strip();
-      return new LongText(Excerpts.withLead(words, input.message()), pasted);
-    }
-    return LongText.pasted(
-        input.with(input.before(), "").message(),
-        pasted,
-        input.with("", input.after()).withEmoji(),
-        known);
-  }
-
-  private static boolean isInCode(Editor input) {
-    String before = input.before();
-    int at = before.length();
-    return block(input).filter(b -> b.start("code") <= at && at <= b.end("code")).isPresent()
-        || before.replaceAll("(?s)(`++).+?\\1", "").contains("`");
+  /** Makes a paste a file, and the input its message. */
+  public static LongText pasteAsFile(Editor input, String pasted) {
+    String before = input.with(input.before(), "").message();
+    return LongText.pasted(before, pasted, input.with("", input.after()).withEmoji());
   }
 
   private static String fenced(String language, String code) {

@@ -2,13 +2,16 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
+import dchat.client.text.Excerpts;
 import dchat.client.tui.input.Challenge;
 import dchat.client.tui.input.Secret;
+import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A question that the reader must confirm. Only a complete line counts as an answer, so that keys
@@ -33,8 +36,12 @@ public sealed interface Question {
   /** Asks whether to send a long paste as several messages. */
   record Paste(String text, String warning) implements Question {}
 
-  /** Asks whether to send a text as a file, because it is too long for a message. */
-  record AsFile(String text, String warning) implements Question {}
+  /**
+   * Asks whether to send a text as a file, because it is too long for a message.
+   *
+   * @param offer empty while a node looks up the names in the file
+   */
+  record AsFile(String text, LongText parts, Optional<LongText.Offer> offer) implements Question {}
 
   /**
    * Asks whether to send a password over an unencrypted connection. If so, runs {@code command}.
@@ -57,6 +64,8 @@ public sealed interface Question {
   enum Answer {
     YES,
     NO,
+    /** Send the file, but don't notify the people in it. */
+    ONLY_FILE,
     /** The line isn't an answer but was meant for the chat. */
     NEITHER
   }
@@ -75,6 +84,7 @@ public sealed interface Question {
     }
     return switch (word.toLowerCase(Locale.ROOT)) {
       case "y", "yes" -> this instanceof DeleteRoom ? Answer.NEITHER : Answer.YES;
+      case "f" -> this instanceof AsFile ? Answer.ONLY_FILE : Answer.NEITHER;
       case "", "n", "no" -> Answer.NO;
       default -> Answer.NEITHER;
     };
@@ -104,13 +114,20 @@ public sealed interface Question {
               .formatted(
                   at + 1, all.size(), Grapheme.fit(Sanitizer.line(all.get(at)), columns / 2));
       case Copy any -> "forward a quoted copy (c) or only a link (l)? ";
-      case AsFile(String text, String warning) ->
-          warning.isEmpty()
-              ? "too long for a message; send the long part as a file? y/n "
-              : "too long; send as a file? " + warning + "y/n ";
+      case AsFile file ->
+          file.offer()
+              .map(Question::prompt)
+              .orElse("too long for a message; looking up names ... ");
       case Paste(String text, String warning) ->
           "send %d pasted lines as %d messages? %sy/n "
               .formatted(text.lines().count(), TextSplitter.of(text).size(), warning);
     };
+  }
+
+  private static String prompt(LongText.Offer offer) {
+    return offer.people().isEmpty()
+        ? "too long for a message; send the long part as a file? y/n "
+        : "send as a file? y notifies %s, f doesn't, n cancels "
+            .formatted(Excerpts.listed(offer.people(), 1));
   }
 }

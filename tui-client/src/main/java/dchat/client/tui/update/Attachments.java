@@ -14,7 +14,6 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Upload;
-import dchat.client.tui.text.LongText;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -66,8 +65,8 @@ final class Attachments {
   }
 
   /** Sends a text as a file, with the words that were around it. */
-  static Step sendAsFile(Model model, String id, LongText text) {
-    return begin(model, id, text.message(), "the text", new Cmd.UploadText(id, text.file()));
+  static Step sendAsFile(Model model, String id, String message, String file) {
+    return begin(model, id, message, "the text", new Cmd.UploadText(id, file));
   }
 
   private static Step begin(Model model, String id, String caption, String names, Cmd command) {

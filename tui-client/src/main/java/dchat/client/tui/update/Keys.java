@@ -264,7 +264,7 @@ public final class Keys {
     if (LongText.isTooLong(text)
         && about.isEmpty()
         && model.identity() instanceof Identity.Member) {
-      return Step.of(Prompts.offerFile(model, model.pane().editor().text()));
+      return Prompts.offerFile(model, model.pane().editor().text());
     }
     return about
         .map(message -> picker.send(model, message, edits ? text : input.message()))

@@ -310,7 +310,7 @@ public final class Outgoing {
           model
               .outbox(model.outbox().without(say.id()))
               .pane(model.pane().editor(Slash.escaped(say.text())));
-      return Step.of(Prompts.offerFile(typed, typed.pane().editor().text()));
+      return Prompts.offerFile(typed, typed.pane().editor().text());
     }
     boolean deletes = command instanceof Command.Change c && c.method().equals("DELETE");
     if (code.equals(UNKNOWN_MESSAGE) && pending.mayBeCommitted() && deletes) {

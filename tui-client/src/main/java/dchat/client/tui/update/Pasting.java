@@ -48,7 +48,7 @@ final class Pasting {
         && mode instanceof Mode.Typing
         && !Slash.isPrivate(draft + " " + text)
         && model.pane().about().isEmpty()) {
-      return Step.of(asFile ? Prompts.offerFile(model, text) : Prompts.offerParts(model, text));
+      return asFile ? Prompts.offerFile(model, text) : Step.of(Prompts.offerParts(model, text));
     }
     Optional<Editor> fenced =
         mode instanceof Mode.Typing && !LongText.isTooLong(text)

@@ -2,8 +2,10 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
+import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Command;
 import dchat.client.text.Excerpts;
+import dchat.client.text.Excerpts.Mention;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Fences;
 import dchat.client.tui.input.Form;
@@ -19,17 +21,18 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
+import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.TextSplitter;
-import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Handles keys in modes with a prompt: for a name, a password, an answer or an earlier line. */
 final class Prompts {
+  private static final int MAX_LISTED = 20;
+
   private final RoomCommands rooms;
   private final SigningIn signingIn;
   private final Picker picker;
@@ -125,6 +128,10 @@ final class Prompts {
     String typed = model.pane().editor().withEmoji();
     Model typing = back(model);
     return switch (question.answer(typed)) {
+      case ONLY_FILE ->
+          isLeaving(key) || !(question instanceof Question.AsFile file)
+              ? Step.of(refused(typing, question))
+              : sendAsFile(typing, file, file.parts().message());
       case YES -> isLeaving(key) ? Step.of(refused(typing, question)) : agreed(typing, question);
       case NO -> isLeaving(key) ? Step.of(refused(typing, question)) : declined(typing, question);
       case NEITHER ->
@@ -149,7 +156,11 @@ final class Prompts {
       case Question.Copy(var line, var comment) -> Forwarding.copy(model, line, comment);
       case Question.Block(List<String> blocks, int at) -> Copying.text(model, blocks.get(at));
       case Question.Paste(String text, String warning) -> sendInParts(model, text);
-      case Question.AsFile(String text, String warning) -> sendAsFile(model, text);
+      // The sender can't have agreed to names that aren't shown yet.
+      case Question.AsFile file ->
+          file.offer()
+              .map(offer -> sendAsFile(model, file, offer.message()))
+              .orElseGet(() -> Step.of(ask(model, file)));
       case Question.SendUnencrypted(Cmd command, String node) ->
           Step.of(
               command instanceof Cmd.SignIn ? SigningIn.checking(model) : model,
@@ -183,7 +194,7 @@ final class Prompts {
       case Question.Open o -> model;
       case Question.TakeBack t -> model;
       case Question.Paste(String text, String warning) -> insert(model, text);
-      case Question.AsFile(String text, String warning) ->
+      case Question.AsFile(String text, var parts, var offer) ->
           model.pane().editor().text().equals(text) ? model : insert(model, text);
     };
   }
@@ -204,7 +215,8 @@ final class Prompts {
    * Sends a paste or the input's longest block as a file, with the rest of the input as its
    * message. The Up key brings back the input, or a lone paste that fits into it.
    */
-  private Step sendAsFile(Model typing, String text) {
+  private Step sendAsFile(Model typing, Question.AsFile file, String message) {
+    String text = file.text();
     Editor typed = typing.pane().editor();
     boolean isPaste = !typed.text().equals(text);
     boolean stays = isPaste && isNoCaption(typed);
@@ -212,35 +224,56 @@ final class Prompts {
     Editor sent = isPaste && (stays || isAlone) ? Editor.EMPTY.paste(text) : typed;
     Pane pane =
         typing.pane().history(remembering(typing, sent)).editor(stays ? typed : typed.cleared());
-    return Attachments.sendAsFile(typing.pane(pane), newId.get(), divided(typing, text));
+    return Attachments.sendAsFile(typing.pane(pane), newId.get(), message, file.parts().file());
   }
 
   /** Offers to send a paste, or the long part of the input, as a file. */
-  static Model offerFile(Model model, String text) {
-    LongText parts = divided(model, text);
-    String warning =
-        Excerpts.warning(parts.message(), Sanitizer.sendable(parts.file()), known(model));
-    return ask(model, new Question.AsFile(text, warning));
+  static Step offerFile(Model model, String text) {
+    Editor typed = model.pane().editor();
+    LongText parts =
+        typed.text().equals(text)
+            ? LongText.of(typed.message())
+            : Fences.pasteAsFile(isNoCaption(typed) ? Editor.EMPTY : typed, text);
+    var waiting = new Question.AsFile(text, parts, Optional.empty());
+    Model asking = ask(model, waiting);
+    String names = Excerpts.marked(parts.candidates());
+    return names.isEmpty()
+        ? Step.of(withOffer(asking, waiting, Optional.empty()))
+        : Step.of(
+            asking,
+            Cmd.Query.of(
+                model,
+                new Request.Reach(model.chat().current(), names),
+                (m, found) ->
+                    Step.of(withOffer(m, waiting, found.answer().flatMap(Audience::mentions)))));
+  }
+
+  /** Completes the question if it is still open. The prompt has no room for all names. */
+  private static Model withOffer(
+      Model model, Question.AsFile waiting, Optional<List<String>> existing) {
+    if (!(model.pane().mode() instanceof Mode.Confirming open && open.question().equals(waiting))) {
+      return model;
+    }
+    LongText.Offer offer = waiting.parts().offer(existing);
+    var question = new Question.AsFile(waiting.text(), waiting.parts(), Optional.of(offer));
+    List<Mention> kept = Excerpts.missing("\n" + waiting.parts().message(), "");
+    String names =
+        (sentence("The message mentions %s. ", kept)
+                + sentence("The file mentions %s. ", offer.people())
+                + sentence("The file won't notify %s.", offer.silent()))
+            .strip();
+    Model asking = model.mode(new Mode.Confirming(question, open.kept()));
+    return names.isEmpty() ? asking : asking.hint(names);
+  }
+
+  private static String sentence(String format, List<Mention> names) {
+    return names.isEmpty() ? "" : format.formatted(Excerpts.listed(names, MAX_LISTED));
   }
 
   /** Offers a guest, who can't send files, to send a paste as several messages. */
   static Model offerParts(Model model, String text) {
-    String warning = Excerpts.warning(String.join("\n", TextSplitter.of(text)), text, known(model));
-    return ask(model, new Question.Paste(text, warning));
-  }
-
-  private static Predicate<String> known(Model model) {
-    List<String> people = model.chat().people();
-    return name ->
-        people.stream().anyMatch(name::equalsIgnoreCase)
-            || model.chat().presence().mentionable().group(name).isPresent();
-  }
-
-  private static LongText divided(Model model, String text) {
-    Editor typed = model.pane().editor();
-    return typed.text().equals(text)
-        ? LongText.of(typed.message(), known(model))
-        : Fences.pasteAsFile(isNoCaption(typed) ? Editor.EMPTY : typed, text, known(model));
+    List<Mention> cut = Excerpts.missing(text, String.join("\n", TextSplitter.of(text)));
+    return ask(model, new Question.Paste(text, sentence("It won't notify %s. ", cut)));
   }
 
   private static boolean isNoCaption(Editor typed) {

@@ -261,24 +261,22 @@ class SignedInTest {
   }
 
   @Test
-  void a_text_that_is_sent_as_a_file_keeps_its_mentions() throws Exception {
+  void only_the_outer_lines_of_a_long_text_notify_and_no_name_is_looked_up() throws Exception {
     cluster.node(0).setBehavior(new FakeNode.Behavior.LimitsText(100));
-    cluster.node(0).respond("/v1/accounts", "{\"names\":[\"omar\"]}");
-    String text = "ERROR: in @babel/core\n@omar roll back: " + "{\"@timestamp\":1}".repeat(100);
-    dchat("send", "ops", text);
-    assertThat(cluster.log()).singleElement().extracting("text").isEqualTo("@omar roll back:");
-    assertThat(cluster.files().values()).containsExactly((text + "\n").getBytes(UTF_8));
+    String text = "@omar roll back\n" + "copied\n".repeat(9) + "@here old\n" + "copied\n".repeat(9);
+    assertThat(dchatReading(text, "send", "ops", "-")).contains("names in the file notify nobody");
+    assertThat(cluster.log()).singleElement().extracting("text").isEqualTo("@omar roll back");
+    assertThat(cluster.files().values()).containsExactly(text.getBytes(UTF_8));
+    assertThat(cluster.node(0).requests().toString()).doesNotContain("/v1/accounts", "/v1/groups");
   }
 
   @Test
-  void names_in_code_that_is_sent_as_a_file_notify_nobody() throws Exception {
+  void a_long_text_can_be_repeated_after_an_attempt_without_a_caption() throws Exception {
     cluster.node(0).setBehavior(new FakeNode.Behavior.LimitsText(100));
-    cluster.node(0).respond("/v1/accounts", "{\"names\":[\"omar\"]}");
-    String code =
-        "class A {\n  // @omar owns this\n" + "  @Override\n  void a() {\n  }\n".repeat(9) + "}";
-    assertThat(dchatReading(code, "send", "ops", "-")).contains("It won't notify @omar.");
-    dchatReading("cc @omar\n" + code, "send", "ops", "-");
-    assertThat(cluster.log()).extracting("text").containsExactly("message.txt", "cc @omar");
+    String text = "@omar roll back\n" + "copied\n".repeat(20);
+    dchatReading(text, "send", "ops", "--id", "one", "--file", "message.txt=-");
+    assertThat(dchatReading(text, "send", "ops", "--id", "one", "-")).endsWith("committed 1\n");
+    assertThat(cluster.log()).extracting("text").containsExactly("message.txt");
   }
 
   @Test
