@@ -19,8 +19,8 @@ const MAX_LISTED = 5;
 const MENTION = /(?<![A-Za-z0-9]_{0,3}|@)@[\w.-]{1,38}/g;
 const OPENING = /^[\w.-]{1,32}[:,](?!\S)/;
 
-/** Whatever nodes may take for an address, except a time. */
-const ADDRESS = /^[\w.-]{1,32}[:,](?!\/\/|(?<=\d:)\d)/;
+/** Whatever nodes may take for an address, except a time, and clients for a command. */
+const LEAD = /^(?:[\w.-]{1,32}[:,](?!\/\/|(?<=\d:)\d)|\/)/;
 
 /** @param {string} typed */
 export const nameOf = (typed) => typed.replace(/^@|[:,._-]+$/g, '').toLowerCase();
@@ -64,13 +64,13 @@ export function listed(mentions) {
 }
 
 /**
- * Keeps a message from beginning with "tom:", which notifies Tom, unless its text does too.
+ * Keeps a message from beginning with "tom:", which notifies Tom, or with a command, unless its text does too.
  *
  * @param {string} message
  * @param {string} text
  */
 export const withLead = (message, text) =>
-  text.startsWith(message.match(ADDRESS)?.[0] ?? '') ? message : `… ${message}`;
+  text.startsWith(message.match(LEAD)?.[0] ?? '') ? message : `… ${message}`;
 
 /**
  * Returns a mention's line, or in a long line the words around it.

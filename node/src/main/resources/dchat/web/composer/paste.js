@@ -113,8 +113,10 @@ export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text
   if (isLiteral(value, from) || 'name' in parse(result)) return null;
   // Whatever such a paste is, fences keep it apart from the sentence when it becomes a file. It may bring its own sentence.
   const isFile = isTooLong(result) && text.length > value.length;
-  if (isFile && result.trim() === text.trim() && hasSentence(text)) return null;
-  const language = isFile ? LONG_PASTE : languageOf(text);
+  const detected = languageOf(text);
+  const isProseAlone = detected === null && result.trim() === text.trim();
+  if (isFile && isProseAlone && hasSentence(text)) return null;
+  const language = isFile ? LONG_PASTE : detected;
   if (language === null) return null;
   const edit = fenced(result, { from, to: from + text.length, code: text, language });
   return { ...edit, start: from + edit.text.length, end: from + edit.text.length };

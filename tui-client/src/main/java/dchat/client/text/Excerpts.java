@@ -26,8 +26,8 @@ public final class Excerpts {
 
   private static final Pattern OPENING = Pattern.compile("[\\w.-]{1,32}[:,](?!\\S)");
 
-  /** Whatever nodes may take for an address, except a time. */
-  private static final Pattern ADDRESS = Pattern.compile("[\\w.-]{1,32}[:,](?!//|(?<=\\d:)\\d)");
+  /** Whatever nodes may take for an address, except a time, and clients for a command. */
+  private static final Pattern LEAD = Pattern.compile("[\\w.-]{1,32}[:,](?!//|(?<=\\d:)\\d)|/");
 
   private static final Pattern LINE = Pattern.compile("\\S[^\n]*");
 
@@ -139,10 +139,10 @@ public final class Excerpts {
     return lines.length() <= MAX_LENGTH ? lines : bare;
   }
 
-  /** Keeps a message from beginning with "tom:", which notifies Tom, unless its text does too. */
+  /** Keeps a message from beginning with "tom:" or a command, unless its text does too. */
   public static String withLead(String message, String text) {
-    Matcher address = ADDRESS.matcher(message);
-    return address.lookingAt() && !text.startsWith(address.group()) ? "… " + message : message;
+    Matcher lead = LEAD.matcher(message);
+    return lead.lookingAt() && !text.startsWith(lead.group()) ? "… " + message : message;
   }
 
   /** Returns a mention's line, or in a long line the words around it. */

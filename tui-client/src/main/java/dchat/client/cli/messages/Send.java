@@ -195,16 +195,6 @@ public final class Send implements Callable<Integer> {
     if (!Excerpts.missing(line.text(), caption).isEmpty()) {
       Answers.note(spec, "names in the file notify nobody");
     }
-    Outcome<Reply> sent = sendAsFile(client, line, caption, patience);
-    // Version 0.9.0 sent no caption, and may have made the first attempt.
-    return sent.isRejected("id-reused") && !caption.isEmpty()
-        ? sendAsFile(client, line, "", patience)
-        : sent;
-  }
-
-  private Outcome<Reply> sendAsFile(
-      ClusterClient client, Say line, String caption, Duration patience)
-      throws IOException, InterruptedException {
     Say say = new Say(line.id(), line.user(), line.conversation(), caption).in(line.thread());
     return send(client, say, List.of(LocalFile.ofText(line.text(), "the message")), patience);
   }

@@ -1,5 +1,6 @@
 package dchat.client.tui.text;
 
+import dchat.client.text.CodeDetection;
 import dchat.client.text.Excerpts;
 import dchat.client.text.Excerpts.Mention;
 import dchat.client.text.KnownNames;
@@ -65,7 +66,8 @@ public record LongText(String message, String file, String whole) {
   /** Makes a paste the file. Without other words, it may have brought its own sentence. */
   public static LongText pasted(String before, String paste, String after) {
     String text = Sanitizer.sendable(paste);
-    if ((before + after).isBlank() && SENTENCE.matcher(text).find()) {
+    boolean isProseAlone = (before + after).isBlank() && CodeDetection.language(text).isEmpty();
+    if (isProseAlone && SENTENCE.matcher(text).find()) {
       return of(text);
     }
     if (withCodeEnded(before).equals(before)) {
@@ -97,7 +99,7 @@ public record LongText(String message, String file, String whole) {
             .filter(one -> one.isEverybody() || known.map(k -> k.contains(one.name())).orElse(true))
             .toList();
     List<Mention> people = found.stream().filter(one -> !one.isEverybody()).toList();
-    String notifying = people.isEmpty() ? message : Excerpts.withMentions(message, whole, people);
+    String notifying = Excerpts.withMentions(message, whole, people);
     return isTooLong(notifying)
         ? new Offer(List.of(), found, message)
         : new Offer(people, found.stream().filter(Mention::isEverybody).toList(), notifying);

@@ -127,13 +127,17 @@ final class Prompts {
     }
     String typed = model.pane().editor().withEmoji();
     Model typing = back(model);
-    return switch (question.answer(typed)) {
-      case ONLY_FILE ->
-          isLeaving(key) || !(question instanceof Question.AsFile file)
-              ? Step.of(refused(typing, question))
-              : sendAsFile(typing, file, file.parts().message());
-      case YES -> isLeaving(key) ? Step.of(refused(typing, question)) : agreed(typing, question);
-      case NO -> isLeaving(key) ? Step.of(refused(typing, question)) : declined(typing, question);
+    Question.Answer answer = question.answer(typed);
+    if (isLeaving(key) && answer != Question.Answer.NEITHER) {
+      return Step.of(refused(typing, question));
+    }
+    return switch (answer) {
+      case ONLY_FILE -> {
+        var file = (Question.AsFile) question;
+        yield sendAsFile(typing, file, file.parts().message());
+      }
+      case YES -> agreed(typing, question);
+      case NO -> declined(typing, question);
       case NEITHER ->
           Step.of(
               question instanceof Question.Paste || question instanceof Question.AsFile

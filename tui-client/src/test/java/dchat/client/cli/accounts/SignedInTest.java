@@ -271,12 +271,12 @@ class SignedInTest {
   }
 
   @Test
-  void a_long_text_can_be_repeated_after_an_attempt_without_a_caption() throws Exception {
+  void a_long_text_can_be_repeated_with_its_id() throws Exception {
     cluster.node(0).setBehavior(new FakeNode.Behavior.LimitsText(100));
     String text = "@omar roll back\n" + "copied\n".repeat(20);
-    dchatReading(text, "send", "ops", "--id", "one", "--file", "message.txt=-");
+    dchatReading(text, "send", "ops", "--id", "one", "-");
     assertThat(dchatReading(text, "send", "ops", "--id", "one", "-")).endsWith("committed 1\n");
-    assertThat(cluster.log()).extracting("text").containsExactly("message.txt");
+    assertThat(cluster.log()).extracting("text").containsExactly("@omar roll back");
   }
 
   @Test
