@@ -1,11 +1,12 @@
-/** Where a conversation opens after the reader has left it, and the way back from a jump. The simulation has more. */
+/** Where a conversation opens after the reader has left it, and the way back from a jump. places.json has more. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nextStop } from './reading/next-unread.js';
 import { UnreadBar } from './reading/unread-bar.js';
 import { MEMBER, after, line, opened, receive, sent, shown, wordsIn } from './sample.js';
-import { withThread } from './state/panes.js';
+import { update } from './app/update.js';
+import { IN_THREAD } from './threads/replies.js';
 
 const open = (chat, more) => ({ type: 'open', chat, ...more });
 const arrive = (model, from, to, more) =>
@@ -22,13 +23,19 @@ const inMiddle = () => after(land(arrive(opened({ me: MEMBER }), 3, 60), 1, 60, 
 const catchingUp = () =>
   land(after(arrive(after(opened({ me: MEMBER }), open('#ops')), 3, 60), open('#general')), 3, 9);
 
-test('new messages and mentions are one click below the place', () => {
-  const busy = arrive(arrive(after(inMiddle(), open('#ops')), 61, 70), 71, 71, { text: '@ann', cause: 'mention' });
+test('a mention is one click below a place among new messages', () => {
+  const busy = arrive(after(catchingUp(), open('#ops')), 61, 61, { text: '@ann', cause: 'mention' });
   const returned = after(busy, open('#general'));
-  assert.deepEqual(returned.pane.start, { index: 20, exact: true });
-  const there = land(returned, 20, 29);
-  assert.equal(bar(there), '↓ First unread (11) Mark as read 1 mention ↓ More unread · Latest ↓');
-  assert.equal(after(there, { type: 'first-unread' }).pane.start.index, 61);
+  assert.deepEqual(returned.pane.start, { index: 3, exact: true });
+  const there = land(returned, 3, 9);
+  assert.equal(bar(there), '1 mention ↓ More unread · Latest ↓');
+  assert.equal(after(there, { type: 'first-unread', mention: true }).pane.start.index, 61);
+});
+
+test('a layout that shifts after a lookup does not make it the place', () => {
+  const found = land(after(inMiddle(), open('#general', { line: line(8) })), 4, 13);
+  const shifted = after(found, shown(6, 11, { moved: false }), shown(6, 11));
+  assert.deepEqual(after(shifted, open('#ops'), open('#general')).pane.start, { index: 20, exact: true });
 });
 
 test('next unread and a link pass the place, which is then one step back', () => {
@@ -72,13 +79,16 @@ test('going back to the end skips no message that has arrived meanwhile', () => 
 });
 
 test('a thread reopens at its place, which is one step back after a link to a reply or to what is unread', () => {
-  const reading = withThread(after(inMiddle(), { type: 'thread', thread: 'm5' }), { top: 70, atEnd: false });
-  const left = after(reading, open('#ops'));
+  const lines = Array.from({ length: 30 }, (_, at) => line(61 + at, { thread: 'm5', root: { index: 5 } }));
+  const inThread = (model, message) => update(model, { pane: 'thread/m5', ...message }, IN_THREAD)[0];
+  const page = { type: 'page', place: 'latest', root: line(5), lines, marker: 90, isKnown: true, since: 90 };
+  const loaded = inThread(after({ ...inMiddle(), cursor: 90 }, { type: 'thread', thread: 'm5' }), page);
+  const left = after(inThread(loaded, shown(70, 75, { atEnd: false })), open('#ops'));
   const fromPanel = open('#general', { line: line(5), thread: 'm5' });
-  assert.deepEqual(after(left, fromPanel).pane.thread.start, { index: 70, exact: true });
-  const found = { type: 'message-found', index: 90, message: line(90, { thread: 'm5', root: { index: 5 } }) };
+  assert.deepEqual(inThread(after(left, fromPanel), page).pane.thread.start, { index: 70, exact: true });
+  const found = { type: 'message-found', index: 90, message: lines.at(-1) };
   for (const messages of [[{ ...fromPanel, unread: true }], [{ type: 'link', index: 90 }, found]]) {
-    const { start, back } = after(left, ...messages).pane.thread;
+    const { start, back } = inThread(after(left, ...messages), page).pane.thread;
     assert.deepEqual([start, back], [null, [{ top: 70, atEnd: false }]]);
   }
 });

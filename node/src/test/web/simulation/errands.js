@@ -5,12 +5,14 @@ import { isObsolete } from '../notifications/shown.js';
 import { unseenAbove } from '../rooms/sections.js';
 import { MAIN, openThread } from '../state/panes.js';
 import { READER, breaksThrough, keyOf } from './node.js';
+import { wanderAndReturn } from './openings.js';
 import { pathOf } from './others.js';
 import { ROWS } from './page.js';
 import { cover } from './reader.js';
 
-/** @param {{page: object, network: object, referee: object, dice: object, calmDown: () => Promise<void>, idle: Function, step: Function}} world */
-export async function runErrand({ page, network, referee, dice, calmDown, idle, step }) {
+/** @param {{page: object, network: object, referee: object, dice: object, calmDown: () => Promise<void>, idle: Function, step: Function, skippedAfter: Map}} world */
+export async function runErrand(world) {
+  const { page, network, referee, dice, calmDown, idle, step } = world;
   const node = network.leader;
   const joined = node.readable().filter((one) => one.joined && page.model.chats[keyOf(one)]);
   const here = joined.find((one) => keyOf(one) === page.model.pane.chat);
@@ -218,11 +220,14 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
     const root = dice.chance(0.4) && dice.pick(where.messages.filter(({ deleted, root }) => !deleted && !root));
     if (root) for (let left = 2 * ROWS; left > 0; left--) post(where, { thread: root.id });
     if (root || !openThread(page.model)) await perform({ type: 'open', chat: keyOf(where), thread: root?.id });
+    // After a lookup, scrolling wouldn't replace a place among new messages.
+    if (front().pane.jump) await perform({ type: 'latest' }, front().tell);
     page.pressKey();
+    const { top } = front().screen;
     page.scroll(front(), dice.pick([-2, -5, -100]));
     await calmDown();
     const { chat, pane, screen } = front();
-    return !chat.gone && !pane.atEnd && !pane.held && screen.top > 0 && front();
+    return !chat.gone && !pane.atEnd && !pane.held && screen.top > 0 && screen.top !== top && front();
   }
 
   /** The reader leaves in the middle, and anything may happen before they return. */
@@ -232,11 +237,10 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
     const where = view && joined.find((one) => keyOf(one) === view.chat.key);
     if (!other || !where) return;
     const { top } = view.screen;
-    // Marking a conversation as read gives up its place, until the reader scrolls elsewhere.
-    if (view.pane.doneAt === top) return;
     const thread = openThread(page.model)?.id;
     await perform({ type: 'open', chat: keyOf(other) });
-    for (let left = dice.pick([0, 3, 125]); left > 0; left--) post(where, { thread });
+    const arrivals = dice.pick([0, 3, 125]);
+    for (let left = arrivals; left > 0; left--) post(where, { thread });
     if (dice.chance(0.3)) page.connection.restart();
     await calmDown();
     if (dice.chance(0.3)) {
@@ -244,9 +248,12 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
       page.dispatch({ type: 'open', chat: view.chat.key, thread });
       page.dispatch({ type: 'open', chat: keyOf(other) });
     }
+    const isNew = arrivals > 0 || view.chat.unread > 0 || view.chat.mentions > 0;
     // The list of threads also shows the root in its conversation.
     const root = thread && dice.chance(0.5) && where.messages.find(({ id }) => id === thread);
     await perform({ type: 'open', chat: view.chat.key, thread, line: root && { id: root.id, index: root.index } });
+    // What is new may come first, and then the place is one step back.
+    if (isNew && front().screen.top !== top) await perform({ type: 'back' }, front().tell);
     referee.count(thread ? 'place kept in a thread' : 'place kept');
     assert.equal(front().screen.top, top, 'place lost: after an interruption');
   }
@@ -285,5 +292,6 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle, 
     [3, lunch],
     [3, interruption],
     [2, jumpAndReturn],
+    [6, () => wanderAndReturn(world, joined)],
   ])();
 }

@@ -11,6 +11,7 @@ import { openThread } from '../state/panes.js';
 import { Dice, seedsIn } from './dice.js';
 import { runErrand } from './errands.js';
 import { Network, URLS, settle } from './network.js';
+import { noteSkipped } from './openings.js';
 import { randomChange, randomJoin, randomLimit, randomReminder, shortPause } from './others.js';
 import { Page, Profile } from './page.js';
 import { act } from './reader.js';
@@ -27,7 +28,7 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   opened at unread, thread opened at unread, link followed, marked unread, older page, flood,
   arrival while idle, arrival while covered, limited, sleep, upload passed, end reached, scrolled without focus,
   seen in time, read with a bar, bar followed, left on return, next unread here,
-  place kept, place kept in a thread, returned from a jump`.split(/,\s+/);
+  place kept, place kept in a thread, returned from a jump, opened at first new, opened among new`.split(/,\s+/);
 const reached = {};
 
 /** Returns the violated invariants. */
@@ -38,6 +39,7 @@ async function simulate(seed, trace) {
   network.install();
   network.onChange = (request) => referee.beforeChange(request);
   console.error = (error) => referee.problems.push(error);
+  const skippedAfter = new Map();
   let page;
   referee.isVisible = () => page.isVisible;
   referee.returnedAt = () => page.returnedAt;
@@ -47,6 +49,7 @@ async function simulate(seed, trace) {
 
   function onUpdate(message, commands, before, after) {
     trace(message, commands);
+    if (before.pane !== after.pane) noteSkipped(skippedAfter, network.leader, after);
     if (message.events?.some(({ type, data }) => type === 'chat' && `#${data.room}` === before.pane.chat))
       referee.count(`arrival while ${page.isCovered ? 'covered' : 'idle'}`, page.hasFocus, !page.isVisible);
     referee.check(() => referee.checkUpdate(message, commands, before, after));
@@ -177,7 +180,7 @@ async function simulate(seed, trace) {
     await retryThread();
     compare();
     if (referee.problems.length || dice.chance(0.5)) continue;
-    await runErrand({ page, network, referee, dice, calmDown, idle, step });
+    await runErrand({ page, network, referee, dice, calmDown, idle, step, skippedAfter });
     compare();
   }
   return referee.problems;

@@ -33,7 +33,8 @@ import { adminApi } from '../api/admin-calls.js';
 export function update(model, message, own) {
   const result = (own?.[message.type] ?? HANDLERS[message.type])(model, { pane: MAIN, ...message, chat: message.chat && presentKey(model, message.chat) });
   const [next, commands] = Array.isArray(result) ? result : [result, []];
-  return [withPlaces(model, next, message), commands];
+  const [placed, loads] = withPlaces(model, next, message);
+  return [placed, [...commands, ...loads]];
 }
 
 /** @type {Handlers} */

@@ -8,6 +8,7 @@
  * @import { Handlers, Message, Result } from '../app/update.js'
  */
 
+import { withPlaces } from '../reading/places.js';
 import { missingStart, withStart } from '../reading/screen.js';
 import { followRenames } from '../rooms/renaming.js';
 import { isInRoom } from '../state/lines.js';
@@ -15,7 +16,8 @@ import { NOTHING_UNREAD, chatOf, isShort, withChat, withoutLines } from '../stat
 import { MAIN, openThread, startAt, threadOf, withPane, withThread } from '../state/panes.js';
 import { update } from '../app/update.js';
 
-const NEEDS_SNAPSHOT = /^(load|replies|find-room|find-quoted|unread)$/;
+const NEEDS_SNAPSHOT = new Set(['load', 'replies', 'find-room', 'find-quoted', 'unread']);
+const NEEDS_CONNECTION = new Set(['mark-read', 'mark-unread', 'mark-all-read', 'follow']);
 
 /** Lists the stored conversations until the first snapshot replaces them. @param {Model} model @param {Copy} copy @returns {Model} */
 export function withCopy(model, copy) {
@@ -57,8 +59,12 @@ function withMessages(model, stored) {
     ...current,
   ];
   const target = lines.some(({ id }) => id === jump?.id) ? jump : null;
-  const hasPlace = start || target || (current.length > 0 && !atEnd);
-  const position = start && start === inCopy?.start ? { start: null, atEnd: inCopy.atEnd } : { atEnd: !hasPlace };
+  const isScrolledUp = current.length > 0 && !atEnd;
+  // The pane keeps its start for the current messages, but the copy goes there only once.
+  const hasGoneToStart = start && start === inCopy?.start;
+  const position = hasGoneToStart
+    ? { start: null, atEnd: inCopy.atEnd }
+    : { atEnd: !(start || target || isScrolledUp) };
   const next = withChat(model, key, { lines, older: true, live: true, loading: false, copied: true });
   return withPane(next, { ...position, jump: target });
 }
@@ -87,12 +93,12 @@ function scrolledInCopy(model, { pane, shown: { from: top }, atEnd, moved, start
 
 /** Wraps `update`. @param {Model} model @param {Message} message @param {Handlers} [own] @returns {Result} */
 export function updateWithCopy(model, message, own) {
-  if (message.copied) return [model.fallback ? scrolledInCopy(model, message) : model, []];
-  if (model.copiedAt && /^(mark-|follow$)/.test(message.type)) {
+  if (message.copied) return withPlaces(model, model.fallback ? scrolledInCopy(model, message) : model, message);
+  if (model.copiedAt && NEEDS_CONNECTION.has(message.type)) {
     return [{ ...model, notice: 'You can do that once the chat is connected.' }, []];
   }
   const [next, commands] = update(model, message, own);
   if (!next.copiedAt) return [next, commands];
   const around = commands.find((command) => command.do === 'load')?.around;
-  return [around ? withPane(next, startAt(around)) : next, commands.filter((one) => !NEEDS_SNAPSHOT.test(one.do))];
+  return [around ? withPane(next, startAt(around)) : next, commands.filter((one) => !NEEDS_SNAPSHOT.has(one.do))];
 }

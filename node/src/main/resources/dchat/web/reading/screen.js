@@ -59,7 +59,7 @@ export function hasSkipped(model, chat, { screen }) {
   return !covers(chat, read) || chat.lines.some(isSkipped);
 }
 
-/** Whether read messages lie between a pane's screen and the unread ones below. @param {Chat} chat @param {Pane} pane */
+/** Whether read messages lie between a pane's screen and the unread ones below. @param {Chat} chat @param {Pick<Pane, 'screen'>} pane */
 export const hasUnreadFarBelow = ({ unread, marker, live, lines }, { screen }) =>
   Boolean(
     unread &&

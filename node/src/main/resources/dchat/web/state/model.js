@@ -151,7 +151,8 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   /** @type {import('./journal.js').Journal} */ journal: { from: 0, events: [] },
   /** @type {Record<string, Chat>} */ chats: {},
   pane: newPane(MAIN, current),
-  /** Where the reader left conversations and threads. @type {Record<string, import('../reading/places.js').Place>} */ places: {},
+  /** Where the reader left conversations and threads. @type {Record<string, import('../reading/places.js').Place | undefined>} */ places: {},
+  /** What "next unread" has left for later. @type {Record<string, import('../reading/overlooked.js').Overlooked | undefined>} */ postponed: {},
   ...NO_THREADS,
   /** What stands beside the conversation. @type {string | null} */ panel,
   /** The page of the administration that covers it, as in the URL: admin/people. @type {string | null} */ admin: null,
@@ -302,7 +303,7 @@ export function withoutThreads(model) {
 
 /** Forgets what only the previous session could see. @param {Model} model @returns {Model} */
 export const withoutSecrets = (model) =>
-  ({ ...withoutThreads(model), started: false, copiedAt: 0, cursor: 0, journal: { from: 0, events: [] }, chats: {}, places: {}, data: {}, hints: new Map(), quotes: new Map(), reminder: null, search: NO_SEARCH, personal: false, countedAt: 0, pausedUntil: '', quietHours: undefined });
+  ({ ...withoutThreads(model), started: false, copiedAt: 0, cursor: 0, journal: { from: 0, events: [] }, chats: {}, places: {}, postponed: {}, data: {}, hints: new Map(), quotes: new Map(), reminder: null, search: NO_SEARCH, personal: false, countedAt: 0, pausedUntil: '', quietHours: undefined });
 
 /** @param {Chat} chat */
 export const defaultLevel = (chat) => (chat.kind === 'room' ? 'mentions' : 'all');

@@ -14,7 +14,6 @@
  * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump
  * @prop {{start?: Pane['start'], top: number, atEnd: boolean} | null} inCopy   the position in the offline copy, and the start that led there
  * @prop {import('../reading/places.js').Position[]} back   where the reader was before each jump, the latest last
- * @prop {number} [doneAt]              `top` when the reader marked the conversation as read
  * @prop {boolean} held                 messages were marked as unread, so showing them doesn't read them
  * @prop {import('../reading/overlooked.js').Overlooked} [overlooked]
  * @prop {number} [skippedTo]           the stream's position when the reader last asked for the newest messages
@@ -22,7 +21,7 @@
  * @prop {boolean} called               the conversation had a number when it was opened
  * @prop {Thread | null} thread         the thread beside it, which closes when the pane turns to another conversation
  *
- * @typedef {Pick<Pane, 'atEnd' | 'top' | 'bottom' | 'start' | 'screen' | 'back' | 'doneAt' | 'held' | 'noted' | 'overlooked' | 'skippedTo'> & ThreadState} Thread
+ * @typedef {Pick<Pane, 'atEnd' | 'top' | 'bottom' | 'start' | 'screen' | 'back' | 'held' | 'noted' | 'overlooked' | 'skippedTo'> & ThreadState} Thread
  *
  * @typedef {object} ThreadState
  * @prop {string} id                    of its root
@@ -36,6 +35,7 @@
  * @prop {{id: string, index: number} | null} jump
  * @prop {boolean} [covers]             there is no room for the conversation beside it
  * @prop {string} [problem]             why a page is missing
+ * @prop {boolean} [mayResume]         it was opened without a target, so the reader's place may win
  * @prop {boolean} [gone]
  * @prop {boolean} [copied]
  * @prop {Record<string, number>} [typing]  when each person was last seen typing here

@@ -77,11 +77,9 @@ class BrowserPlaceIT {
         bob, "busy", "later", 40, i -> Map.of("text", i == 35 ? "@ann look" : "later " + i));
     assertThat(reader.locator("nav .count")).hasText("1 unread");
     reader.locator("nav li").getByText("busy").click();
-    assertThat(place).isInViewport();
+    assertThat(reader.locator(".day.new + [data-id=later1]")).isInViewport();
     assertThat(reader.getByText("1 mention ↓")).isVisible();
     screenshot("returned");
-    reader.getByText("↓ First unread").click();
-    assertThat(reader.locator(".day.new + [data-id=later1]")).isInViewport();
     assertThat(WebBrowser.accessibilityProblems(reader)).isEmpty();
     press(reader, "Go back");
     assertThat(place).isInViewport();
@@ -94,6 +92,48 @@ class BrowserPlaceIT {
     reader.setViewportSize(390, 700);
     assertThat(reader.getByText("Go back")).isInViewport();
     screenshot("phone");
+  }
+
+  @Test
+  void a_search_result_does_not_become_the_place() {
+    fillRoom("dana", "lookup");
+    BrowserBasicsIT.post(bob, "lookup", "old", 1, i -> Map.of("text", "the zebra contract"));
+    BrowserBasicsIT.post(bob, "lookup", "since", 130, i -> Map.of("text", "since " + i));
+    assertThat(reader.locator("[data-id=since130]")).isInViewport();
+    leave();
+    say(reader, "/search zebra");
+    reader.locator(".hit").click();
+    assertThat(reader.locator(".lines [data-id=old1]")).isInViewport();
+    leave();
+    reader.locator("nav li").getByText("lookup").click();
+    assertThat(reader.locator("[data-id=since130]")).isInViewport();
+
+    reader.locator(".hit").click();
+    assertThat(reader.locator(".lines [data-id=old1]")).isInViewport();
+    leave();
+    BrowserBasicsIT.post(bob, "lookup", "call", 1, i -> Map.of("text", "@dana look"));
+    reader.locator("nav .count").click();
+    assertThat(reader.locator("[data-id=call1]")).isInViewport();
+  }
+
+  @Test
+  void a_place_among_new_messages_outlasts_more_of_them() {
+    fillRoom("emil", "backlog");
+    leave();
+    BrowserBasicsIT.post(bob, "backlog", "new", 80, i -> Map.of("text", "new " + i));
+    BrowserBasicsIT.post(bob, "backlog", "call", 1, i -> Map.of("text", "@emil look"));
+    reader.locator("nav .count").click();
+    assertThat(reader.locator("[data-id=new1]")).isInViewport();
+    reader.locator(".lines").hover();
+    reader.mouse().wheel(0, 600);
+    assertThat(reader.locator("[data-id=new1]")).not().isInViewport();
+    Locator place = middleRow();
+    leave();
+    BrowserBasicsIT.post(bob, "backlog", "again", 1, i -> Map.of("text", "@emil please"));
+    assertThat(reader.locator("nav .count")).hasText("2 unread");
+    reader.locator("nav .count").click();
+    assertThat(reader.getByText("2 mentions ↓")).isVisible();
+    assertThat(place).isInViewport();
   }
 
   @Test

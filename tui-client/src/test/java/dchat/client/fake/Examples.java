@@ -48,6 +48,16 @@ public final class Examples {
     return read("pastes");
   }
 
+  /** Returns what readers do, and where a conversation then opens. */
+  public static JsonNode places() {
+    return read("places");
+  }
+
+  /** Returns unread conversations, and the order in which "next unread" visits them. */
+  public static JsonNode nextUnread() {
+    return read("next-unread");
+  }
+
   /** Returns realistic messages: program output, notes and everyday sentences. */
   public static JsonNode messages() {
     return read("messages");

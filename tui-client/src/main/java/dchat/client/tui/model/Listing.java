@@ -113,15 +113,15 @@ public record Listing(Chat chat, Settings settings) {
 
   /**
    * Returns the next conversation that draws attention, which is the current one after all others.
-   * Those with a badge come first.
+   * Direct messages come first, and then mentions.
    */
   public Optional<ConversationId> nextUnread() {
     List<ConversationId> fromHere = new ArrayList<>(ids());
     Collections.rotate(fromHere, -fromHere.indexOf(chat.current()) - 1);
     return fromHere.stream()
-        .filter(id -> badge(id) > 0)
-        .findFirst()
-        .or(() -> fromHere.stream().filter(this::isUnread).findFirst());
+        .filter(this::isUnread)
+        .sorted(Comparator.comparing(id -> badge(id) == 0 ? 2 : id.isDirect() ? 0 : 1))
+        .findFirst();
   }
 
   /** Returns the conversation with this number. */

@@ -33,18 +33,16 @@ public record Pane(
    * @param highlight the log index of the message to which the reader has jumped
    * @param found the words that a search has found in that message
    * @param origins the anchors before the reader's jumps, the latest last
-   * @param beforeVisit the position before a jump to a message, until the reader moves on from
-   *     there
+   * @param isVisiting whether a lookup has led here, and the reader hasn't scrolled since
    */
   public record Scroll(
       Optional<Anchor> anchor,
       OptionalLong highlight,
       List<String> found,
       List<Optional<Anchor>> origins,
-      Optional<Scroll> beforeVisit) {
-    static Scroll at(Optional<Anchor> anchor) {
-      return new Scroll(anchor, OptionalLong.empty(), List.of(), List.of(), Optional.empty());
-    }
+      boolean isVisiting) {
+    static final Scroll END =
+        new Scroll(Optional.empty(), OptionalLong.empty(), List.of(), List.of(), false);
   }
 
   /**
@@ -58,7 +56,7 @@ public record Pane(
 
   static Pane of(Place place) {
     Input input = new Input(Draft.EMPTY, History.EMPTY, Optional.empty());
-    return new Pane(place, new Mode.Typing(), input, Scroll.at(Optional.empty()), Set.of(), false);
+    return new Pane(place, new Mode.Typing(), input, Scroll.END, Set.of(), false);
   }
 
   Pane place(Place next) {
@@ -154,7 +152,7 @@ public record Pane(
   public Pane anchor(Optional<Anchor> next) {
     return scroll(
         new Scroll(
-            next, scroll.highlight(), scroll.found(), scroll.origins(), scroll.beforeVisit()));
+            next, scroll.highlight(), scroll.found(), scroll.origins(), scroll.isVisiting()));
   }
 
   /** Returns the log index of the message that is selected or highlighted. */
@@ -179,7 +177,7 @@ public record Pane(
   }
 
   public Pane highlight(OptionalLong next, List<String> found) {
-    return scroll(new Scroll(anchor(), next, found, scroll.origins(), scroll.beforeVisit()));
+    return scroll(new Scroll(anchor(), next, found, scroll.origins(), scroll.isVisiting()));
   }
 
   /** Returns the words that a search has found in a message. */
@@ -194,7 +192,7 @@ public record Pane(
 
   public Pane origins(List<Optional<Anchor>> next) {
     return scroll(
-        new Scroll(anchor(), scroll.highlight(), scroll.found(), next, scroll.beforeVisit()));
+        new Scroll(anchor(), scroll.highlight(), scroll.found(), next, scroll.isVisiting()));
   }
 
   /** Remembers the position before a jump. */
@@ -204,14 +202,7 @@ public record Pane(
 
   /** Begins or ends a visit to a message, which doesn't move the reader's place. */
   public Pane visiting(boolean is) {
-    Optional<Scroll> before = is ? Optional.of(Scroll.at(readingPlace())) : Optional.empty();
-    return scroll(
-        new Scroll(anchor(), scroll.highlight(), scroll.found(), scroll.origins(), before));
-  }
-
-  /** Returns where the conversation reopens; empty for its first unread message. */
-  Optional<Anchor> readingPlace() {
-    return scroll.beforeVisit().orElse(scroll).anchor();
+    return scroll(new Scroll(anchor(), scroll.highlight(), scroll.found(), scroll.origins(), is));
   }
 
   /** Follows new messages again. */

@@ -23,15 +23,14 @@ public final class PaneChanges {
                 state ->
                     state
                         .left(pane.draft(), chat.currentRoom().isJoined())
-                        .history(pane.history())
-                        .anchor(pane.readingPlace()));
+                        .history(pane.history()));
     PlaceState kept = chat.room(id).main();
     Pane next =
         pane.place(Place.of(id))
             .draft(kept.draft())
             .history(kept.history())
             .withCutOf(pane)
-            .scroll(Pane.Scroll.at(kept.anchor()));
+            .scroll(Pane.Scroll.END);
     Chat rest =
         (left.gone().isPresent() || left.isArchived()) && !left.hasDraft()
             ? chat.removing(left.id())

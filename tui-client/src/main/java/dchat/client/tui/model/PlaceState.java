@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param loaded the part that the reader can see
  * @param draft the unfinished input, while no pane has it
  * @param history the earlier input of a conversation and its threads, while no pane has it
- * @param anchor where the reader left a conversation; empty at its end
+ * @param bookmark the reader's place in a conversation; empty at its end
  * @param root that of a thread, once it is known
  * @param isCounted false until a page of a thread has said how far the reader had read
  */
@@ -25,7 +25,7 @@ public record PlaceState(
     Reading reading,
     Draft draft,
     History history,
-    Optional<Pane.Anchor> anchor,
+    Optional<Bookmark> bookmark,
     Optional<Line> root,
     boolean isCounted) {
   static PlaceState empty(Place place) {
@@ -102,7 +102,12 @@ public record PlaceState(
 
   /** Returns the first message of others that the reader hasn't seen, among the loaded ones. */
   public OptionalLong firstUnread(Reader reader) {
-    return unseen(reader).mapToLong(Line::index).min();
+    return firstAfter(reading.seen(), reader);
+  }
+
+  /** Returns the first loaded message of others after an index. */
+  public OptionalLong firstAfter(long index, Reader reader) {
+    return loaded.ofOthersAfter(index, reader.name()).stream().mapToLong(Line::index).min();
   }
 
   /** Returns the loaded messages of others from the first overlooked one on, the newest first. */
@@ -234,30 +239,30 @@ public record PlaceState(
     Lines next = change.apply(loaded);
     return next == loaded
         ? this
-        : new PlaceState(next, reading, draft, history, anchor, root, isCounted);
+        : new PlaceState(next, reading, draft, history, bookmark, root, isCounted);
   }
 
   public PlaceState reading(Reading next) {
     return next == reading
         ? this
-        : new PlaceState(loaded, next, draft, history, anchor, root, isCounted);
+        : new PlaceState(loaded, next, draft, history, bookmark, root, isCounted);
   }
 
   PlaceState draft(Draft next) {
-    return new PlaceState(loaded, reading, next, history, anchor, root, isCounted);
+    return new PlaceState(loaded, reading, next, history, bookmark, root, isCounted);
   }
 
   PlaceState history(History next) {
-    return new PlaceState(loaded, reading, draft, next, anchor, root, isCounted);
+    return new PlaceState(loaded, reading, draft, next, bookmark, root, isCounted);
   }
 
-  PlaceState anchor(Optional<Pane.Anchor> next) {
+  public PlaceState bookmark(Optional<Bookmark> next) {
     return new PlaceState(loaded, reading, draft, history, next, root, isCounted);
   }
 
   PlaceState root(Optional<Line> next, boolean counted) {
     return next.equals(root) && counted == isCounted
         ? this
-        : new PlaceState(loaded, reading, draft, history, anchor, next, counted);
+        : new PlaceState(loaded, reading, draft, history, bookmark, next, counted);
   }
 }

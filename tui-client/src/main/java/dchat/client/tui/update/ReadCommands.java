@@ -94,17 +94,20 @@ final class ReadCommands {
     if (next.isEmpty()) {
       return Step.of(model);
     }
-    if (!next.get().equals(here.id())) {
-      return Step.of(more(Rooms.enter(model, next.get())));
-    }
     OptionalLong mention = here.main().reading().firstMention();
     boolean isFurther =
         mention.orElse(0) > here.main().reading().start()
-            && here.main().lines().stream()
-                .anyMatch(line -> line.index() == mention.getAsLong() && line.isSaid());
-    return isFurther
+            && (!here.main().loaded().covers(mention.getAsLong())
+                || here.main().lines().stream()
+                    .anyMatch(line -> line.index() == mention.getAsLong() && line.isSaid()));
+    boolean isDirectNext = next.get().isDirect() && model.listing().badge(next.get()) > 0;
+    boolean mayStay =
+        !isDirectNext
+            && here.main().reading().phase() != Reading.Phase.HELD
+            && !mention.equals(model.pane().chosen());
+    return isFurther && (mayStay || next.get().equals(here.id()))
         ? picker.open(model, here.id(), mention.getAsLong())
-        : Step.of(more(Rooms.enter(model, here.id())));
+        : Step.of(more(Rooms.enter(model, next.get())));
   }
 
   /** Goes to the first unread message of the pane. */
@@ -180,7 +183,7 @@ final class ReadCommands {
     Model read = model;
     for (ConversationId id : model.chat().ids()) {
       read =
-          read.change(Place.of(id), change)
+          read.change(Place.of(id), room -> change.apply(room).bookmark(Optional.empty()))
               .change(id, room -> ThreadChanges.allRead(room, upTo, model.reader()));
     }
     return Keys.toNow(read).note("everything is marked as read");

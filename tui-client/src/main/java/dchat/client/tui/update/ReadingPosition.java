@@ -80,6 +80,7 @@ final class ReadingPosition {
       Place place = pane.place();
       long upTo = Seen.upTo(after, place);
       if (isCounted(after, place)) {
+        var skipped = after.chat().in(place).reading().overlooked();
         step =
             step.then(m -> Step.of(open(m.focus(place))))
                 .then(
@@ -87,6 +88,7 @@ final class ReadingPosition {
                         isSame(before, m)
                             ? Step.of(m)
                             : look(withoutSeen(scrolling.settle(m)), upTo, isStaying))
+                .then(m -> Step.of(Bookmarks.follow(m, timeline, skipped)))
                 .then(m -> Step.of(m.focus(after.chat().place())));
       }
     }
@@ -168,9 +170,9 @@ final class ReadingPosition {
       return model.changeShown(r -> r.loaded(all -> all.at(start)).phase(Reading.Phase.LOADING));
     }
     Model marked = withRule(model.changeShown(r -> r.phase(Reading.Phase.READING)));
-    long first =
-        start <= room.reading().seen() ? start : marked.chat().shown().newSince().orElse(start);
-    return Viewport.of(timeline, marked)
+    boolean isOldMention = start <= room.reading().seen();
+    long first = isOldMention ? start : marked.chat().shown().newSince().orElse(start);
+    return Viewport.of(timeline, marked.pane(marked.pane().visiting(isOldMention)))
         .startingAt(first)
         .anchored()
         .marks(marked.marks().hurried());

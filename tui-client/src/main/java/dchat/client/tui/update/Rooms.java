@@ -30,13 +30,14 @@ final class Rooms {
     }
     Settings settings = model.ui().settings();
 
+    Model entered =
+        chat.isOpen(room)
+            ? model.chat(PaneChanges.entering(chat, room))
+            : Bookmarks.resume(
+                model.chat(PaneChanges.entering(Bookmarks.leave(model).chat(), room)));
     Model there =
-        model
-            .chat(PaneChanges.entering(chat, room))
-            .ui(
-                model
-                    .ui()
-                    .settings(settings.closed(Settings.with(settings.closed(), room, false))));
+        entered.ui(
+            model.ui().settings(settings.closed(Settings.with(settings.closed(), room, false))));
     // Without a connection, the newest messages are better than an empty pane.
     boolean isMissing =
         !model.link().isConnected()

@@ -59,13 +59,13 @@ final class TimelinePane {
   }
 
   private static String below(Viewport port) {
-    long arrived = port.arrived();
-    if (arrived > 0) {
-      return " v " + arrived + " more below, End ";
+    PlaceState room = port.model().chat().shown();
+    long unseen = port.unseenBelow();
+    // Only messages that are loaded up to the end can be counted.
+    if (unseen > 0 && room.loaded().live()) {
+      return " v " + unseen + " more below, End ";
     }
-    return port.model().chat().shown().unread() > 0
-        ? " v more unread: PgDn, End "
-        : " v older lines, End ";
+    return unseen > 0 || room.unread() > 0 ? " v more unread: PgDn, End " : " v older lines, End ";
   }
 
   private static void tray(Canvas canvas, Viewport port, Layout layout) {

@@ -1,5 +1,6 @@
 package dchat.client.tui.view;
 
+import dchat.client.tui.model.Bookmark;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -237,13 +239,21 @@ public record Viewport(
     return rows;
   }
 
-  /** Returns how many lines have arrived since the reader has left the end. */
-  public long arrived() {
-    return model
-        .pane()
-        .anchor()
-        .map(anchor -> lines().stream().filter(line -> line.index() > anchor.since()).count())
-        .orElse(0L);
+  /** Returns how many lines below the screen are unread, skipped or have just arrived. */
+  public long unseenBelow() {
+    PlaceState room = model.chat().shown();
+    long seenTo =
+        LongStream.of(
+                model.pane().anchor().map(Pane.Anchor::since).orElse(Long.MAX_VALUE),
+                room.bookmark()
+                    .filter(Bookmark::isAmongNew)
+                    .map(Bookmark::skippedAfter)
+                    .orElse(Long.MAX_VALUE),
+                room.unread() > 0 ? room.reading().seen() : Long.MAX_VALUE)
+            .min()
+            .orElseThrow();
+    long after = shown().stream().map(Line::index).reduce(seenTo, Math::max);
+    return lines().stream().filter(line -> line.index() > after).count();
   }
 
   /** Returns the lines of the log whose last row can be seen, and a selected one, oldest first. */

@@ -66,6 +66,7 @@ final class Account {
   private long index = 1;
   private int answered;
   private boolean online;
+  private boolean isCut;
 
   Account(int columns, int rows, String... joinedRooms) {
     c = new TestClient(Optional.of("ann"), columns, rows);
@@ -144,22 +145,35 @@ final class Account {
 
   /** Connects the client. The snapshot has no messages, as if many had come since. */
   Account connect() {
-    return connect(Optional.of(Unread.of(unread())));
+    return connect(Optional.of(Unread.of(unread())), List.of());
   }
 
-  private Account connect(Optional<Unread> counts) {
+  private Account connect(Optional<Unread> counts, List<ChatEvent> lines) {
     online = true;
+    isCut = false;
     c.stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9000")));
     List<Room> all = rooms.stream().map(name -> new Room(name, TestClient.START)).toList();
-    c.stream(new StreamEvent.Snapshot(index, all, List.of(), counts));
+    c.stream(new StreamEvent.Snapshot(index, all, lines, counts));
     c.stream(new StreamEvent.Heartbeat("node0", Optional.of("node1"), 7, index, index));
     return settle();
+  }
+
+  /** Connects with a snapshot that has the latest messages. */
+  Account connectWithMessages() {
+    var latest = messages.subList(Math.max(0, messages.size() - PAGE), messages.size());
+    return connect(Optional.of(Unread.of(unread())), List.copyOf(latest));
+  }
+
+  void disconnect() {
+    online = false;
+    isCut = true;
+    c.stream(new StreamEvent.Offline(List.of(), Duration.ofSeconds(1)));
   }
 
   /** Connects before ann has signed in, so the snapshot has no counts. */
   Account connectAsGuest() {
     c.model = c.model.identity(new Identity.Guest());
-    return connect(Optional.empty());
+    return connect(Optional.empty(), List.of());
   }
 
   Account enter(String text) {
@@ -290,7 +304,9 @@ final class Account {
       readItems.removeIf(item -> item > marker && in(id).anyMatch(m -> m.index() == item));
     }
     index++;
-    c.stream(new StreamEvent.Read(id, marker, back));
+    if (!isCut) {
+      c.stream(new StreamEvent.Read(id, marker, back));
+    }
   }
 
   long marker(ConversationId id) {

@@ -33,7 +33,7 @@ record Errands(Simulation simulation, RandomUser user) {
     if (!model().pane().draft().isEmpty()) {
       return;
     }
-    switch (simulation.random.nextInt(14)) {
+    switch (simulation.random.nextInt(19)) {
       case 0, 1, 2 -> openUnread();
       case 3, 4 -> openThread();
       case 5 -> read();
@@ -41,6 +41,7 @@ record Errands(Simulation simulation, RandomUser user) {
       case 9, 10 -> stayAway();
       case 12, 13 -> lunch();
       case 8 -> nextUnread();
+      case 14, 15, 16, 17, 18 -> simulation.openings.wanderAndReturn(user);
       default -> scrollToStart();
     }
     simulation.settle();
@@ -63,8 +64,8 @@ record Errands(Simulation simulation, RandomUser user) {
     List<ConversationId> unread =
         model().listing().unread().stream()
             .filter(id -> !model().chat().isOpen(id) && counts(id).joined())
-            // A conversation that was left in the middle opens there.
-            .filter(id -> model().chat().room(id).main().anchor().isEmpty())
+            // Openings checks the conversations that have a place.
+            .filter(id -> model().chat().room(id).main().bookmark().isEmpty())
             .toList();
     if (unread.isEmpty()) {
       return;

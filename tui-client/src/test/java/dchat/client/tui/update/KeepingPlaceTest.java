@@ -128,7 +128,7 @@ class KeepingPlaceTest {
   }
 
   @Test
-  void a_room_that_was_left_in_the_middle_opens_there() {
+  void a_room_that_was_left_in_the_middle_opens_there_or_one_key_from_there() {
     var random = new Random(2);
     List<List<Key>> returns =
         List.of(typed("/room ops"), typed("/join ops"), after(Key.control('g'), "ops"));
@@ -139,8 +139,13 @@ class KeepingPlaceTest {
       }
       List<String> place = shown(ann);
       away.forEach(key -> press(ann, key));
-      ann.settle().chatter("ops", random.nextInt(3) * 70);
+      int arrivals = random.nextInt(3) * 70;
+      ann.settle().chatter("ops", arrivals);
       returns.get(random.nextInt(returns.size())).forEach(ann.c::press);
+      if (arrivals > 0) {
+        assertThat(ann.settle().c.screen()).containsSubsequence("new since", "line 1.", HINT);
+        press(ann, BACK);
+      }
       // A notice may cover the last rows until the next key.
       assertThat(shown(ann.settle().press(Key.Name.LEFT))).as("%s", away).isEqualTo(place);
     }
@@ -169,8 +174,11 @@ class KeepingPlaceTest {
 
   @Test
   void a_position_that_cannot_be_loaded_offline_gives_way_to_the_newest_messages() {
-    Account ann = inOps(80, 24, 50).press(Key.Name.PAGE_UP).enter("/room docs").chatter("ops", 150);
-    ann.move(OPS, 999, false);
+    Account ann = inOps(80, 24, 150);
+    for (int pages = 0; pages < 7; pages++) {
+      ann.press(Key.Name.PAGE_UP);
+    }
+    ann.enter("/room docs");
     ann.c.stream(new StreamEvent.Offline(List.of(), Duration.ofSeconds(4)));
     assertThat(ann.c.enter("/room ops").screen()).contains("line 150.", HINT);
   }

@@ -89,7 +89,7 @@ class PanesTest {
     node.reply(node.post("general", "another"), "below the screen");
     assertThat(
             Viewport.of(c.view.timeline(), c.model.focus(Place.of(ConversationId.GENERAL)))
-                .arrived())
+                .unseenBelow())
         .isEqualTo(2);
     node.press(Key.Name.ESCAPE);
     assertThat(c.screen().lines().filter(row -> row.contains("message ")).limit(15))

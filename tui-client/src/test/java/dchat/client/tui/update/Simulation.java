@@ -73,6 +73,7 @@ final class Simulation {
   final Set<String> overtaken = new HashSet<>();
 
   final ReadingCheck reading;
+  final Openings openings = new Openings(this);
   private final Set<Ingredient> ingredients = EnumSet.noneOf(Ingredient.class);
   private final Map<Situation, Integer> reached = new EnumMap<>(Situation.class);
   private Instant touched = Instant.EPOCH;
@@ -266,6 +267,7 @@ final class Simulation {
     if (TRACE) {
       System.out.println(Trace.of(msg, c));
     }
+    openings.note(c.model);
     invariants.checkStep(before, msg);
     List.copyOf(c.commands).forEach(this::execute);
   }
