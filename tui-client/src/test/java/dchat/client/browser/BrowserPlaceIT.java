@@ -118,10 +118,10 @@ class BrowserPlaceIT {
 
   @Test
   void a_place_among_new_messages_outlasts_more_of_them() {
-    fillRoom("emil", "backlog");
+    fillRoom("emil", "pile");
     leave();
-    BrowserBasicsIT.post(bob, "backlog", "new", 80, i -> Map.of("text", "new " + i));
-    BrowserBasicsIT.post(bob, "backlog", "call", 1, i -> Map.of("text", "@emil look"));
+    BrowserBasicsIT.post(bob, "pile", "new", 80, i -> Map.of("text", "new " + i));
+    BrowserBasicsIT.post(bob, "pile", "ping", 1, i -> Map.of("text", "@emil look"));
     reader.locator("nav .count").click();
     assertThat(reader.locator("[data-id=new1]")).isInViewport();
     reader.locator(".lines").hover();
@@ -129,7 +129,7 @@ class BrowserPlaceIT {
     assertThat(reader.locator("[data-id=new1]")).not().isInViewport();
     Locator place = middleRow();
     leave();
-    BrowserBasicsIT.post(bob, "backlog", "again", 1, i -> Map.of("text", "@emil please"));
+    BrowserBasicsIT.post(bob, "pile", "again", 1, i -> Map.of("text", "@emil please"));
     assertThat(reader.locator("nav .count")).hasText("2 unread");
     reader.locator("nav .count").click();
     assertThat(reader.getByText("2 mentions ↓")).isVisible();

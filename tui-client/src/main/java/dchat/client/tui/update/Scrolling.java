@@ -109,7 +109,17 @@ final class Scrolling {
                     && !loaded.covers(index)
                     && model.chat().currentRoom().gone().isEmpty())
         .map(index -> model.changeShown(state -> state.loaded(all -> all.at(index))))
-        .orElseGet(() -> Viewport.of(timeline, model).anchored());
+        .orElseGet(() -> awaitsRest(model) ? model : Viewport.of(timeline, model).anchored());
+  }
+
+  /** A page may end within the screen at the reader's place, which must not move up for that. */
+  private static boolean awaitsRest(Model model) {
+    PlaceState room = model.chat().shown();
+    return !room.loaded().live()
+        && room.bookmark()
+            .filter(place -> model.pane().anchor().equals(Optional.of(place.anchor())))
+            .filter(place -> !room.loaded().covers(place.bottom()))
+            .isPresent();
   }
 
   /**
