@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,6 +35,10 @@ public final class Consensus {
   /** The RaftActor has its own, shorter timeout, and its answer gives a better reason. */
   private static final Duration READ_MARGIN = Duration.ofSeconds(1);
 
+  private static final String NOT_APPLIED =
+      "This node is too far behind to confirm the change. Send it to another node with the same id,"
+          + " if it has one, so that it takes effect at most once.";
+
   private final RaftClient raft;
   private final ClusterAdmin cluster;
   private final LongSupplier appliedIndex;
@@ -41,6 +46,12 @@ public final class Consensus {
   private final Duration readTimeout;
   private final Supplier<Optional<LogCommand>> foundation;
   private final MentionResolver mentions;
+
+  /**
+   * The newest entry whose outcome this node has received. A result's index can be older than the
+   * change: a repeated deletion returns that of the message.
+   */
+  private final AtomicLong newestOwnEntry = new AtomicLong();
 
   /**
    * @param status what this node knows now; cheap
@@ -177,43 +188,82 @@ public final class Consensus {
         proposeTimeout,
         (reply, failure) ->
             failure == null
-                ? reply.replies().stream().map(Consensus::outcome).toList()
+                ? reply.replies().stream().map(this::outcome).toList()
                 : Collections.nCopies(commands.size(), unknown(failure)));
   }
 
   /**
    * Proposes a command on any node. A follower forwards it to the leader and completes when it has
-   * applied the command itself, so that the same client can read the result here. During an
-   * election, waits for the new leader.
+   * applied the command itself, so that clients can read the result here. Fails like {@link
+   * #awaitOwnWrites} otherwise. During an election, waits for the new leader.
    *
    * @return {@link Outcome.NotLeader} if there is still none
    */
   public CompletionStage<Outcome> submitAnywhere(LogCommand command) {
+    long deadlineNanos = proposeDeadline();
     return raft.whileElecting(
             () -> submit(command, true),
             outcome -> outcome instanceof Outcome.NotLeader,
             raft.electionDeadline())
-        .thenCompose(this::appliedHere);
+        .thenCompose(outcome -> appliedHere(outcome, deadlineNanos));
   }
 
-  private CompletionStage<Outcome> appliedHere(Outcome outcome) {
+  /**
+   * Like {@link #submitAnywhere}, for a command whose repetitions have no effect. Tries again while
+   * there is no leader or the outcome is unknown, as when the leader fails.
+   */
+  public CompletionStage<Outcome> submitUntilApplied(LogCommand command) {
+    long deadlineNanos = proposeDeadline();
+    return untilKnown(command, deadlineNanos)
+        .thenCompose(outcome -> appliedHere(outcome, deadlineNanos));
+  }
+
+  /**
+   * Like {@link #submitUntilApplied}, but waits only briefly for this node, and returns the outcome
+   * even if it lags. For background work, and for senders that can't safely repeat a request.
+   */
+  public CompletionStage<Outcome> submitUntilKnown(LogCommand command) {
+    return untilKnown(command, proposeDeadline())
+        .thenCompose(
+            outcome -> appliedHere(outcome, System.nanoTime()).exceptionally(late -> outcome));
+  }
+
+  private CompletionStage<Outcome> untilKnown(LogCommand command, long deadlineNanos) {
+    return raft.whileElecting(
+        () -> submit(command, true),
+        outcome ->
+            !(outcome instanceof Outcome.Applied || outcome instanceof Outcome.UpgradeUnderWay),
+        deadlineNanos);
+  }
+
+  private CompletionStage<Outcome> appliedHere(Outcome outcome, long deadlineNanos) {
     return outcome instanceof Outcome.Applied(ChatResult.Accepted accepted)
-        ? awaitApplied(accepted.index()).handle((applied, failure) -> outcome)
+        ? awaitWrite(newestOwnEntry.get(), deadlineNanos).thenApply(applied -> outcome)
         : CompletableFuture.completedFuture(outcome);
   }
 
   /**
-   * Proposes a command whose repetitions have no effect, for a sender who may never send it again.
-   * Tries again while there is no leader or the outcome is unknown, as when the leader fails.
-   * Completes when this node has applied the command.
+   * Completes when this node has applied the commands whose outcomes it has received. Fails with a
+   * {@link Refusal} if that takes too long. The write fails instead of later reads, because a node
+   * that is cut off at this moment would otherwise stay unreadable.
    */
-  public CompletionStage<Outcome> submitUntilKnown(LogCommand command) {
-    return raft.whileElecting(
-            () -> submit(command, true),
-            outcome ->
-                !(outcome instanceof Outcome.Applied || outcome instanceof Outcome.UpgradeUnderWay),
-            System.nanoTime() + proposeTimeout.toNanos())
-        .thenCompose(this::appliedHere);
+  public CompletionStage<Done> awaitOwnWrites() {
+    return awaitWrite(newestOwnEntry.get(), proposeDeadline());
+  }
+
+  private CompletionStage<Done> awaitWrite(long index, long deadlineNanos) {
+    return awaitApplied(index)
+        .exceptionallyCompose(
+            late ->
+                deadlineNanos - System.nanoTime() > 0
+                    ? NOW.thenComposeAsync(
+                        now -> awaitWrite(index, deadlineNanos), raft.afterAPause())
+                    : CompletableFuture.failedFuture(
+                        new Refusal(Refusal.Reason.NOT_APPLIED, NOT_APPLIED)));
+  }
+
+  private long proposeDeadline() {
+    return System.nanoTime() + proposeTimeout.toNanos();
   }
 
   /** Proposes a command without waiting for the outcome. Only for commands that may get lost. */
@@ -221,9 +271,12 @@ public final class Consensus {
     submit(command, true);
   }
 
-  private static Outcome outcome(RaftActor.ProposeReply reply) {
+  private Outcome outcome(RaftActor.ProposeReply reply) {
     return switch (reply) {
-      case RaftActor.Committed(long index, byte[] result) -> applied(result);
+      case RaftActor.Committed(long index, byte[] result) -> {
+        newestOwnEntry.accumulateAndGet(index, Math::max);
+        yield applied(result);
+      }
       case RaftActor.NotLeader(var leader) -> new Outcome.NotLeader(leader);
       case RaftActor.Overloaded(String reason) ->
           new Outcome.Overloaded("The cluster is busy: %s.".formatted(reason));

@@ -34,7 +34,9 @@ public final class Refusal extends RuntimeException {
     /** No leader with a majority could confirm that a read is fresh. */
     NO_QUORUM,
     /** This node hasn't applied the requested index in time. */
-    BEHIND
+    BEHIND,
+    /** A command is committed, but this node hasn't applied it in time. */
+    NOT_APPLIED
   }
 
   /** For the devices of a deactivated account, and for its attempts to sign in. */

@@ -114,6 +114,7 @@ public final class HookDeliveries extends Endpoint {
             proposals.submitPatiently(
                 request,
                 post.withFile(stored),
+                key.isPresent(),
                 this::posted,
                 reason -> rejection(reason, keyHeader).response()));
   }

@@ -68,7 +68,7 @@ public final class Proposals {
             System::nanoTime);
     markers =
         new ReadMarkers(
-            consensus::submitUntilKnown,
+            consensus::submitUntilApplied,
             CompletableFuture.delayedExecutor(
                 ReadMarkers.PAUSE.toMillis(), TimeUnit.MILLISECONDS, blocking));
     publicUrl = settings.publicHost().map(host -> settings.publicScheme() + "://" + host);
@@ -124,9 +124,6 @@ public final class Proposals {
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
     Outcome outcome = await(propose(request, command));
-    if (outcome instanceof Outcome.Applied(ChatResult.Accepted done)) {
-      await(consensus.awaitApplied(done.index()));
-    }
     return await(
         CompletableFuture.completedFuture(outcome)
             .thenComposeAsync(it -> respond(request, command, it, accepted, rejected), blocking));
@@ -154,15 +151,17 @@ public final class Proposals {
    * Proposes a message of a program, and tries again until the outcome is known. Programs don't
    * follow redirects, and many of them send a message only once. Call {@link #count} first.
    *
+   * @param hasKey whether a repeated request is recognized. If not, a node that lags acknowledges
+   *     the message without showing it yet, because an error would cause a duplicate.
    * @param accepted creates the response, and may query the database
    */
   public CompletionStage<HttpResponse> submitPatiently(
       Request request,
       WebhookCommand.PostByHook command,
+      boolean hasKey,
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
-    return consensus
-        .submitUntilKnown(command)
+    return (hasKey ? consensus.submitUntilApplied(command) : consensus.submitUntilKnown(command))
         .thenApply(
             outcome ->
                 outcome instanceof Outcome.NotLeader
@@ -290,14 +289,12 @@ public final class Proposals {
     count(request, commands.subList(0, 1));
     List<Outcome> outcomes = await(consensus.submitAll(commands, redirects.forwards(request)));
     Function<ChatResult.Reason, HttpResponse> rejected = why -> Rejections.of(why, "").response();
-    long applied = 0;
     for (int i = 0; i < outcomes.size(); i++) {
       if (!(outcomes.get(i) instanceof Outcome.Applied(ChatResult.Accepted done))) {
         return await(respond(request, commands.get(i), outcomes.get(i), Responses::ok, rejected));
       }
-      applied = done.index();
     }
-    await(consensus.awaitApplied(applied));
+    await(consensus.awaitOwnWrites());
     return accepted.get();
   }
 

@@ -335,6 +335,8 @@ public final class Rejections {
           case OVERLOADED -> Problem.of(ProblemType.OVERLOADED, detail);
           case NO_QUORUM -> Problem.of(ProblemType.NO_QUORUM, detail);
           case BEHIND -> Problem.of(ProblemType.BEHIND, detail);
+          // Clients already treat this status as a write that may be stored.
+          case NOT_APPLIED -> Problem.of(ProblemType.OUTCOME_UNKNOWN, detail);
         };
     Problem problem = refusal.field().map(general::about).orElse(general);
     return refusal

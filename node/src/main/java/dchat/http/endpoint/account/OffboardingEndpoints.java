@@ -30,7 +30,6 @@ import dchat.http.message.Valid;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -67,12 +66,6 @@ public final class OffboardingEndpoints extends Endpoint {
 
   private HttpResponse deactivated(Accepted accepted, long account, Authority by) {
     ObjectNode body = Json.object().put("index", accepted.index());
-    try {
-      await(consensus.awaitApplied(accepted.index()));
-    } catch (CompletionException late) {
-      // The deactivation is stored, so it must not fail because this node lags behind.
-      return Responses.of(StatusCodes.OK, body, accepted);
-    }
     body.set("holdings", holdings(account, by));
     return Responses.of(StatusCodes.OK, body, accepted);
   }
