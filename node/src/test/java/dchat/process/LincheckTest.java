@@ -12,6 +12,7 @@ import dchat.history.LincheckJudge;
 import dchat.history.Recorder;
 import dchat.process.Adversary.Fault;
 import dchat.testing.Hosts;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -30,8 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Lets Lincheck judge what clients of three real nodes saw during partitions, pauses and kills. See
- * {@code docs/develop/testing.md} for what this covers.
+ * Lets Lincheck judge what clients of three real nodes saw during partitions, slow disks, pauses
+ * and kills. See {@code docs/develop/testing.md} for what this covers.
  */
 @Tag("processes")
 @Tag("extended")
@@ -48,6 +49,9 @@ class LincheckTest {
 
   /** More than the log keeps. */
   private static final int WRITES_FOR_SNAPSHOT = 400;
+
+  /** Longer than a read waits for a follower, and long enough to replace a leader. */
+  private static final Duration SLOW_SYNC = Duration.ofSeconds(3);
 
   /** Clients always reach every node. */
   private enum Partition {
@@ -97,6 +101,7 @@ class LincheckTest {
   }
 
   private void record() throws Exception {
+    SlowDisk disks = SlowDisk.prepare(cluster.nodes(), scratch);
     cluster.startAll();
     new ApiClient(cluster.http(), ApiClient.ADMIN_TOKEN)
         .json(
@@ -117,6 +122,8 @@ class LincheckTest {
       for (Partition partition : Partition.values()) {
         inject(partition, clients, () -> partition(partition, recorder));
       }
+      inject("SLOW_FOLLOWER", clients, () -> slowFollower(disks, recorder));
+      inject("SLOW_LEADER", clients, () -> slowLeader(disks, recorder));
       for (Fault fault : FAULTS) {
         inject(fault, clients, () -> endsTerm(adversary, fault));
       }
@@ -166,6 +173,33 @@ class LincheckTest {
             ? lags(follower, leader)
             : term > 0 && follower.term() > term;
     cluster.heal();
+    return hadEffect;
+  }
+
+  /** Returns whether the follower fell behind. */
+  private boolean slowFollower(SlowDisk disks, Recorder recorder) throws IOException {
+    NodeProcess leader = cluster.awaitLeader();
+    NodeProcess follower = cluster.nodesExcept(leader).getFirst();
+    disks.delay(follower, SLOW_SYNC);
+    awaitWrites(recorder, WRITES_PER_PARTITION);
+    boolean hadEffect = false;
+    for (int round = 0; round < 3; round++) {
+      long committed = leader.appliedIndex();
+      awaitWrites(recorder, WRITES_PER_PARTITION / 2);
+      hadEffect |= follower.appliedIndex() < committed;
+    }
+    disks.delay(follower, Duration.ZERO);
+    return hadEffect;
+  }
+
+  /** Returns whether the slow disk ended the leader's term. */
+  private boolean slowLeader(SlowDisk disks, Recorder recorder) throws IOException {
+    NodeProcess leader = cluster.awaitLeader();
+    long term = leader.term();
+    disks.delay(leader, SLOW_SYNC);
+    awaitWrites(recorder, 2 * WRITES_PER_PARTITION);
+    boolean hadEffect = term > 0 && cluster.awaitLeader().term() > term;
+    disks.delay(leader, Duration.ZERO);
     return hadEffect;
   }
 

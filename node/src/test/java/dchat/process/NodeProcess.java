@@ -96,6 +96,11 @@ final class NodeProcess {
     runner = Stream.concat(runner.stream(), Stream.of("env", "--default-signal")).toList();
   }
 
+  /** Sets variables, each as {@code NAME=value}, from the next start on. */
+  void setEnvironment(String... variables) {
+    runner = Stream.of(runner, List.of("env"), List.of(variables)).flatMap(List::stream).toList();
+  }
+
   void useThisVersion() {
     otherJar = Optional.empty();
   }
