@@ -3,7 +3,7 @@
 
 Each case starts a new cluster of three and injects its fault. One client then writes ten times a second at most. It
 stays with a server that answers, and tries the next after an error or 3 s. Needs Linux and Python 3.11, gcc for DChat,
-and etcd and strace for etcd.
+and etcd and strace for etcd. The slow link needs root, gcc and iproute2.
 """
 
 import argparse
@@ -27,17 +27,40 @@ import uuid
 
 from servers import DChat, Etcd, Failure, call, spawn
 
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "sites"))
+from network import Line, Network, address
+
 ANSWER_SECONDS = 3
 # The last write may take this much longer than the measurement.
 GRACE_SECONDS = 5
 
 
-class SlowDChat(DChat):
+class Linked:
+    """With a network, each member has its own namespace. Only the traffic between members crosses the links."""
+
+    network = None
+
+    def peer_address(self, member):
+        return f"{address(member)}:{self.ports[member] + 5}" if self.network else super().peer_address(member)
+
+    def beside(self, member):
+        return self.network.inside(member) if self.network else super().beside(member)
+
+    def ask(self, port, *request, **options):
+        with self.beside(self.ports.index(port)):
+            return call(port, *request, **options)
+
+
+class SlowDChat(Linked, DChat):
     """Started by a checkout's launcher, so it has that version's JVM options and startup cache."""
 
     settles_within = 5
 
-    def __init__(self, label, folder, port, checkout, java_options):
+    def __init__(self, label, folder, port, network, checkout, java_options):
+        self.network = network
+        if network:
+            # Nothing else can reach the namespaces, and the other cases have no TLS either.
+            java_options = [*java_options, "-Ddchat.raft.insecure=yes"]
         self._library = folder.with_name("slow_sync.so")
         source = pathlib.Path(__file__).with_name("slow_sync.c")
         subprocess.run(["gcc", "-shared", "-fPIC", "-o", self._library, source, "-ldl"], check=True)
@@ -46,10 +69,17 @@ class SlowDChat(DChat):
         super().__init__(label, folder, port, [*environment, checkout / "dchat", "node"])
 
     def command(self, member):
-        return ["env", f"SYNC_DELAY_FILE={self.folder}/delay{member}", *super().command(member)]
+        host = ["--raft-host", address(member)] if self.network else []
+        return ["env", f"SYNC_DELAY_FILE={self.folder}/delay{member}", *super().command(member), *host]
+
+    def status(self, port):
+        return self.ask(port, "GET", "/v1/cluster")
+
+    def leader_seen_by(self, member):
+        return self.ask(self.ports[member], "GET", "/leader").get("leader")
 
     def find_leader(self):
-        if not all(call(port, "GET", "/ready") for port in self.ports):
+        if not all(self.ask(port, "GET", "/ready") for port in self.ports):
             return None
         return next((port for port in self.ports if self.status(port).get("role") == "leader"), None)
 
@@ -61,15 +91,22 @@ class SlowDChat(DChat):
     def put(self, member, key):
         message = json.dumps({"type": "chat", "user": "gray", "text": key, "room": "general", "id": key})
         headers = {"Content-Type": "application/json", "Prefer": "dchat-not-leader=forward"}
-        return call(self.ports[member], "POST", "/chat", message, headers, ANSWER_SECONDS)
+        return self.ask(self.ports[member], "POST", "/chat", message, headers, ANSWER_SECONDS)
 
 
-class SlowEtcd(Etcd):
+class SlowEtcd(Linked, Etcd):
     """Go makes its system calls without the C library, so strace delays them."""
 
-    def __init__(self, label, folder, port):
+    def __init__(self, label, folder, port, network):
         super().__init__(label, folder, port)
+        self.network = network
         self._tracers = []
+
+    def _status(self, port):
+        return self.ask(port, "POST", "/v3/maintenance/status", "{}")
+
+    def leader_seen_by(self, member):
+        return self._status(self.ports[member]).get("leader")
 
     def slow_disk(self, member, millis):
         pid = self.processes[member].pid
@@ -84,7 +121,7 @@ class SlowEtcd(Etcd):
     def put(self, member, key):
         encoded = base64.b64encode(key.encode()).decode()
         body = json.dumps({"key": encoded, "value": encoded})
-        return call(self.ports[member], "POST", "/v3/kv/put", body, timeout=ANSWER_SECONDS)
+        return self.ask(self.ports[member], "POST", "/v3/kv/put", body, timeout=ANSWER_SECONDS)
 
     def close(self):
         for tracer in self._tracers:
@@ -99,6 +136,10 @@ def kill(server, leader, cleanup):
 
 def slow_leader(server, leader, cleanup):
     server.slow_disk(leader, 600)
+
+
+def slow_link(server, leader, cleanup):
+    server.network.delay_only(leader, rtt_ms=300)
 
 
 def stuttering_leader(server, leader, cleanup):
@@ -132,8 +173,10 @@ def slow_disks_then_kill(server, leader, cleanup):
 
 CASES = {
     fault.__name__.replace("_", "-"): fault
-    for fault in (kill, slow_leader, stuttering_leader, slow_follower_then_kill, slow_disks_then_kill)
+    for fault in (kill, slow_leader, slow_link, stuttering_leader, slow_follower_then_kill, slow_disks_then_kill)
 }
+# These leaders still work, so a system needs time to notice that another member would be better.
+NEED_HAND_OVER = slow_link, stuttering_leader
 
 
 def write_for(server, member, seconds):
@@ -152,10 +195,27 @@ def write_for(server, member, seconds):
     return durations
 
 
+def await_hand_over(server, member, leader, seconds):
+    """Writes for the whole time, so that a second change shows too. Describes the changes of the leader."""
+    began = time.monotonic()
+    changes = []
+    while time.monotonic() < began + seconds:
+        write_for(server, member, 1)
+        if (seen := server.leader_seen_by(member)) and seen != leader:
+            leader = seen
+            changes.append(f"{time.monotonic() - began:.0f} s")
+    return f"new leader after {', '.join(changes)}" if changes else f"same leader for {seconds:g} s"
+
+
 def measure(label, dchat, fault, port, options):
+    """Returns a description of the writes after the fault."""
     with contextlib.ExitStack() as cleanup:
         folder = cleanup.enter_context(tempfile.TemporaryDirectory(dir=options.data, prefix="compare"))
-        common = label, pathlib.Path(folder) / "servers", port
+        network = None
+        if fault is slow_link:
+            network = Network(Line(rtt_ms=0, jitter_ms=0, mbit=10_000, loss_percent=0), None, pathlib.Path(folder))
+            cleanup.callback(network.close)
+        common = label, pathlib.Path(folder) / "servers", port, network
         server = SlowDChat(*common, *dchat) if dchat else SlowEtcd(*common)
         cleanup.callback(server.close)
         server.start()
@@ -164,8 +224,13 @@ def measure(label, dchat, fault, port, options):
         if math.inf in write_for(server, 0, 2):
             raise Failure(f"{label} doesn't accept writes before the fault.")
         leader = server.ports.index(server.leader())
+        follower = (leader + 2) % 3
+        name = server.leader_seen_by(follower)
         fault(server, leader, cleanup)
-        return write_for(server, (leader + 2) % 3, options.seconds)
+        before = ""
+        if fault in NEED_HAND_OVER:
+            before = await_hand_over(server, follower, name, options.hand_over) + "; then "
+        return before + describe(write_for(server, follower, options.seconds), options.seconds)
 
 
 def describe(durations, seconds):
@@ -184,7 +249,7 @@ def run(options):
         first = turn % len(options.systems)
         for case in options.case or CASES:
             for label, dchat in options.systems[first:] + options.systems[:first]:
-                text = describe(measure(label, dchat, CASES[case], next(ports), options), options.seconds)
+                text = measure(label, dchat, CASES[case], next(ports), options)
                 print(f"round {turn + 1}  {label:10} {case:24} {text}", flush=True)
                 results[case, label].append(text)
     return results
@@ -209,6 +274,8 @@ def parse_options():
     add("--case", action="append", choices=CASES, help="may be repeated; default: all")
     add("--rounds", type=int, default=3, help="default: 3")
     add("--seconds", type=float, default=20, help="length of one measurement; default: 20")
+    about = "wait before measuring slow-link and stuttering-leader; default: 60"
+    add("--hand-over", type=float, default=60, metavar="SECONDS", help=about)
     add("--port", type=int, default=21000, help="first port; each cluster takes ten; default: 21000")
     add("--data", default="/var/tmp", help="parent of the temporary folder, on a real disk; default: /var/tmp")
     return parser.parse_args()

@@ -53,6 +53,13 @@ class Server:
     def command(self, member):
         raise NotImplementedError
 
+    def peer_address(self, member):
+        return f"{HOST}:{self.ports[member] + 5}"
+
+    def beside(self, member):
+        """Returns the context in which a member starts and its port can be reached."""
+        return contextlib.nullcontext()
+
     def find_leader(self):
         """Returns the port for writes, or None unless all members are ready."""
         raise NotImplementedError
@@ -84,7 +91,7 @@ class Server:
         self.folder.mkdir()
         environment = os.environ | {"DCHAT_ADMIN_TOKEN": ADMIN_TOKEN}
         for member in range(3):
-            with (self.folder / f"{member}.log").open("wb") as log:
+            with (self.folder / f"{member}.log").open("wb") as log, self.beside(member):
                 self.processes.append(spawn(self.command(member), env=environment, stdout=log, stderr=log))
 
     def _signal(self, number):
@@ -118,7 +125,7 @@ class DChat(Server):
         self._launcher = launcher
 
     def command(self, member):
-        peers = ",".join(f"n{each}={HOST}:{port + 5}" for each, port in enumerate(self.ports) if each != member)
+        peers = ",".join(f"n{each}={self.peer_address(each)}" for each in range(3) if each != member)
         return [
             *self._launcher,
             *("--id", f"n{member}", "--data", self.folder / f"n{member}", "--peers", peers),
@@ -162,7 +169,7 @@ class Etcd(Server):
     settles_within = 0.5
 
     def command(self, member):
-        peers = [f"http://{HOST}:{port + 5}" for port in self.ports]
+        peers = [f"http://{self.peer_address(each)}" for each in range(3)]
         clients = f"http://{HOST}:{self.ports[member]}"
         return [
             "etcd",

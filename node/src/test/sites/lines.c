@@ -6,8 +6,8 @@
 // device that receives it: 1 is the first. Each direction between two devices is a separate line
 // with a queue of 200 ms. Packets keep their order.
 //
-// Every row on standard input sets all lines: DELAY_MS JITTER_MS MBIT LOSS_PERCENT. The program
-// ends when standard input is closed.
+// Every row on standard input sets all lines: DELAY_MS JITTER_MS MBIT LOSS_PERCENT [DEVICE]. With a
+// device, only its lines have the delay. The program ends when standard input is closed.
 #define _GNU_SOURCE
 #include <poll.h>
 #include <stdbool.h>
@@ -32,7 +32,7 @@ typedef struct {
   double busy_until;
 } Line;
 
-static int devices;
+static int devices, only_delayed;
 static struct pollfd inputs[MAX_DEVICES + 1];
 static Line lines[MAX_DEVICES][MAX_DEVICES];
 static double delay, jitter, bytes_per_second, loss;
@@ -47,8 +47,9 @@ static double later(double one, double other) { return one > other ? one : other
 
 static bool read_settings(void) {
   char row[128];
+  only_delayed = 0;
   if (!fgets(row, sizeof row, stdin) ||
-      sscanf(row, "%lf %lf %lf %lf", &delay, &jitter, &bytes_per_second, &loss) != 4) {
+      sscanf(row, "%lf %lf %lf %lf %d", &delay, &jitter, &bytes_per_second, &loss, &only_delayed) < 4) {
     return false;
   }
   delay /= 1e3;
@@ -58,7 +59,12 @@ static bool read_settings(void) {
   return true;
 }
 
-static void enqueue(Line *line, const unsigned char *data, size_t size, double time) {
+static double delay_between(int from, int to) {
+  return !only_delayed || only_delayed == from + 1 || only_delayed == to + 1 ? delay : 0;
+}
+
+static void enqueue(int from, int to, const unsigned char *data, size_t size, double time) {
+  Line *line = &lines[from][to];
   if (line->busy_until > time + QUEUE_SECONDS) return;
   // A lost packet has used the line, too.
   line->busy_until = later(line->busy_until, time) + size / bytes_per_second;
@@ -67,7 +73,7 @@ static void enqueue(Line *line, const unsigned char *data, size_t size, double t
   Packet *packet = malloc(sizeof *packet + size);
   if (!packet) abort();
   packet->next = NULL;
-  packet->due = line->busy_until + delay + jitter * drand48();
+  packet->due = line->busy_until + delay_between(from, to) + jitter * drand48();
   packet->size = size;
   memcpy(packet->data, data, size);
   if (line->head) {
@@ -83,7 +89,7 @@ static void receive(int from, double time) {
   ssize_t size;
   while ((size = read(inputs[from].fd, data, sizeof data)) >= IPV4_HEADER) {
     int to = data[IPV4_HEADER - 1] - 1;
-    if (data[0] >> 4 == 4 && to >= 0 && to < devices) enqueue(&lines[from][to], data, size, time);
+    if (data[0] >> 4 == 4 && to >= 0 && to < devices) enqueue(from, to, data, size, time);
   }
 }
 

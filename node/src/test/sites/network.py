@@ -81,9 +81,14 @@ class Network:
         finally:
             _check(_libc.setns(self._home, _CLONE_NEWNET))
 
-    def _set(self, line):
+    def delay_only(self, site, rtt_ms):
+        """Gives the lines of one site this round trip, and the others none."""
+        self._set(dataclasses.replace(self.line, rtt_ms=rtt_ms), site + 1)
+
+    def _set(self, line, device=""):
         self.line = line
-        self._lines.stdin.write(f"{line.rtt_ms / 2} {line.jitter_ms} {line.mbit} {line.loss_percent}\n".encode())
+        row = f"{line.rtt_ms / 2} {line.jitter_ms} {line.mbit} {line.loss_percent} {device}\n"
+        self._lines.stdin.write(row.encode())
         self._lines.stdin.flush()
 
     @contextlib.contextmanager
