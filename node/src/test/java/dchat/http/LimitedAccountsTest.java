@@ -324,6 +324,14 @@ class LimitedAccountsTest extends HttpTest {
   }
 
   @Test
+  void a_refusal_does_not_tell_a_limited_account_whether_a_name_has_an_account() {
+    for (String name : List.of("bob", "nobody")) {
+      assertProblem(ask("eve", "DELETE /v1/accounts/" + name + "/status"), 403, "limited-account");
+      assertProblem(ask("eve", "PUT " + PROJECT + "/members/" + name), 403, "limited-account");
+    }
+  }
+
+  @Test
   void a_limited_account_manages_itself() {
     """
     PUT /v1/accounts/me/display-name {'displayName':'Eve'}
