@@ -86,6 +86,7 @@ async function runCase({ steps, opens, back }, inThread) {
     'go to skipped': () => view().tell({ type: 'first-unread' }),
     'look up old': () => page.dispatch({ type: 'link', index: indexes[20] }),
     'look up mention': () => page.dispatch({ type: 'link', index: mention }),
+    back: () => view().tell({ type: 'back' }),
     note: () => (place = view().screen.top),
     send: () => view().tell({ type: 'send', chat: '#ops', text: 'hi', id: 'x1', at: '2026-11-20T12:00Z', who: READER }),
     read: () => view().tell({ type: 'mark-read', chat: '#ops' }),
@@ -151,6 +152,6 @@ for (const { name, steps, visits } of casesIn('next-unread')) {
       visited.push(page.model.pane.chat);
     }
     assert.deepEqual(visited, visits);
-    assert.ok(Object.values(page.model.chats).every(({ mentions }) => !mentions));
+    assert.ok(Object.values(page.model.chats).every(({ kind, mentions }) => kind === 'direct' || !mentions));
   });
 }

@@ -64,10 +64,8 @@ const withPlace = (model, id, place) =>
   place === model.places[id] ? model : { ...model, places: { ...model.places, [id]: place } };
 
 /** Whether the new messages go on directly below a screen. @param {View} view @param {Pick<Place, 'bottom' | 'skippedAfter'>} place */
-function reachesNew({ chat, pane }, { bottom, skippedAfter }) {
-  const isAmongSkipped = bottom > skippedAfter && !pane.overlooked;
-  return isAmongSkipped || (chat.unread > 0 && !hasUnreadFarBelow(chat, { screen: { from: 0, to: bottom } }));
-}
+const reachesNew = ({ chat }, { bottom, skippedAfter }) =>
+  bottom > skippedAfter || (chat.unread > 0 && !hasUnreadFarBelow(chat, { screen: { from: 0, to: bottom } }));
 
 /**
  * Returns the place after a message. It follows the reader's scrolling, but not a lookup.
@@ -83,13 +81,15 @@ function placeAfter(place, before, after, { type, pane: id = MAIN, moved }) {
   // A report has `moved` if a painting has caused it, and not the reader.
   const isShifted = type === 'scrolled' && !moved && (now.top !== old.top || now.bottom !== old.bottom);
   const hasScrolled = isShifted && (moved === undefined || place?.trail.at(-1)?.top === old.top);
-  const start = now.start !== old.start && !now.jump ? (now.start ?? old.start) : null;
-  const skippedAfter = Math.min(place?.skippedAfter ?? Infinity, old.overlooked?.after ?? Infinity);
+  const arrivedAt = now.start || now.jump ? null : old.start;
+  // The bar for skipped messages goes when the reader arrives at the first of them.
+  const reached = now.overlooked ? undefined : old.overlooked;
+  const skippedAfter = Math.min(place?.skippedAfter ?? Infinity, reached?.after ?? Infinity);
   const here = { trail: trailOf(now), bottom: now.bottom ?? 0, skippedAfter };
   const isAmongNew = reachesNew(after, here);
-  const hasOpenedAtNew = start && !now.start && !start.mention && isAmongNew;
-  const isOnlyLooking = now.jump && place?.isAmongNew && !isAmongNew;
-  return (hasScrolled || start?.exact || hasOpenedAtNew) && !isOnlyLooking ? { ...here, isAmongNew } : place;
+  const hasOpenedAtNew = arrivedAt && !arrivedAt.mention && isAmongNew;
+  const isOnlyLooking = (now.jump || arrivedAt?.exact) && place?.isAmongNew && !isAmongNew;
+  return (hasScrolled || arrivedAt?.exact || hasOpenedAtNew) && !isOnlyLooking ? { ...here, isAmongNew } : place;
 }
 
 /** @param {Model} model @param {string | number} id @param {View} view that the reader leaves */

@@ -120,8 +120,13 @@ public record Listing(Chat chat, Settings settings) {
     Collections.rotate(fromHere, -fromHere.indexOf(chat.current()) - 1);
     return fromHere.stream()
         .filter(this::isUnread)
-        .sorted(Comparator.comparing(id -> badge(id) == 0 ? 2 : id.isDirect() ? 0 : 1))
+        .sorted(Comparator.comparing(this::urgency))
         .findFirst();
+  }
+
+  private int urgency(ConversationId id) {
+    boolean isOtherDirect = id.isDirect() && !id.equals(chat.current());
+    return badge(id) == 0 ? 2 : isOtherDirect ? 0 : 1;
   }
 
   /** Returns the conversation with this number. */

@@ -21,7 +21,8 @@ final class Bookmarks {
   /**
    * Moves the place to the pane's position, unless a lookup has led there.
    *
-   * @param skipped the overlooked messages before this screen was read
+   * @param skipped the overlooked messages before this screen was read. They count once the reader
+   *     has arrived at the first of them
    */
   static Model follow(Model model, Timeline timeline, Optional<Reading.Overlooked> skipped) {
     PlaceState room = model.chat().shown();
@@ -44,7 +45,10 @@ final class Bookmarks {
     long skippedAfter =
         Math.min(
             old.map(Bookmark::skippedAfter).orElse(Long.MAX_VALUE),
-            skipped.map(Reading.Overlooked::after).orElse(Long.MAX_VALUE));
+            skipped
+                .filter(any -> room.reading().overlooked().isEmpty())
+                .map(Reading.Overlooked::after)
+                .orElse(Long.MAX_VALUE));
     boolean isAmongNew = reachesNew(model, bottom, skippedAfter);
     boolean isOnlyLooking =
         pane.scroll().highlight().isPresent()
@@ -57,8 +61,7 @@ final class Bookmarks {
   /** Returns whether the new messages go on directly below a screen. */
   private static boolean reachesNew(Model model, long bottom, long skippedAfter) {
     PlaceState room = model.chat().shown();
-    boolean isAmongSkipped = bottom > skippedAfter && room.reading().overlooked().isEmpty();
-    return isAmongSkipped
+    return bottom > skippedAfter
         || room.unread() > 0
             && room.reading().seen() < room.firstAfter(bottom, model.reader()).orElse(bottom + 1);
   }

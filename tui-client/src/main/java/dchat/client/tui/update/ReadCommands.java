@@ -103,6 +103,7 @@ final class ReadCommands {
     boolean isDirectNext = next.get().isDirect() && model.listing().badge(next.get()) > 0;
     boolean mayStay =
         !isDirectNext
+            && model.hasOwnRooms()
             && here.main().reading().phase() != Reading.Phase.HELD
             && !mention.equals(model.pane().chosen());
     return isFurther && (mayStay || next.get().equals(here.id()))

@@ -4,6 +4,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.Part;
 import dchat.client.api.threads.ThreadPage;
+import dchat.client.tui.model.Bookmark;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Identity;
@@ -62,11 +63,13 @@ final class Scrolling {
       return model.hint("there is no jump to go back from");
     }
     Model there = origins.getLast().isEmpty() ? Keys.toNow(model) : model;
+    boolean keepsPlace = there.chat().shown().bookmark().filter(Bookmark::isAmongNew).isPresent();
     return there.pane(
         there
             .pane()
             .atEnd()
             .anchor(origins.getLast())
+            .visiting(keepsPlace)
             .origins(origins.subList(0, origins.size() - 1)));
   }
 

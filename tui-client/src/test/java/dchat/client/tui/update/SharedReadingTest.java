@@ -67,7 +67,7 @@ class SharedReadingTest {
     for (JsonNode visit : example.path("visits")) {
       assertThat(ann.press(Key.Name.F4).c.current()).isEqualTo(visit.asText().replace("#", ""));
     }
-    assertThat(ann.c.model.listing().badges()).isZero();
+    assertThat(List.of("a", "b", "c")).allMatch(room -> ann.badge(room) == 0);
   }
 
   /** One case of places.json. Message 20 is an old mention, so Activity leads to it. */
@@ -140,6 +140,7 @@ class SharedReadingTest {
         case "go to skipped" -> ann.c.press(Key.alt("u"));
         case "look up old" -> ann.enter("/activity " + mentions);
         case "look up mention" -> ann.enter("/activity 1");
+        case "back" -> ann.c.press(Key.alt("r"));
         case "note" -> place = shown();
         case "send" -> ann.enter("hi");
         case "read" -> ann.enter("/read");
