@@ -37,7 +37,7 @@ final class Copying {
   /** Shows the whole text of the messages that are on screen. */
   static Model bare(Model model, Timeline timeline) {
     var text = new StringBuilder();
-    for (Line line : Viewport.of(timeline, model).shown()) {
+    for (Line line : Viewport.of(timeline, model).touched()) {
       if (line.isSaid() && !line.isTakenBack()) {
         String author = line.author(model.chat().displayNames());
         text.append("\n%s %s\n%s\n".formatted(timeline.time(line.at()), author, line.text()));

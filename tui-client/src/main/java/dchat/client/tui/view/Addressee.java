@@ -22,15 +22,19 @@ record Addressee(String name, List<Group> groups) {
     return row.spans().stream().anyMatch(Addressee::isMention);
   }
 
-  /** Returns the rows with the reader's name, or else with a mention that includes the reader. */
+  /**
+   * Returns the rows with the reader's name, or else with a mention that includes the reader. While
+   * the groups are unknown, any mention in a message for the reader may be theirs.
+   */
   List<Integer> rowsIn(List<Row> rows) {
-    var hasName = Pattern.compile("(?i)(?<!\\w)@" + Pattern.quote(name) + "(?![\\w-])");
+    var hasName = Pattern.compile("(?i)(?<!\\w)@" + Pattern.quote(name) + "(?![._-]*[a-z\\d])");
     // An action isn't formatted, so only its tone says that it has a mention.
     return Stream.<Predicate<Row.Span>>of(
             span ->
                 (isMention(span) || span.tone() == Tone.MENTION)
                     && hasName.matcher(span.text()).find(),
-            span -> isMention(span) && includesReader(span.text()))
+            span -> isMention(span) && includesReader(span.text()),
+            span -> isMention(span) && span.tone() == Tone.MENTION)
         .map(
             test ->
                 IntStream.range(0, rows.size())

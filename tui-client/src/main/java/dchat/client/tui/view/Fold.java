@@ -8,15 +8,19 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Shortens a long text: first its long parts, then all its code blocks, and if that isn't enough,
- * everything except its beginning, its end and the reader's mentions.
+ * Shortens a message's code and output, and hides sentences only if it still doesn't fit on the
+ * screen. The browser follows the same rule: see {@code examples/folds.json}.
  */
 final class Fold {
-  /** A part of this height is never long, and a message of this height fits on any screen. */
+  /** A block of this height is never long, and a message of this height fits on any screen. */
   private static final int MAX_ROWS = 20;
 
-  private static final int FOLDED_ROWS = 10;
-  private static final int SENTENCE_ROWS = 4;
+  private static final int MAX_SCREEN = 60;
+  private static final int LONG_BLOCK_ROWS = 10;
+  private static final int MAX_MENTIONS = 3;
+
+  /** What is left of the shortest block, of a mention and of the message's end. */
+  private static final int PASSAGE_ROWS = 4;
 
   /** The rows of one paragraph. */
   record Part(Kind kind, List<Row> rows) {}
@@ -28,29 +32,26 @@ final class Fold {
    */
   record Options(boolean isExpanded, int screen, int indent, Addressee reader) {}
 
-  /** Some consecutive rows. The end is exclusive. */
-  private record Range(Kind kind, int from, int to) {
-    int size() {
-      return to - from;
-    }
-
-    boolean isProse() {
-      return kind == Kind.PLAIN || kind == Kind.QUOTE || kind == Kind.ITEM;
-    }
-  }
-
+  private final List<Part> parts;
   private final Options options;
   private final List<Row> rows = new ArrayList<>();
 
-  /** The paragraph of each row. */
-  private final List<Range> paragraphs = new ArrayList<>();
+  /** The rows that are neither code nor output. */
+  private final BitSet prose = new BitSet();
+
+  /** The rows that continue a wrapped line of prose. */
+  private final BitSet wrapped = new BitSet();
 
   private Fold(List<Part> parts, Options options) {
+    this.parts = parts;
     this.options = options;
     for (Part part : parts) {
-      var range = new Range(part.kind(), rows.size(), rows.size() + part.rows().size());
+      int from = rows.size();
       rows.addAll(part.rows());
-      part.rows().forEach(row -> paragraphs.add(range));
+      if (part.kind() == Kind.PLAIN || part.kind() == Kind.QUOTE || part.kind() == Kind.ITEM) {
+        prose.set(from, rows.size());
+        wrapped.set(from + 1, rows.size());
+      }
     }
   }
 
@@ -64,88 +65,56 @@ final class Fold {
   }
 
   private List<Row> folded() {
-    List<Range> sections = sections();
-    List<Integer> mentions = options.reader().rowsIn(rows);
-    // Real output alternates between lines that are recognised and others, so any of them counts.
-    boolean isLog =
-        has(Kind.OUTPUT)
-            || !has(Kind.BLOCK) && sections.stream().anyMatch(one -> one.size() > MAX_ROWS);
-    int limit = isLog ? MAX_ROWS : Math.max(MAX_ROWS, options.screen());
-    for (int blockRows = MAX_ROWS; blockRows >= SENTENCE_ROWS; blockRows--) {
-      BitSet hidden = new BitSet();
-      for (Range section : sections) {
-        int closing = Math.max(0, section.to() - closing());
-        int kept = section.size() > MAX_ROWS ? FOLDED_ROWS - closing : section.size();
-        kept = section.kind() == Kind.BLOCK ? Math.min(kept, blockRows) : kept;
-        hidden.set(section.from() + kept, section.to());
-      }
-      hidden.clear(closing(), rows.size());
-      hidden.clear(0, opening());
-      mentions.stream().limit(1).forEach(hidden::clear);
-      List<Row> shown = without(hidden);
-      if (shown.size() <= limit) {
+    int screen = Math.clamp(options.screen(), MAX_ROWS, MAX_SCREEN);
+    List<Integer> mentions = options.reader().rowsIn(rows).stream().limit(MAX_MENTIONS).toList();
+    List<Row> shown = rows;
+    for (int limit = MAX_ROWS; limit >= PASSAGE_ROWS; limit--) {
+      shown = without(restOfBlocks(limit), mentions, PASSAGE_ROWS);
+      if (shown.size() <= screen) {
         return shown;
       }
     }
-    return outline(mentions);
-  }
-
-  private boolean has(Kind kind) {
-    return paragraphs.stream().anyMatch(one -> one.kind() == kind);
-  }
-
-  /** Returns the blocks, and the prose between them. A mention begins a new section. */
-  private List<Range> sections() {
-    List<Range> sections = new ArrayList<>();
-    for (int from = 0, to = 1; to <= rows.size(); to++) {
-      Range first = paragraphs.get(from);
-      if (to == rows.size()
-          || Addressee.hasMention(rows.get(to))
-          || to >= first.to() && !(first.isProse() && paragraphs.get(to).isProse())) {
-        sections.add(new Range(first.kind(), from, to));
-        from = to;
-      }
-    }
-    return sections;
-  }
-
-  /** Returns the height of the first paragraph, if that is prose and short enough to keep. */
-  private int opening() {
-    Range first = paragraphs.getFirst();
-    return first.isProse() && first.size() <= FOLDED_ROWS ? first.size() : 0;
-  }
-
-  /** Returns where the last few rows of prose begin. */
-  private int closing() {
-    int at = rows.size();
-    while (at > rows.size() - SENTENCE_ROWS && paragraphs.get(at - 1).isProse()) {
-      at--;
-    }
-    return at;
-  }
-
-  private List<Row> outline(List<Integer> mentions) {
-    BitSet hidden = new BitSet();
-    hidden.set(Math.max(opening(), FOLDED_ROWS - (rows.size() - closing())), closing());
-    List<Row> shown = without(hidden);
-    for (int row : mentions) {
-      Range around = paragraphs.get(row);
-      boolean isShort = around.size() <= SENTENCE_ROWS;
-      hidden.clear(isShort ? around.from() : row, isShort ? around.to() : row + 2);
-      if (row != mentions.getFirst() && without(hidden).size() > MAX_ROWS) {
-        break;
-      }
-      shown = without(hidden);
+    // Three mentions may need so much of a small screen that all passages must be shorter.
+    for (int passage = PASSAGE_ROWS; passage > 1 && shown.size() > screen; passage--) {
+      shown = without(middle(passage), mentions, passage);
     }
     return shown;
   }
 
-  /** Replaces each run of hidden rows by a hint, unless that saves nothing. */
-  private List<Row> without(BitSet hidden) {
+  /** Returns the rows that are hidden if no block may have more than some. */
+  private BitSet restOfBlocks(int limit) {
+    BitSet hidden = new BitSet();
+    int from = 0;
+    for (Part part : parts) {
+      int size = part.rows().size();
+      int kept = Math.min(limit, size > MAX_ROWS ? LONG_BLOCK_ROWS : size);
+      hidden.set(from + kept, from + size);
+      from += size;
+    }
+    hidden.andNot(prose);
+    return hidden;
+  }
+
+  /** Returns all rows but a beginning of about two passages, and an end of one. */
+  private BitSet middle(int passage) {
+    BitSet hidden = restOfBlocks(passage);
+    int from = 0;
+    for (int kept = 1; kept < 2 * passage; kept++) {
+      from = hidden.nextClearBit(from) + 1;
+    }
+    hidden.set(Math.min(from, rows.size()), rows.size());
+    hidden.clear(rows.size() - passage, rows.size());
+    return hidden;
+  }
+
+  /** Replaces each run of hidden rows by a hint, unless that saves nothing. Keeps the mentions. */
+  private List<Row> without(BitSet hidden, List<Integer> mentions, int passage) {
+    mentions.forEach(row -> hidden.clear(wrapped.get(row) ? row - 1 : row, row + passage));
     List<Row> shown = new ArrayList<>();
     for (int at = 0, next; at < rows.size(); at = next) {
       next = Math.max(at + 1, hidden.nextClearBit(at));
-      shown.add(next - at > 1 ? hint((next - at) + " more lines") : rows.get(at));
+      String words = prose.get(at, next).isEmpty() ? " more lines" : " more lines of text";
+      shown.add(next - at > 1 ? hint((next - at) + words) : rows.get(at));
     }
     return shown;
   }

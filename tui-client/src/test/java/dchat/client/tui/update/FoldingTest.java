@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.accounts.GroupCalls.Group;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
@@ -15,9 +16,11 @@ import dchat.client.api.messages.Mentions;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.fake.Examples;
+import dchat.client.fake.FoldCase;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.text.Frame;
 import dchat.client.tui.text.Paragraph;
@@ -35,8 +38,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** No message buries the room. {@code -Ddchat.golden.write=true} rewrites the table of heights. */
 class FoldingTest {
@@ -56,7 +62,7 @@ class FoldingTest {
             .toList();
     Optional<Cause> cause =
         Optional.of(names.contains("@ann") ? Cause.MENTION : Cause.HERE)
-            .filter(any -> names.contains("@ann") || names.contains("@here"));
+            .filter(any -> Stream.of("@ann", "@here", "@oncall").anyMatch(names::contains));
     var mentions = new Mentions(names.stream().map(name -> name.substring(1)).toList(), cause);
     return message(
         text, new MessageDetails(Optional.empty(), Map.of(), Map.of(), List.of(), mentions));
@@ -104,7 +110,7 @@ class FoldingTest {
     List<String> whole = rows(toggled(c));
     int hidden =
         folded.stream()
-            .filter(row -> row.endsWith(" more lines: ^X v]"))
+            .filter(row -> row.endsWith(": ^X v]"))
             .mapToInt(row -> Integer.parseInt(row.replaceAll("\\D", "")) - 1)
             .sum();
     // Expanding also shows the URLs of links.
@@ -114,6 +120,22 @@ class FoldingTest {
     }
     assertThat(rows(toggled(c))).as("folded again").isEqualTo(folded);
     return folded;
+  }
+
+  @ParameterizedTest
+  @MethodSource("dchat.client.fake.FoldCase#all")
+  void a_fold_shows_what_the_shared_case_says(FoldCase example) {
+    TestClient c = showing(example.text(), 80, example.screen() + 4);
+    // The reader's groups may arrive after the message.
+    assertThat(String.join("\n", rows(c))).contains(example.visible());
+    var groups = Optional.of(List.of(new Group("oncall", List.of("ann"))));
+    c.people(c.model.chat().displayNames(), new Mentionable(Map.of(), groups));
+
+    String folded = String.join("\n", rows(c));
+    assertThat(example.words().stream().filter(folded::contains)).isEqualTo(example.visible());
+    assertThat(folded.contains("more lines of text")).isEqualTo(example.hidesText());
+    assertThat(rows(c)).hasSizeLessThanOrEqualTo(Math.max(20, example.screen()));
+    assertThat(String.join("\n", rows(toggled(c)))).contains(example.words());
   }
 
   @Test
@@ -158,7 +180,22 @@ class FoldingTest {
 
   @Test
   void a_long_action_is_folded_too() {
-    assertThat(checked("* bob " + "waves ".repeat(900), 80, 24)).hasSize(11);
+    assertThat(checked("* bob " + "waves ".repeat(900), 80, 24)).hasSize(12);
+  }
+
+  @Test
+  void a_mention_in_an_action_is_compared_whole() {
+    String lines = "\nx".repeat(30);
+    String text = "* bob" + lines + "\nthanks @ann.lee" + lines + "\nasks @ann." + lines;
+    assertThat(String.join("\n", checked(text, 80, 24))).contains("asks").doesNotContain("thanks");
+  }
+
+  @Test
+  void a_wrapped_sentence_keeps_the_row_before_its_mention() {
+    String lines = "x\n".repeat(30);
+    String text = lines + "Restart " + "it ".repeat(16) + "@ann\n" + lines;
+    assertThat(checked(text, 80, 24))
+        .anyMatch(row -> row.contains("Restart") && !row.contains("@ann"));
   }
 
   @Test
