@@ -4,7 +4,8 @@
  */
 
 import { everybody, shownName } from '../accounts/directory.js';
-import { Folding, foldOf } from './folds.js';
+import { Folding } from './folding.js';
+import { foldOf } from './folds.js';
 import { linesOf, piecesOfCell } from './format.js';
 import { FORWARDED, forwardIn, placeInChat } from './links.js';
 import { cellsOf } from './pasted.js';
@@ -40,11 +41,10 @@ export function content({ id, text, user, member, mentions = [], called }, model
   const lines = linesOf(acts ? `* ${shownName(model, user)}${text.slice(user.length + 2)}` : text, reader);
   const names = called ? namesOfReader(lines, me, model) : [];
   reader.isForReader = (piece) => piece.kind === 'mention' && names.includes(nameIn(piece.text));
-  const draw = (/** @type {Line[]} */ part) => grouped(part).map((group) => elementOf(group, reader));
+  const groups = grouped(lines).map((group) => ({ line: group[0], element: elementOf(group, reader) }));
   const fold = foldOf(lines, reader.isForReader);
-  if (!fold) return draw(lines);
-  const excerpts = fold.excerpts.map(({ pieces }) => pieces.map((piece) => pieceOf(piece, reader)));
-  return h(Folding, { id, found, fold, excerpts, body: draw(lines.slice(0, fold.end)), closing: draw(lines.slice(fold.end)) });
+  if (!fold) return groups.map(({ element }) => element);
+  return h(Folding, { id, found, fold, groups, draw: (/** @type {Piece} */ piece) => pieceOf(piece, reader) });
 }
 
 /** @param {string} mention */

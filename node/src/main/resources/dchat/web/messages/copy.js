@@ -83,7 +83,7 @@ function visit(node, range, all) {
     case 'tr':
       return block(children.flatMap((cell) => (cell.html || cell.text ? cell.text : [])).join('\t'));
     case 'p':
-      return block(isAll ? text : `${text}\n…`);
+      return block(isAll || node.matches('.end') ? text : `${text}\n…`);
     case 'div':
       return block(text);
     default:

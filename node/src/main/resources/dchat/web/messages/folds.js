@@ -1,184 +1,152 @@
 // @ts-check
 /**
- * Folds a long message to its beginning, the lines that mention the reader, and its closing words. The rest is only
- * clipped, so the browser still finds and copies it.
+ * The rule for folds: shorten code and output, and hide sentences only if the message still doesn't fit on the screen.
+ * The terminal follows it too: see examples/folds.json.
  *
  * @import { Line, Piece } from './format.js'
- * @typedef {{pieces: Piece[], column: number, mentions: number[]}} Excerpt   mentions: which of the reader's it shows
- * @typedef {{count: number, isLong: boolean, end: number, excerpts: Excerpt[], mentions: number}} Fold
- *     isLong: folded even if it fits the screen; end: the position of the closing lines
- * @typedef {{id: string, found: boolean, fold: Fold, body: any, excerpts: any[], closing: any}} Props
+ * @typedef {Piece & {line: Line}} Cited
+ * @typedef {{mention: number, line: Line, pieces: Cited[]}} Excerpt   mention: which of the reader's it begins with
+ * @typedef {{count: number, mentions: number, excerpts: Excerpt[], end: Cited[]}} Fold
+ * @typedef {{rows: number, scale: number, mentions: number[]}} Block
+ *     scale: the height of its rows, in rows of text; mentions: the rows that have an excerpt, from 0
  */
 
-import { Component, h } from '../preact.js';
-
-const MAX_LINES = 20;
-const MAX_CLOSING_LINES = 6;
-const MAX_EXCERPTS = 3;
+/** A block of this height is never long, and a message of this height fits on any screen. */
+export const MAX_ROWS = 20;
+const MAX_SCREEN = 60;
+const LONG_BLOCK_ROWS = 10;
+const OPENING_ROWS = 8;
+/** What is left of the shortest block, of a mention and of the message's end. */
+const PASSAGE_ROWS = 4;
+const LABEL_ROWS = 1.5;
+export const MAX_EXCERPTS = 3;
 const CHARACTERS_BEFORE_MENTION = 40;
-
 /** Even on a phone, an excerpt shows so much after its mention. */
 const CHARACTERS_AFTER_MENTION = 70;
-
 /** Even a phone has room for so many characters in a row. */
 const MIN_COLUMNS = 20;
 
-/** A screen is the window without the header and the input, in pixels. A phone's keyboard mustn't fold more. */
-const screenHeight = () => Math.max(innerHeight, 700) - 160;
-
-/** @param {Line} line */
-const textOf = ({ code, pieces }) => code?.trimEnd() ?? pieces.map(({ text }) => text).join('');
-
-/** @param {Line} line */
-const hasMention = ({ pieces }) => pieces.some(({ kind }) => kind === 'mention');
+/**
+ * Returns enough of a text's beginning for four rows of the widest window.
+ *
+ * @param {string} text
+ */
+const passageOf = (text) => text.match(/^.{0,600}(?:\n.{0,600}){0,3}/u)?.[0] ?? '';
 
 /**
- * Returns how to fold a message, or nothing if it fits any screen.
+ * Returns the passages that a fold may have to repeat, or nothing if the message fits any screen.
  *
- * @param {Line[]} lines @param {(piece: Piece) => boolean} isForReader @returns {Fold | undefined}
+ * @param {Line[]} lines
+ * @param {(piece: Piece) => boolean} isForReader
+ * @returns {Fold | undefined}
  */
 export function foldOf(lines, isForReader) {
-  let [count, rows, run, isLong] = [0, 0, 0, false];
-  for (const line of lines) {
-    const texts = textOf(line).split('\n');
-    count += texts.length;
-    rows += texts.reduce((sum, { length }) => sum + 1 + Math.floor(length / MIN_COLUMNS), line.code ? 3 : 0);
-    run = line.code || hasMention(line) ? 0 : run + 1;
-    isLong ||= Math.max(run, texts.length) > MAX_LINES;
-  }
-  if (rows <= MAX_LINES) return undefined;
-  const mentions = lines.flatMap(({ pieces }) => pieces).filter(isForReader).length;
-  return { count, isLong, end: endOf(lines), excerpts: excerptsOf(lines, isForReader), mentions };
-}
-
-/** Finds the closing lines: a few after the last block, or else a question or a request. @param {Line[]} lines */
-function endOf(lines) {
-  const afterBlock = lines.findLastIndex(({ code }) => code) + 1;
-  if (afterBlock && lines.length - afterBlock <= MAX_CLOSING_LINES) return afterBlock;
-  const asks = (/** @type {Line} */ line) =>
-    (line.kind !== 'item' && hasMention(line)) || /[?？؟][^\p{L}\p{N}]*$/u.test(textOf(line).slice(-40));
-  const from = Math.max(1, lines.length - MAX_CLOSING_LINES);
-  const at = lines.slice(from).findIndex(asks);
-  return at < 0 ? lines.length : from + at;
-}
-
-/** Returns the lines of the reader's first mentions, and of the first one of each name. @param {Line[]} lines @param {(piece: Piece) => boolean} isForReader */
-function excerptsOf(lines, isForReader) {
-  /** @type {Excerpt[]} */ const excerpts = [];
-  const names = new Set();
-  let mention = 0;
-  for (const line of lines) {
-    const pieces = line.pieces.filter(({ kind }) => kind !== 'sign');
-    let before = '';
-    /** @type {Excerpt | undefined} */ let last;
-    for (const [at, piece] of pieces.entries()) {
-      if (isForReader(piece)) {
-        const isNew = names.size < names.add(piece.text.toLowerCase()).size;
-        if (last && before.length - last.column <= CHARACTERS_AFTER_MENTION) last.mentions.push(mention);
-        else if (isNew || excerpts.length < MAX_EXCERPTS)
-          excerpts.push(
-            (last = { pieces: excerptOf(before, pieces.slice(at)), column: before.length, mentions: [mention] }),
-          );
-        mention++;
-      }
-      const start = piece.text.lastIndexOf('\n') + 1;
-      if (start) [before, last] = ['', undefined];
-      before += piece.text.slice(start);
-    }
-  }
-  return excerpts;
-}
-
-/** Returns a mention's line, from shortly before it. @param {string} before @param {Piece[]} rest @returns {Piece[]} */
-function excerptOf(before, rest) {
-  const lead = [...before].slice(-CHARACTERS_BEFORE_MENTION).join('');
-  const end = rest.findIndex(({ text }) => text.includes('\n'));
-  if (end > 0) rest.splice(end, Infinity, { ...rest[end], text: rest[end].text.split('\n')[0] });
-  return [{ kind: 'text', text: `… ${lead === before ? lead : lead.replace(/^\S*\s/, '')}`, looks: [] }, ...rest];
-}
-
-/** The messages that the reader has unfolded. They stay so when they leave the page and return. */
-const unfolded = new Set();
-
-/** Whether a fold, its fading edge or a block that scrolls sideways hides an element. @param {Element} [element] */
-function isHidden(element) {
-  const frame = element?.closest('.body, .closing');
-  if (!element || !frame) return true;
-  const [box, { top, bottom, right }] = [element.getBoundingClientRect(), frame.getBoundingClientRect()];
-  return box.top < top - 2 || box.right > right || box.bottom > bottom + (frame.matches('.body') ? -box.height : 2);
-}
-
-/** @extends {Component<Props>} */
-export class Folding extends Component {
-  /** A change of heights inside the callback would reach the timeline's observer too late. */
-  observer = new ResizeObserver(() => requestAnimationFrame(() => this.measure()));
-
-  componentDidMount() {
-    this.observer.observe(/** @type {Element} */ (this.base));
-    this.measure();
-  }
-
-  componentDidUpdate() {
-    this.measure();
-  }
-
-  componentWillUnmount() {
-    this.observer.disconnect();
-  }
-
-  /** Changes the elements directly, because the timeline reports what is on the screen before the next rendering. */
-  measure() {
-    const box = /** @type {HTMLElement | null} */ (this.base);
-    if (!box?.offsetHeight) return;
-    const { id, fold } = this.props;
-    const height = [...box.querySelectorAll('.body, .closing')].reduce((sum, part) => sum + part.scrollHeight, 0);
-    const isTall = box.classList.toggle('tall', fold.isLong || height > screenHeight());
-    const isFolded = box.classList.toggle('folded', isTall && !unfolded.has(id));
-    const mentions = box.querySelectorAll(':is(.body, .closing) .for-reader');
-    // An excerpt takes its room from the body, which may hide an earlier mention.
-    for (const [at, excerpt] of [...box.querySelectorAll('.cited').entries()].reverse())
-      excerpt.classList.toggle('shown', isFolded && fold.excerpts[at].mentions.some((one) => isHidden(mentions[one])));
-  }
-
-  /** @param {Props} props */
-  render({ id, found, fold: { count, mentions }, body, excerpts, closing }) {
-    if (found && !this.found) unfolded.add(id);
-    this.found = found;
-    const open = unfolded.has(id);
-    const more = mentions > MAX_EXCERPTS ? ` (${mentions} mentions)` : '';
-    const words = open ? 'Show less' : `Show all${count > MAX_LINES ? ` ${count} lines` : ''}${more}`;
-    const onScroll = (/** @type {any} */ { target }) => this.scrolled(target);
-    return h(
-      'div',
-      { class: 'folding' },
-      h('div', { class: 'body', onScroll }, body),
-      excerpts.map((excerpt) => h('p', { class: 'cited' }, excerpt)),
-      closing.length > 0 && h('div', { class: 'closing', onScroll }, h('div', null, closing)),
-      h('button', { class: 'fold', 'aria-expanded': open, onClick: () => this.toggle() }, words),
-    );
-  }
-
-  /** Only the browser scrolls here: to a word that it has found, to the focus, or after a selecting mouse. @param {Element} part */
-  scrolled(part) {
-    if (part.matches(':active')) part.scrollTop = 0;
-    else if (part.scrollTop && !unfolded.has(this.props.id)) this.toggle(Math.max(0, part.scrollTop));
-  }
-
-  /** Keeps the message's top in place. If that is above the screen, folding keeps its end there instead. */
-  toggle(scrolled = 0) {
-    const box = /** @type {Element} */ (this.base);
-    const list = box.closest('.lines');
-    const folds = unfolded.delete(this.props.id);
-    if (!folds) unfolded.add(this.props.id);
-    const before = box.getBoundingClientRect();
-    this.setState({}, () => {
-      if (!list) return;
-      const [screen, after] = [list.getBoundingClientRect(), box.getBoundingClientRect()];
-      const keepsEnd = folds && before.top < screen.top;
-      list.scrollTop += keepsEnd
-        ? after.bottom - Math.min(before.bottom, screen.bottom)
-        : after.top - before.top + scrolled;
-      list.dispatchEvent(new CustomEvent('scroll', { detail: { isPlaced: true } }));
+  let text = '';
+  const pieces = lines.flatMap((line, at) => {
+    /** @type {Piece} */ const start = { kind: 'text', text: (at ? '\n' : '') + line.sign, looks: [] };
+    return [start, ...line.pieces.filter(({ kind }) => kind !== 'sign')].map((piece) => {
+      text += piece.text;
+      return { ...piece, line, from: text.length - piece.text.length, to: text.length };
     });
+  });
+  const count = text.split('\n').length;
+  const frames = 3 * lines.filter(({ code }) => code).length;
+  if (text.split('\n').reduce((sum, { length }) => sum + 1 + Math.floor(length / MIN_COLUMNS), frames) <= MAX_ROWS)
+    return undefined;
+
+  /** @type {(from: number, to: number) => Cited[]} */
+  const between = (from, to) =>
+    pieces
+      .filter((piece) => piece.to > from && piece.from < to)
+      .map((piece) => {
+        if (piece.kind !== 'text' && piece.kind !== 'code') return piece;
+        return { ...piece, text: text.slice(Math.max(from, piece.from), Math.min(to, piece.to)) };
+      });
+  const mentions = pieces.filter(isForReader);
+  const cited = citedOf(mentions, text);
+  const starts = cited.map(({ from }) => from - leadOf(text.slice(0, from)).length);
+  const stops = cited.map(({ from }, at) =>
+    Math.min(from + passageOf(text.slice(from)).length, starts[at + 1] ?? Infinity),
+  );
+  const excerpts = cited.map((piece, at) => ({
+    mention: mentions.indexOf(piece),
+    line: piece.line,
+    pieces: between(starts[at], stops[at]),
+  }));
+  const { length } = text.trimEnd();
+  const ending = length - passageOf([...text.slice(0, length)].reverse().join('')).length;
+  const overlap = stops.find(
+    (stop, at) => starts[at] < ending && ending < stop && stop < length && text[stop] === '\n',
+  );
+  return { count, mentions: mentions.length, excerpts, end: between(overlap ? overlap + 1 : ending, length) };
+}
+
+/**
+ * Chooses the reader's first mentions, and the first one of each name, because any group may be theirs.
+ *
+ * @template {{text: string, from: number}} T
+ * @param {T[]} mentions
+ * @param {string} text
+ */
+function citedOf(mentions, text) {
+  /** @type {T[]} */ const cited = [];
+  const names = new Set();
+  for (const mention of mentions) {
+    const isNew = names.size < names.add(mention.text.toLowerCase()).size;
+    const gap = text.slice(cited.at(-1)?.from, mention.from);
+    const sharesExcerpt = cited.length > 0 && gap.length <= CHARACTERS_AFTER_MENTION && !gap.includes('\n');
+    if (!sharesExcerpt && (isNew || cited.length < MAX_EXCERPTS)) cited.push(mention);
   }
+  return cited;
+}
+
+/**
+ * Returns the start of a mention's line, or the last few words of that if it is long.
+ *
+ * @param {string} before
+ */
+function leadOf(before) {
+  const line = before.slice(before.lastIndexOf('\n') + 1);
+  const lead = [...line].slice(-CHARACTERS_BEFORE_MENTION).join('');
+  return lead === line ? lead : lead.replace(/^\S*\s/, '');
+}
+
+/**
+ * Returns the rows that each block keeps, and whether the message is still too tall.
+ *
+ * @param {Block[]} blocks
+ * @param {number} height of the whole message, in rows of text
+ * @param {number} pane the same of the pane
+ */
+export function shorten(blocks, height, pane) {
+  const screen = Math.min(Math.max(pane, MAX_ROWS), MAX_SCREEN);
+  for (let limit = MAX_ROWS; ; limit--) {
+    const kept = blocks.map((block) => keptOf(block, limit));
+    const saved = blocks.reduce((sum, block, at) => sum + Math.max(0, savedBy(block, kept[at])), 0);
+    const fits = height - saved <= screen;
+    if (fits || limit === PASSAGE_ROWS) return { kept, isCut: !fits, screen };
+  }
+}
+
+/**
+ * Returns the rows that a message keeps at its beginning if it is cut.
+ *
+ * @param {number[]} mentions their rows
+ */
+export const openingOf = (mentions) => pastMentions(OPENING_ROWS, mentions);
+
+/** @type {(block: Block, limit: number) => number} */
+function keptOf(block, limit) {
+  const kept = pastMentions(Math.min(limit, block.rows > MAX_ROWS ? LONG_BLOCK_ROWS : block.rows), block.mentions);
+  return savedBy(block, kept) > 0 ? kept : block.rows;
+}
+
+/** @type {(rows: number, mentions: number[]) => number} */
+const pastMentions = (rows, mentions) =>
+  mentions.reduce((end, row) => (row <= end ? Math.max(end, row + PASSAGE_ROWS) : end), rows);
+
+/** @type {(block: Block, kept: number) => number} */
+function savedBy({ rows, scale, mentions }, kept) {
+  const excerpts = mentions.filter((row) => row >= kept).length;
+  return (rows - kept) * scale - LABEL_ROWS - excerpts * PASSAGE_ROWS;
 }

@@ -12,18 +12,20 @@ import { clean, momentOf } from './text.js';
 /** @param {ClipboardEvent} event @param {Element} list @param {Line[]} lines one per row @param {Model} model */
 export function copyMessages(event, list, lines, model) {
   const selection = getSelection();
-  if (!selection || !list.contains(selection.anchorNode) || document.activeElement?.matches('textarea, input')) return;
+  if (!selection || document.activeElement?.matches('textarea, input')) return;
+  const entersList = list.contains(selection.focusNode) && list.closest('.pane')?.contains(selection.anchorNode);
+  if (!list.contains(selection.anchorNode) && !entersList) return;
   // Firefox splits a selection at everything that can't be selected.
   const [range, last] = [selection.getRangeAt(0).cloneRange(), selection.getRangeAt(selection.rangeCount - 1)];
   range.setEnd(last.endContainer, last.endOffset);
   const rows = [...list.querySelectorAll('.line > .what')]
     .map((body, at) => ({ body, line: lines.at(at) }))
     .filter(({ body, line }) => !line?.deleted && range.intersectsNode(body))
-    // The first and the last row may only be touched.
-    .filter(
-      ({ body }, at, { length }) =>
-        (at > 0 && at < length - 1) || !body.querySelector('.typed') || copyOf(body, range).words,
-    );
+    .filter(({ body }, at, { length }) => {
+      const isOuter = at === 0 || at === length - 1;
+      const isOnlyTouched = isOuter && body.querySelector('.typed') && !copyOf(body, range).words;
+      return !isOnlyTouched;
+    });
   const name = rows[0]?.body.parentElement?.querySelector('.who');
   const isTranscript = rows.length > 1 || Boolean(name && copyOf(name, range).words);
   const copies = rows.flatMap(({ body, line }) => {

@@ -25,6 +25,7 @@ const NEAR = 800;
 const CONTEXT = 110;
 /** Within this many pixels of the bottom, the reader is at the end. */
 const END_MARGIN = 30;
+const DATE_HEIGHT = 40;
 const DOUBLE_TAP = 400;
 
 export class Timeline extends Component {
@@ -243,6 +244,8 @@ export class Timeline extends Component {
     const [first, next] = visibleIn(this.list, rows);
     this.anchor = anchorIn(this.list, rows, [pane.thread?.id, pane.jump?.id], this.anchor);
     notePassed(pane.id, this.list, rows[first]);
+    const isPastFirstDate = this.list.scrollTop > DATE_HEIGHT && first < chat.lines.length;
+    this.list.parentElement.dataset.day = isPastFirstDate ? dayWords(chat.lines[first].at, this.props.model.now) : '';
     this.heights = `${this.list.scrollHeight} ${this.list.clientHeight}`;
     const shown = { from: chat.lines[first]?.index ?? chat.lines.at(-1)?.index ?? 0, to: chat.lines[next - 1]?.index ?? 0 };
     actions.dispatch({ type: 'scrolled', shown, clipped: isClipped(this.list, rows[first]), copied: chat.copied, ...(chat.live && { atEnd: this.below() < END_MARGIN }), ...more });

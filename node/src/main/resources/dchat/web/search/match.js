@@ -3,6 +3,7 @@
 
 /**
  * Returns the marked range, if there is one. Colours replace a block's text nodes, so call this after each change.
+ * In a translation that lacks the word, it marks nothing, and returns a range equally far into the text.
  *
  * @param {Element | undefined} row @param {{text: string, matches?: {searched: string, text?: number[][]}}} hit
  */
@@ -16,8 +17,9 @@ export function markMatch(row, { text, matches }) {
     if (!walker.currentNode.parentElement?.closest('.cited, .fold')) nodes.push(walker.currentNode);
   const shown = nodes.map((node) => node.nodeValue).join('');
   // The same letters may occur earlier, inside another word.
-  const from = shown.split(word, text.slice(0, start).split(word).length).join(word).length;
-  if (from >= shown.length) return undefined;
+  const exact = shown.split(word, text.slice(0, start).split(word).length).join(word).length;
+  const isShown = exact < shown.length;
+  const from = isShown ? exact : Math.floor((start / text.length) * shown.length);
   const range = new Range();
   let at = 0;
   for (const node of nodes) {
@@ -26,6 +28,6 @@ export function markMatch(row, { text, matches }) {
     if (at < from + word.length) range.setEnd(node, Math.min(from + word.length - at, length));
     at += length;
   }
-  CSS.highlights?.set('match', new Highlight(range));
+  if (isShown) CSS.highlights?.set('match', new Highlight(range));
   return range;
 }

@@ -120,7 +120,7 @@ class BrowserCodeInputIT {
     page.keyboard().type("@omar please roll back:");
     paste(page, frame.repeat(280));
     page.keyboard().press("Enter");
-    assertThat(omar.locator(".called .fold")).hasText("Show all 281 lines");
+    assertThat(omar.locator(".called .fold:visible")).hasText("Show all 280 lines");
 
     page.keyboard().type("/dm omar ");
     paste(page, "secret".repeat(3_000));

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import dchat.client.fake.Examples;
+import dchat.client.fake.FoldCase;
+import dchat.client.fake.ImitatedTranslator;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -19,9 +23,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,6 +64,30 @@ class BrowserExamplesIT {
       }
       """;
 
+  /** Returns those of some words that appear in a message, and that no fold clips. */
+  private static final String VISIBLE =
+      """
+      (row, all) => all.filter((words) => {
+        const nodes = document.createTreeWalker(row, NodeFilter.SHOW_TEXT);
+        while (nodes.nextNode()) {
+          const [node, range] = [nodes.currentNode, new Range()];
+          const at = node.data.indexOf(words);
+          if (at < 0) continue;
+          range.setStart(node, at);
+          range.setEnd(node, at + words.length);
+          const { top, height } = range.getBoundingClientRect();
+          let isVisible = height > 0;
+          for (let frame = node.parentElement; frame !== row; frame = frame.parentElement) {
+            const box = frame.getBoundingClientRect();
+            const isInside = top + height / 2 > box.top && top + height / 2 < box.bottom;
+            isVisible &&= isInside || getComputedStyle(frame).overflowY === 'visible';
+          }
+          if (isVisible) return true;
+        }
+        return false;
+      })
+      """;
+
   private final Map<String, String> examples = new LinkedHashMap<>();
   private final JsonClient http = new JsonClient();
   private DemoInBrowser demo;
@@ -72,11 +102,21 @@ class BrowserExamplesIT {
     }
     demo = DemoInBrowser.start(1, data);
     page = demo.member("ann");
+    // The banners would take the room that a folded message may fill.
+    DemoInBrowser.press(page, "Got it");
+    page.addLocatorHandler(page.getByText("No thanks"), Locator::click);
     page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
     var bob = Map.of("name", "bob", "password", DemoInBrowser.PASSWORD);
     http.send("POST", url("/v1/accounts"), "", bob);
     http.send("POST", url("/v1/accounts"), "", Map.of("name", "omar", "password", "blue herons"));
     token = http.send("POST", url("/v1/session"), "", bob).path("token").asText();
+    http.send("POST", url("/v1/accounts"), "", Map.of("name", "ann.lee", "password", "red kites"));
+    ObjectNode group = JsonNodeFactory.instance.objectNode();
+    group.putArray("members").add("ann");
+    demo.client
+        .request("PUT", "/v1/groups/oncall", Optional.of(group), DemoInBrowser.TIMEOUT, step -> {})
+        .answer()
+        .orElseThrow();
   }
 
   @BeforeEach
@@ -144,6 +184,104 @@ class BrowserExamplesIT {
   }
 
   @Test
+  void a_fold_shows_what_the_shared_cases_say() throws IOException {
+    var softly = new SoftAssertions();
+    for (FoldCase example : FoldCase.all()) {
+      // A row has 22.5 pixels, and the header and the input have 170.
+      page.setViewportSize(1366, (int) Math.ceil(example.screen() * 22.5) + 170);
+      Locator row = post(example.text());
+      softly
+          .assertThat(row.evaluate(VISIBLE, example.words()))
+          .as("%s", example)
+          .isEqualTo(example.visible());
+      softly
+          .assertThat(row.getByText("Text is hidden").isVisible())
+          .as("the label of %s", example)
+          .isEqualTo(example.hidesText());
+      Screenshots.takeIfWanted(page, Path.of("target", "folds", example + ".png"));
+      if (!example.hidden().isEmpty()) {
+        row.locator(".fold:visible").first().click();
+        row.getByText("Show less").waitFor();
+        softly.assertThat(row.evaluate(VISIBLE, example.words())).isEqualTo(example.words());
+        row.getByText("Show less").click();
+        row.locator(".folded").waitFor();
+        softly.assertThat(row.evaluate(VISIBLE, example.words())).isEqualTo(example.visible());
+      }
+      page.locator(".lines").evaluate("(list) => (list.scrollTop = list.scrollHeight)");
+    }
+    softly.assertAll();
+  }
+
+  @Test
+  void a_paragraph_that_does_not_fit_keeps_its_ends_and_the_readers_mention() {
+    String filler = "and so on ".repeat(300);
+    Locator row = post("First " + filler + "@ann act " + filler + "Middle " + filler + "Last");
+    for (int width : List.of(1366, 390)) {
+      resize(width);
+      assertThat(row.evaluate(VISIBLE, List.of("First", "@ann", "act", "Middle", "Last")))
+          .isEqualTo(List.of("First", "@ann", "act", "Last"));
+      Screenshots.takeIfWanted(page, Path.of("target", "folds", "paragraph-" + width + ".png"));
+    }
+  }
+
+  @Test
+  void unfolding_the_second_block_keeps_it_in_place_and_the_focus_in_the_message() {
+    String lines = "x\n".repeat(40) + "```\n";
+    Locator row = post("```\n" + lines + "and\n```\n" + lines);
+    Locator second = row.locator("pre").last();
+    assertThat(page.locator(".latest")).hasCount(0);
+    double top = second.boundingBox().y;
+    row.locator(".fold:visible").last().click();
+    assertThat(row.getByText("Show less")).isInViewport();
+    assertThat(second.boundingBox().y).isCloseTo(top, within(2.0));
+    row.getByText("Show less").press("Enter");
+    assertThat(row.locator(".folded .fold:focus")).isInViewport();
+    page.keyboard().press("Enter");
+    assertThat(row.getByText("Show less")).isFocused();
+  }
+
+  @Test
+  void a_phones_keyboard_folds_nothing() {
+    page.setViewportSize(390, 850);
+    Locator row = post("x\n".repeat(25) + "end");
+    page.setViewportSize(390, 500);
+    post("Next");
+    row.click();
+    assertThat(row.locator(".deeds")).hasCount(1);
+    assertThat(page.locator(".folded")).hasCount(0);
+  }
+
+  @Test
+  void the_browsers_search_unfolds_a_message_at_the_word() {
+    String block = "```\n" + "x\n".repeat(80) + "```\n";
+    String log = "08:36:20 INFO ok\n".repeat(60);
+    String text = "y\n".repeat(60);
+    for (String around : List.of(log + "08:36:21 INFO %s\n" + log, block + text + "%s\n" + text)) {
+      Locator row = post(block + "and\n" + around.formatted("https://a.test/needle"));
+      // A test can't open the browser's search bar, which scrolls in the same way.
+      row.locator("a").evaluate("(word) => word.scrollIntoView({ block: 'center' })");
+      assertThat(row.getByText("Show less")).isVisible();
+      assertThat(row.locator("a")).isInViewport();
+    }
+  }
+
+  @Test
+  void a_search_result_opens_at_its_word_also_in_a_translation() {
+    String filler = "We went on.\n".repeat(100);
+    String id = post(filler + "The [zebra](https://a.test/) left.\n" + filler).getAttribute("data-id");
+    Page reader = demo.browser.another(page.context(), demo.page(room));
+    Locator word = reader.locator("[data-id='" + id + "'] a");
+    word.waitFor();
+    reader.evaluate(ImitatedTranslator.REPLACING.script());
+    word.evaluate("(word) => (word.textContent = 'Steppenpferd')");
+    DemoInBrowser.say(reader, "/search zebra");
+    reader.locator("aside .hit").click();
+    assertThat(reader.locator(".found")).isVisible();
+    assertThat(word).isInViewport();
+    reader.close();
+  }
+
+  @Test
   void every_message_fits_a_screen_and_shows_the_readers_mention() {
     var rows = new LinkedHashMap<String, Locator>();
     withCombinations().forEach((name, text) -> rows.put(name, post(text)));
@@ -179,7 +317,7 @@ class BrowserExamplesIT {
     post(examples.get("javac"));
     post(examples.get("gcc"));
     Locator row = post(examples.get("instructions with twelve blocks"));
-    assertThat(row.getByText("Tell me when you are done.")).isInViewport();
+    assertThat(row.getByText("Tell me when you are done.").last()).isInViewport();
     double top = row.boundingBox().y;
     row.getByText("Show all 158 lines").click();
     assertThat(row.getByText("Show less")).isInViewport();
@@ -190,8 +328,8 @@ class BrowserExamplesIT {
     eventually(DemoInBrowser.TIMEOUT, () -> assertThat(row.boundingBox().y).isLessThan(-1000));
     assertThat(row.getByText("Show less")).isInViewport();
     row.getByText("Show less").click();
-    assertThat(row.getByText("Show all")).isInViewport();
-    assertThat(next.locator(".cited.shown")).not().isInViewport();
+    assertThat(row.getByText("Show all 158 lines")).isInViewport();
+    assertThat(next.locator(".cited:visible")).not().isInViewport();
     assertThat(page.locator(".hints")).containsText("1 mention");
   }
 
@@ -225,7 +363,7 @@ class BrowserExamplesIT {
     row.getByText("first").focus();
     page.keyboard().press("Tab");
     assertThat(row.getByText("Show less")).isInViewport();
-    assertThat(row.getByText("https://a.test/2")).isInViewport();
+    assertThat(row.getByText("https://a.test/2").first()).isInViewport();
   }
 
   @Test
@@ -311,6 +449,35 @@ class BrowserExamplesIT {
         .getByText("and two")
         .click(new Locator.ClickOptions().setClickCount(3));
     assertThat(copy()).isEqualTo("2. and two");
+  }
+
+  @Test
+  void a_triple_click_copies_the_whole_line() {
+    var copies =
+        Map.of(
+            "Do **not** run `make deploy` on Friday", "Do not run make deploy on Friday",
+            "Do read [the terms](https://a.test/t) now", "Do read [the terms](https://a.test/t) now",
+            "Do ask @omar, ~~not~~ _me_", "Do ask @omar, ~~not~~ me");
+    copies.forEach(
+        (text, expected) -> {
+          Locator row = post("Above\n" + text + "\nBelow");
+          BoundingBox box = row.locator(".what").boundingBox();
+          var thrice = new Mouse.ClickOptions().setClickCount(3);
+          page.mouse().click(box.x + 5, box.y + box.height / 2, thrice);
+          assertThat(copy().strip()).isEqualTo(expected);
+        });
+  }
+
+  @Test
+  void a_drag_from_below_the_list_keeps_bullets_and_links() {
+    String text = "- see [the plan](https://a.test/p)\n  - today\n> really";
+    double[] ends = endsOf(post(text).locator(".typed"));
+    BoundingBox list = page.locator(".lines").boundingBox();
+    page.mouse().move(list.x + list.width / 2, list.y + list.height + 5);
+    page.mouse().down();
+    page.mouse().move(ends[0] + 1, ends[1], new Mouse.MoveOptions().setSteps(3));
+    page.mouse().up();
+    assertThat(copy()).isEqualTo(text);
   }
 
   private Map<String, String> withCombinations() {

@@ -182,12 +182,12 @@ class BrowserSeenIT {
     reader.setViewportSize(1280, 400);
     reader.locator("nav li").getByText("room-hugo").click();
     assertThat(reader.locator(".folded")).isInViewport();
-    assertThat(reader.locator(".closing .mention.me")).not().isInViewport();
+    assertThat(reader.locator(".end .mention.me")).not().isInViewport();
     assertThat(badge()).hasText("1 unread");
     screenshot("fold");
     reader.locator(".lines").hover();
     reader.mouse().wheel(0, 3_000);
-    assertThat(reader.locator(".closing .mention.me")).isInViewport();
+    assertThat(reader.locator(".end .mention.me")).isInViewport();
     awaitRead();
   }
 
@@ -203,7 +203,7 @@ class BrowserSeenIT {
 
     press(reader, "1 mention ↓");
 
-    assertThat(reader.locator(".cited .mention.me")).isInViewport();
+    assertThat(reader.locator(".cited.shown .mention.me")).isInViewport();
     awaitRead();
   }
 

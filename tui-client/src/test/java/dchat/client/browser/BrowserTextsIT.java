@@ -84,7 +84,7 @@ class BrowserTextsIT {
 
     say(hana, "line\n".repeat(59) + "the end");
     assertThat(hana.locator(".folded")).hasCount(1);
-    button(hana, "Show all 60 lines").click();
+    button(hana, "Text is hidden. Show all 60 lines").click();
     assertThat(hana.locator(".folded")).hasCount(0);
     assertThat(lines(hana).last()).containsText("the end");
   }

@@ -135,7 +135,7 @@ class BrowserTranslationIT {
     assertThat(lines(plain).last()).containsText("see you there, Tom");
     compare();
 
-    tom.locator("#line").fill("x\n".repeat(30).trim());
+    tom.locator("#line").fill("x\n".repeat(40).trim());
     tom.locator("#line").press("Enter");
     expect(".fold", "Show all");
     onBoth(page -> page.locator(".fold").click(), ".fold", "Show less");

@@ -158,13 +158,13 @@ final class ChatWindow {
         () -> assertThat(session.run(script, message(id) + " img").asInt()).isEqualTo(width));
   }
 
-  /** Leaves out the button that every message has if it might need folding. */
+  /** Leaves out the buttons and excerpts that a message has if it might need folding. */
   List<String> texts(String selector) {
     String script =
         """
         return [...document.querySelectorAll(arguments[0])].map((element) => {
           const copy = element.cloneNode(true);
-          copy.querySelector('button.fold')?.remove();
+          copy.querySelectorAll('.folding :is(.fold, .cited)').forEach((part) => part.remove());
           return copy.textContent;
         })\
         """;

@@ -1,0 +1,202 @@
+// @ts-check
+/**
+ * Measures a long message and folds it. The rest is only clipped, so the browser still finds and copies it. Hidden
+ * mentions and the message's end are repeated below the clipped part.
+ *
+ * @import { Line, Piece } from './format.js'
+ * @import { Excerpt, Fold } from './folds.js'
+ * @typedef {{line: Line, element: any}} Group   an element of the message, and its first line
+ * @typedef {{id: string, found: boolean, fold: Fold, groups: Group[], draw: (piece: Piece) => any}} Props
+ */
+
+import { Component, h } from '../preact.js';
+import { MAX_EXCERPTS, MAX_ROWS, openingOf, shorten } from './folds.js';
+
+/** The pixels of the header and the input. The pane's own height would change with each line of a draft. */
+const AROUND_PANE = 170;
+
+/** The messages that the reader has unfolded. They stay so when they leave the page and return. */
+const unfolded = new Set();
+
+/** @type {(element: Element) => DOMRect} */
+const boxOf = (element) => element.getBoundingClientRect();
+
+/** @type {(root: Element, selector: string) => HTMLElement[]} */
+const allIn = (root, selector) => /** @type {HTMLElement[]} */ ([...root.querySelectorAll(selector)]);
+
+/** @type {(element: Element) => number} */
+const lineHeightOf = (element) => parseFloat(getComputedStyle(element).lineHeight);
+
+/** @type {(frame: Element, mentions: Element[], rowHeight: number) => number[]} */
+const rowsOf = (frame, mentions, rowHeight) =>
+  mentions
+    .filter((one) => frame.contains(one))
+    .map((one) => Math.floor((boxOf(one).top + rowHeight / 2 - boxOf(frame).top) / rowHeight));
+
+/**
+ * Whether a mention is neither clipped, nor beyond the edge of a block that scrolls sideways.
+ *
+ * @param {Element} [mention]
+ */
+function isInView(mention) {
+  if (!mention) return false;
+  const { top, bottom, right } = boxOf(mention);
+  return [mention.closest('pre, .table'), mention.closest('.body, .end')]
+    .flatMap((frame) => (frame ? boxOf(frame) : []))
+    .every((frame) => top >= frame.top - 2 && bottom <= frame.bottom + 2 && right <= frame.right + 2);
+}
+
+/** @extends {Component<Props>} */
+export class Folding extends Component {
+  /** A change of heights inside the callback would reach the timeline's observer too late. */
+  observer = new ResizeObserver(() => requestAnimationFrame(() => this.measure()));
+  size = { width: 0, height: 0 };
+
+  componentDidMount() {
+    this.observer.observe(/** @type {Element} */ (this.base));
+    this.measure();
+  }
+
+  componentDidUpdate() {
+    this.measure();
+  }
+
+  componentWillUnmount() {
+    this.observer.disconnect();
+  }
+
+  /** Changes the elements directly, because the timeline reports what is on the screen before the next rendering. */
+  measure() {
+    const box = /** @type {HTMLElement | null} */ (this.base);
+    if (!box?.offsetHeight) return;
+    const [body, ...parts] = allIn(box, '.body, .part');
+    const frames = allIn(box, '.part :is(pre, .table)');
+    const isOpen = unfolded.has(this.props.id);
+    const isAboutToOpen = !isOpen && [body, ...frames].some(({ scrollTop }) => scrollTop > 0);
+    if (isAboutToOpen) return;
+    // A phone's keyboard changes only the height, and mustn't fold more.
+    if (this.size.width !== innerWidth) this.size = { width: innerWidth, height: innerHeight };
+
+    for (const element of [box, ...parts]) element.classList.remove('cut', 'shortened');
+    const row = lineHeightOf(body);
+    const mentions = allIn(body, '.for-reader:not(.cited *)');
+    const cited = this.props.fold.excerpts.flatMap(({ mention }) => mentions[mention] ?? []);
+    const blocks = frames.map((frame) => {
+      const height = frame.querySelector('tr')?.offsetHeight ?? lineHeightOf(frame);
+      const scrollbar = frame.offsetHeight - frame.clientHeight;
+      const rows = Math.floor(frame.clientHeight / height + 0.1);
+      return { rows, scale: height / row, mentions: rowsOf(frame, cited, height), scrollbar };
+    });
+    const { kept, isCut, screen } = shorten(blocks, body.offsetHeight / row, (this.size.height - AROUND_PANE) / row);
+    const isLong = isCut || blocks.some(({ rows }, at) => kept[at] < rows);
+    box.classList.toggle('unfolded', isLong && isOpen);
+    const isFolded = box.classList.toggle('folded', isLong && !isOpen);
+    blocks.forEach(({ rows, scale, scrollbar }, at) => {
+      parts[at].classList.toggle('shortened', isFolded && kept[at] < rows);
+      parts[at].style.setProperty('--kept', `${kept[at] * scale * row + scrollbar + 1}px`);
+    });
+    if (isFolded && isCut) {
+      const opening = openingOf(rowsOf(body, cited.filter(isInView), row));
+      box.style.cssText = `--kept: ${opening * row}px; --screen: ${screen * row}px`;
+      box.classList.add('cut');
+    }
+    showExcerpts(box, mentions);
+  }
+
+  /** @param {Props} props */
+  render({ id, found, fold, groups, draw }) {
+    if (found && !this.found) unfolded.add(id);
+    this.found = found;
+    const isOpen = unfolded.has(id);
+    const more = fold.mentions > MAX_EXCERPTS ? ` (${fold.mentions} mentions)` : '';
+    const showAll = (/** @type {number} */ lines) => `Show all${lines > MAX_ROWS ? ` ${lines} lines` : ''}${more}`;
+    const onClick = (/** @type {any} */ event) => this.toggle(event.currentTarget.parentElement);
+    const button = (/** @type {string} */ words) =>
+      h('button', { class: 'fold', 'aria-expanded': isOpen, onClick }, words);
+    /** @type {(excerpt: Excerpt, pieces: Piece[]) => any} */
+    const cite = ({ mention }, pieces) => h('p', { class: 'cited', 'data-mention': mention }, '… ', pieces.map(draw));
+    const partOf = (/** @type {Group} */ { line, element }) => {
+      if (line.kind !== 'block') return element;
+      const own = fold.excerpts.filter((excerpt) => excerpt.line === line);
+      const excerpts = own.map((one) =>
+        cite(
+          one,
+          one.pieces.filter((piece) => piece.line === line),
+        ),
+      );
+      return h(
+        'div',
+        { class: 'part' },
+        h('div', null, element),
+        excerpts,
+        button(showAll(line.code?.trimEnd().split('\n').length ?? 0)),
+      );
+    };
+    return h(
+      'div',
+      { class: 'folding', onScrollCapture: (/** @type {any} */ { target }) => this.scrolled(target) },
+      h('div', { class: 'body' }, groups.map(partOf)),
+      fold.excerpts.map((excerpt) => cite(excerpt, excerpt.pieces)),
+      button(isOpen ? 'Show less' : `Text is hidden. ${showAll(fold.count)}`),
+      h('p', { class: 'cited end' }, h('span', null, fold.end.map(draw))),
+    );
+  }
+
+  /**
+   * Only the browser scrolls a clipped part: to a word that it has found, to the focus, or after a selecting mouse.
+   *
+   * @param {Element} frame
+   */
+  scrolled(frame) {
+    if (frame.matches(':active')) frame.scrollTop = 0;
+    if (!frame.scrollTop || unfolded.has(this.props.id)) return;
+    // The blocks above the word will grow.
+    const above = allIn(frame, '.part').findLast((part) => boxOf(part).bottom <= boxOf(frame).bottom);
+    if (above) this.toggle(above, 'bottom');
+    else this.toggle(frame, 'top', frame.scrollTop);
+  }
+
+  /**
+   * Keeps an edge of a part in place. If the message begins above the screen, folding keeps its end there instead.
+   *
+   * @param {Element} part
+   * @param {'top' | 'bottom'} edge
+   */
+  toggle(part, edge = 'top', scrolled = 0) {
+    const box = /** @type {Element} */ (this.base);
+    const list = box.closest('.lines');
+    const folds = unfolded.delete(this.props.id);
+    if (!folds) unfolded.add(this.props.id);
+    const [before, hadFocus] = [boxOf(part), box.querySelector('.fold:focus')];
+    this.setState({}, () => {
+      if (hadFocus)
+        allIn(box, '.fold')
+          .findLast(({ offsetHeight }) => offsetHeight)
+          ?.focus({ preventScroll: true });
+      if (!list) return;
+      const [screen, after] = [boxOf(list), boxOf(part)];
+      const keepsEnd = folds && before.top < screen.top;
+      list.scrollTop += keepsEnd
+        ? after.bottom - Math.min(before.bottom, screen.bottom)
+        : after[edge] - before[edge] + scrolled;
+      list.dispatchEvent(new CustomEvent('scroll', { detail: { isPlaced: true } }));
+    });
+  }
+}
+
+/**
+ * Repeats the mentions that are hidden, below their block or below the beginning of a message that is cut.
+ *
+ * @param {Element} box
+ * @param {Element[]} mentions
+ */
+function showExcerpts(box, mentions) {
+  const inEnd = allIn(box, '.end .for-reader');
+  // An excerpt takes its room from the beginning, which may hide an earlier mention.
+  for (const excerpt of allIn(box, '.cited').reverse()) {
+    const at = Number(excerpt.dataset.mention);
+    const isBelowClip = excerpt.matches('.cut > *, .folding:not(.cut) .shortened > *');
+    const isInEnd = () => box.matches('.cut') && isInView(inEnd[at - mentions.length + inEnd.length]);
+    excerpt.classList.toggle('shown', isBelowClip && !isInView(mentions[at]) && !isInEnd());
+  }
+}
