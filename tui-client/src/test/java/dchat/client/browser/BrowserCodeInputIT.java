@@ -145,8 +145,18 @@ class BrowserCodeInputIT {
     }
 
     paste(page, "@omar restore: " + "{\"a\":1}".repeat(2_600));
-    press(page, "Attach the long part as a file");
+    press(page, "Attach and notify @omar");
     page.keyboard().press("Enter");
+    assertThat(omar.locator(".called .typed").last()).hasText("@omar restore:");
+
+    page.keyboard().type("an old chat");
+    paste(page, "@here lunch\nask @omar, @nobody\n" + "copied a file\n".repeat(1_400));
+    assertThat(page.locator(".too-long")).containsText("The file won’t notify @here.");
+    assertThat(page.locator(".too-long button").last()).hasText("Attach and notify @omar");
+    press(page, "Attach the long part as a file");
+    assertThat(page.locator("#line")).hasValue("an old chat");
+    page.keyboard().press("Enter");
+    assertThat(omar.locator("[data-id] .typed").last()).hasText("an old chat");
     assertThat(omar.locator(".called .typed").last()).hasText("@omar restore:");
   }
 
