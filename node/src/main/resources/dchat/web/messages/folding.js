@@ -10,6 +10,7 @@
  */
 
 import { Component, h } from '../preact.js';
+import { heightWithoutKeyboard } from '../page/viewport.js';
 import { MAX_EXCERPTS, MAX_ROWS, openingOf, shorten } from './folds.js';
 
 /** The pixels of the header and the input. The pane's own height would change with each line of a draft. */
@@ -74,10 +75,10 @@ export class Folding extends Component {
     const isOpen = unfolded.has(this.props.id);
     const isAboutToOpen = !isOpen && [body, ...frames].some(({ scrollTop }) => scrollTop > 0);
     if (isAboutToOpen) return;
-    // A phone's keyboard changes only the height, and mustn't fold more.
-    if (this.size.width !== innerWidth) this.size = { width: innerWidth, height: innerHeight };
+    // A later change of only the height would refold a message when the pointer enters it.
+    if (this.size.width !== innerWidth) this.size = { width: innerWidth, height: heightWithoutKeyboard() };
 
-    for (const element of [box, ...parts]) element.classList.remove('cut', 'shortened');
+    for (const element of [box, ...allIn(box, '.part, .cited')]) element.classList.remove('cut', 'shortened', 'shown');
     const row = lineHeightOf(body);
     const mentions = allIn(body, '.for-reader:not(.cited *)');
     const cited = this.props.fold.excerpts.flatMap(({ mention }) => mentions[mention] ?? []);
@@ -149,7 +150,7 @@ export class Folding extends Component {
    */
   scrolled(frame) {
     if (frame.matches(':active')) frame.scrollTop = 0;
-    if (!frame.scrollTop || unfolded.has(this.props.id)) return;
+    if (frame.scrollTop <= 0 || unfolded.has(this.props.id)) return;
     // The blocks above the word will grow.
     const above = allIn(frame, '.part').findLast((part) => boxOf(part).bottom <= boxOf(frame).bottom);
     if (above) this.toggle(above, 'bottom');

@@ -9,9 +9,19 @@ const MAX_SCALE = 1.2;
 /** Below this height, the header and the input leave no room for a message. */
 const MIN_HEIGHT = 180;
 
+let tallest = { width: 0, height: 0 };
+
+/** Returns the window's height. Android's keyboard reduces it, so on a phone this is the greatest at this width. */
+export function heightWithoutKeyboard() {
+  const mayHaveKeyboard = isTouch() && innerWidth === tallest.width && innerHeight < tallest.height;
+  if (!mayHaveKeyboard) tallest = { width: innerWidth, height: innerHeight };
+  return tallest.height;
+}
+
 /** @param {Pick<import('./requests.js').World, 'model' | 'dispatch'>} world */
 export function watchViewport({ model, dispatch }) {
   function fit() {
+    heightWithoutKeyboard();
     const { style, clientHeight } = document.documentElement;
     const { height = clientHeight, offsetTop = 0, scale = 1 } = visualViewport ?? {};
     const hasKeyboard = scale <= MAX_SCALE && height * scale < clientHeight - 1;

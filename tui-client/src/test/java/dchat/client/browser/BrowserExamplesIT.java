@@ -252,6 +252,27 @@ class BrowserExamplesIT {
   }
 
   @Test
+  void a_message_that_barely_fits_with_its_excerpt_keeps_its_height() {
+    page.setViewportSize(1366, 768);
+    String log = "08:36:20 INFO ok\n".repeat(30);
+    Locator row = post(log + "08:36:21 INFO paged @ann\n" + log + "We went on.\n".repeat(13));
+    Object heights =
+        row.evaluate(
+            """
+            async (row) => {
+              const heights = new Set();
+              for (let frame = 0; frame < 10; frame++) {
+                heights.add(row.offsetHeight);
+                await new Promise(requestAnimationFrame);
+              }
+              return heights.size;
+            }
+            """);
+    assertThat(heights).isEqualTo(1);
+    assertThat(row.getByText("Text is hidden")).isHidden();
+  }
+
+  @Test
   void the_browsers_search_unfolds_a_message_at_the_word() {
     String block = "```\n" + "x\n".repeat(80) + "```\n";
     String log = "08:36:20 INFO ok\n".repeat(60);
