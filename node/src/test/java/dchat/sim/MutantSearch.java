@@ -30,6 +30,11 @@ public final class MutantSearch {
     return search(runs, run -> first + run, SlowDisksRun::run);
   }
 
+  /** The same with the scripted outcome from a later term. */
+  public static String searchLateOutcomes(long first, long runs) {
+    return search(runs, run -> first + run, LateOutcomeRun::run);
+  }
+
   private static String search(long runs, IntToLongFunction seeds, Seeds.Scenario scenario) {
     try (SimulatedSystem world = SimulatedSystem.start()) {
       for (int run = 0; run < runs; run++) {

@@ -1,5 +1,6 @@
 package dchat.sim;
 
+import org.junit.jupiter.api.Test;
 import static dchat.sim.Mutant.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -297,13 +298,29 @@ class MutantTest {
             "ends a round as soon as its own vote is durable",
             RAFT + "Voting.java",
             " + replica.diskHealth().writeTime().toNanos()",
-            ""));
+            ""),
+        Mutant.of(
+            "compacts what a slow voter lacks while it follows",
+            RAFT + "Role.java",
+            "replica.timeouts()::mayReturnSoon",
+            "voter -> false"));
   }
 
   @ParameterizedTest
   @MethodSource("slowDiskMutants")
   void finds_on_slow_disks(Mutant mutant) throws ReflectiveOperationException {
     requireFound(mutant, "searchSlowDisks", SlowDisksTest.DEFAULT_RUNS);
+  }
+
+  @Test
+  void finds_a_commit_by_an_outcome_from_another_term() throws ReflectiveOperationException {
+    var mutant =
+        Mutant.of(
+            "commits by an outcome from another term",
+            RAFT + "Role.java",
+            "if (reply.term() == replica.term()) {",
+            "if (true) {");
+    requireFound(mutant, "searchLateOutcomes", LateOutcomeTest.RUNS);
   }
 
   @ParameterizedTest

@@ -28,6 +28,7 @@ final class Sites implements AutoCloseable {
   private final List<Duration> latencies = new ArrayList<>();
   private long commands;
   private long appends;
+  private long snapshotChunks;
 
   /** Starts all nodes at once. */
   Sites(SimulatedSystem world, long seed, Line line) {
@@ -61,6 +62,9 @@ final class Sites implements AutoCloseable {
   private PeerMessage count(PeerMessage message) {
     if (message instanceof PeerMessage.AppendEntries append && !append.entries().isEmpty()) {
       appends++;
+    }
+    if (message instanceof PeerMessage.InstallSnapshot) {
+      snapshotChunks++;
     }
     return message;
   }
@@ -164,6 +168,10 @@ final class Sites implements AutoCloseable {
   /** Returns how many AppendEntries with entries were sent. */
   long appends() {
     return appends;
+  }
+
+  long snapshotChunks() {
+    return snapshotChunks;
   }
 
   long diskWrites() {

@@ -1,5 +1,8 @@
 package dchat.sim;
 
+import java.util.Comparator;
+import dchat.raft.log.JournalEvent;
+import dchat.raft.PeerMessage;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dchat.raft.RaftActor;
@@ -32,6 +35,16 @@ final class SlowDisksRun {
   /** The guarantee in the manual: this many election timeouts, writes and round trips. */
   private static final int BOUND_FACTOR = 10;
 
+  /** The guarantee grows by this many more for each window of entries that a voter lacks. */
+  private static final int CATCH_UP_FACTOR = 3;
+
+  private static final int FILE_PART_BYTES = 128 << 10;
+
+  /** Well above the size at which a log is compacted. */
+  private static final int MAX_FILE_PARTS = 320;
+
+  private static final int PARTS_UNDER_WAY = 32;
+
   private static final Duration NO_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration BETWEEN_COMMANDS = Duration.ofMillis(200);
 
@@ -42,6 +55,10 @@ final class SlowDisksRun {
   private final Map<SimulatedNode, Duration> writeTimes = new HashMap<>();
   private long sent;
   private long newestAcknowledged;
+  private int parts;
+
+  /** What the last upload has left for the fastest majority to catch up on. */
+  private long lackingBytes;
 
   private SlowDisksRun(Simulation simulation) {
     this.simulation = simulation;
@@ -53,7 +70,7 @@ final class SlowDisksRun {
             List.of(1, 3, 3, 3, 5, 5).get(random.nextInt(6)),
             0,
             RAFT,
-            UnaryOperator.identity(),
+            this::forbidSnapshot,
             (node, replyTo) ->
                 SimulatedJournal.create(
                     simulation, node.disk(), node.bootstrap(), UnaryOperator.identity(), replyTo),
@@ -73,17 +90,63 @@ final class SlowDisksRun {
     // The nodes measure their round trips.
     simulation.runFor(Duration.ofSeconds(3));
     slowDown();
+    int uploadRound = random.nextInt(2 * ROUNDS);
     for (int round = 0; round < ROUNDS; round++) {
       requireCommit("slow disks");
-      if (random.nextBoolean()) {
+      if (round == uploadRound) {
+        upload(random.nextInt(1, MAX_FILE_PARTS));
+      } else if (random.nextBoolean()) {
         // Without this pause, the fault finds writes in progress.
         simulation.runFor(cluster.settings().journalWriteTimeout());
       }
       cluster.require("a node leads", bound(), () -> cluster.leader().isPresent());
       Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
       inject(fault, cluster.leader().orElseThrow());
+      lackingBytes = (long) FILE_PART_BYTES * Math.min(parts, lackingEntries());
       requireCommit(fault.name());
     }
+  }
+
+  /** A snapshot takes as long as the chat is large, so no bound would hold. */
+  private PeerMessage forbidSnapshot(PeerMessage message) {
+    if (message instanceof PeerMessage.InstallSnapshot) {
+      simulation.fail(new Violation(message.from() + " sends a snapshot"));
+    }
+    return message;
+  }
+
+  /** Commits a file, which leaves the slower disks behind. */
+  private void upload(int count) {
+    int[] answers = {0};
+    while (parts < count) {
+      cluster.require("a node leads", bound(), () -> cluster.leader().isPresent());
+      byte[] part = Command.encode("part-" + ++parts, FILE_PART_BYTES);
+      requests.<RaftActor.Command, RaftActor.ProposeReply>ask(
+          cluster.leader().flatMap(SimulatedNode::raft).orElseThrow(),
+          to -> new RaftActor.Propose(part, false, to),
+          NO_TIMEOUT,
+          reply -> answers[0]++);
+      int window = parts < count ? PARTS_UNDER_WAY : 0;
+      cluster.require("the upload goes on", NO_TIMEOUT, () -> parts - answers[0] <= window);
+    }
+  }
+
+  private long lackingEntries() {
+    long newest = running().stream().mapToLong(SlowDisksRun::lastStored).max().orElseThrow();
+    return running().stream()
+        .sorted(Comparator.comparing(writeTimes::get))
+        .limit(majority())
+        .mapToLong(node -> newest - lastStored(node))
+        .max()
+        .orElseThrow();
+  }
+
+  private static long lastStored(SimulatedNode node) {
+    return node.disk().stored().reversed().stream()
+        .filter(JournalEvent.Appended.class::isInstance)
+        .mapToLong(event -> ((JournalEvent.Appended) event).entries().getLast().index())
+        .findFirst()
+        .orElse(0);
   }
 
   private void connect() {
@@ -184,7 +247,10 @@ final class SlowDisksRun {
         .electionTimeoutMax()
         .plus(write)
         .plus(cluster.network().longestRoundTrip())
-        .multipliedBy(BOUND_FACTOR);
+        .multipliedBy(
+            BOUND_FACTOR
+                + CATCH_UP_FACTOR
+                    * Math.ceilDiv(lackingBytes, cluster.settings().maxInFlightBytes()));
   }
 
   private List<SimulatedNode> running() {

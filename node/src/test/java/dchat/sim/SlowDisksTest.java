@@ -1,5 +1,6 @@
 package dchat.sim;
 
+import dchat.raft.log.JournalEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.raft.RaftActor;
@@ -78,6 +79,75 @@ class SlowDisksTest {
                       .contains(killed.id() + " is silent"));
       sites.await("a node leads", () -> sites.cluster().leader().isPresent());
       assertThat(cause(sites.leader())).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rule_14_a_voter_that_missed_an_upload_needs_no_snapshot_from_the_next_leader(
+      boolean restarts) {
+    try (var world = SimulatedSystem.start();
+        Sites sites = settled(world)) {
+      SimulatedNode slow = sites.follower();
+      slowDown(slow, 600);
+      sites.runFor(Duration.ofSeconds(2));
+      if (restarts) {
+        slow.crash(false);
+        sites.runFor(Duration.ofMinutes(1));
+      }
+      upload(sites, 24);
+      sites.leader().crash(false);
+      if (restarts) {
+        slow.start();
+      }
+
+      Duration stop =
+          sites.await(
+              "the next leader commits",
+              () -> sites.cluster().leader().filter(SlowDisksTest::hasCommittedAll).isPresent());
+
+      assertThat(sites.snapshotChunks()).isZero();
+      assertThat(stop).isLessThan(Duration.ofSeconds(15));
+    }
+  }
+
+  @Test
+  void rule_14_a_follower_keeps_entries_for_a_dead_voter_only_up_to_a_size_and_a_time() {
+    try (var world = SimulatedSystem.start();
+        Sites sites = settled(world)) {
+      SimulatedNode dead = sites.follower();
+      dead.crash(false);
+      SimulatedNode keeper =
+          sites.cluster().nodes().stream()
+              .filter(node -> node.isUp() && !node.isLeader())
+              .findFirst()
+              .orElseThrow();
+
+      upload(sites, 60);
+      assertThat(compactions(keeper)).isZero();
+      upload(sites, 8);
+      assertThat(compactions(keeper)).isOne();
+      upload(sites, 20);
+      assertThat(compactions(keeper)).isOne();
+      sites.runFor(Duration.ofMinutes(5));
+      upload(sites, 1);
+      assertThat(compactions(keeper)).isEqualTo(2);
+    }
+  }
+
+  private static long compactions(SimulatedNode node) {
+    return node.disk().stored().stream().filter(JournalEvent.Compacted.class::isInstance).count();
+  }
+
+  private static boolean hasCommittedAll(SimulatedNode node) {
+    return node.status().filter(now -> now.commitIndex() == now.lastLogIndex()).isPresent();
+  }
+
+  private static void upload(Sites sites, int mebibytes) {
+    for (int part = 0; part < 8 * mebibytes; part++) {
+      int before = sites.acknowledged();
+      sites.write(sites.leader(), 128 << 10, () -> {});
+      sites.await("a part is stored", () -> sites.acknowledged() > before);
     }
   }
 
