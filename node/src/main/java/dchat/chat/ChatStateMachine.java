@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import java.util.concurrent.ConcurrentHashMap;
 import dchat.chat.account.Accounts;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
@@ -36,6 +37,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   private static final byte[] NO_RESULT = {};
   private static final byte[] MALFORMED = CommandCodec.encode(new Rejected(Reason.MALFORMED));
 
+  private final Set<SnapshotReader> backups = ConcurrentHashMap.newKeySet();
   private final DataSource dataSource;
   private final DataSource reader;
   private final ChatListener listener;
@@ -315,7 +317,15 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
 
   @Override
   public SnapshotReader openSnapshot() {
-    return new ChatSnapshotReader(reader, recovery);
+    var opened = new ChatSnapshotReader(reader, recovery);
+    backups.add(opened);
+    opened.whenClosed(() -> backups.remove(opened));
+    return opened;
+  }
+
+  @Override
+  public boolean isBeingBackedUp() {
+    return !backups.isEmpty();
   }
 
   @Override

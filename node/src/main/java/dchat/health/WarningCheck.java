@@ -50,6 +50,9 @@ final class WarningCheck implements Check {
           new WarningCheck(kind, periods, "operate/upgrade", "The upgrade is finished.");
       case OVERLOAD ->
           new WarningCheck(kind, periods, "operate/overload", "No node is overloaded any more.");
+      case SLOW ->
+          new WarningCheck(
+              kind, periods, "operate/slow-servers", "No node is reported as slow any more.");
       case PROXY ->
           new WarningCheck(
               kind, periods, "install/load-balancer", "No node reports a proxy problem any more.");

@@ -1,5 +1,6 @@
 package dchat.raft;
 
+import java.time.Duration;
 import dchat.raft.log.LogEntry;
 import dchat.raft.log.SnapshotMeta;
 import java.util.List;
@@ -106,6 +107,7 @@ final class ApplyScheduler {
     List<LogEntry> done = applying;
     applying = List.of();
     replica.applyWatchdog().batchEnded();
+    replica.delays().applied(done, Duration.ofNanos(replica.nanos() - begunNanos));
     replica.appliedUpTo(index);
     diskHealth.end(DiskHealth.Kind.STATE);
     if (index >= unstoredIndex) {

@@ -1,5 +1,6 @@
 package dchat.raft;
 
+import dchat.raft.log.LogEntry;
 import dchat.raft.log.Journal;
 import dchat.raft.log.JournalEvent;
 import dchat.raft.log.PersistentState;
@@ -35,6 +36,7 @@ final class JournalWriter {
   private boolean writing;
 
   private int writtenEntries;
+  private long writtenBytes;
   private long writeBegunNanos;
 
   /**
@@ -96,9 +98,11 @@ final class JournalWriter {
 
   private void write(PersistentState.Write write) {
     writtenEntries = 0;
+    writtenBytes = 0;
     for (JournalEvent event : write.events()) {
       if (event instanceof JournalEvent.Appended(var entries)) {
         writtenEntries += entries.size();
+        writtenBytes += entries.stream().mapToLong(LogEntry::sizeBytes).sum();
       }
     }
     writeBegunNanos = replica.nanos();
@@ -131,6 +135,7 @@ final class JournalWriter {
     // A pause of the process says nothing about the disk.
     Duration ticked = setup.settings().heartbeatInterval().multipliedBy(ticksWaited + 1L);
     replica.diskHealth().writeTimeIs(Collections.min(List.of(took, ticked)));
+    replica.delays().written(writtenBytes, replica.diskHealth().writeTime());
     setup.meter().journalWritten(writtenEntries, took.toNanos());
     return true;
   }

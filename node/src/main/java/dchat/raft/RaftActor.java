@@ -380,6 +380,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
         }
       }
       case Reminder.TICK -> {
+        replica.delays().onTick();
         replica.onTick();
         become(journalWriter.onTick(role));
         become(role.onTick());
@@ -408,9 +409,10 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     return Behaviors.same();
   }
 
-  /** An idle follower has no ticks, because they would be most of the CPU time it uses. */
+  /** An idle follower has hardly any ticks, because they would be most of the CPU time it uses. */
   private void tickIfNeeded() {
     if (!timers.isTimerActive(Reminder.TICK) && needsTicks()) {
+      replica.delays().ticksBegan();
       timers.startTimerWithFixedDelay(Reminder.TICK, setup.settings().heartbeatInterval());
     }
   }
@@ -420,7 +422,8 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     return !followsLeader
         || replica.hasWaitingRequests()
         || journalWriter.isWriting()
-        || replica.applyWatchdog().needsTicks();
+        || replica.applyWatchdog().needsTicks()
+ || replica.delays().needsTicks();
   }
 
   /**
@@ -525,13 +528,17 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   }
 
   private ClusterView view() {
+    RaftStatus status = status();
+    String lateness = status.lateness().map(" "::concat).orElse("");
     List<Warning> warnings =
-        Stream.concat(
+        Stream.of(
                 copies.warnings().stream().map(Warning.Kind.COPY::of),
-                role.warnings().stream().map(Warning.Kind.UPGRADE::of))
+                role.warnings().stream().map(Warning.Kind.UPGRADE::of),
+                replica.comparison().warning().map(text -> Warning.Kind.SLOW.of(text + lateness)).stream())
+            .flatMap(some -> some)
             .toList();
     return new ClusterView(
-        status(), role.progress(), warnings, Optional.of(replica.timeouts().timing()));
+        status, role.progress(), warnings, Optional.of(replica.timeouts().timing()));
   }
 
   private RaftStatus status() {
@@ -554,12 +561,20 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
             .or(otherChats::trouble)
             .or(noLeaderWarning::trouble)
             .or(replica.standstill()::trouble),
-        otherChats.hasWrongChat() ? RaftStatus.Progress.DIVERGED : catchUp.update(replica),
+        otherChats.hasWrongChat() ? RaftStatus.Progress.DIVERGED : progress(),
         noLeaderWarning.cause());
+  }
+
+  /** A slow leader isn't late, because all clients wait for it wherever they are. */
+  private RaftStatus.Progress progress() {
+    RaftStatus.Progress progress = catchUp.update(replica);
+    boolean isLate = role instanceof Follower && replica.comparison().isLate();
+    return isLate && !progress.isCatchingUp() ? RaftStatus.Progress.LATE : progress;
   }
 
   private void publishStatus() {
     RaftStatus now = status();
+    replica.comparison().update(now);
     if (!published.equals(Optional.of(now))) {
       published = Optional.of(now);
       setup.onStatus().accept(now);

@@ -58,6 +58,14 @@ public interface StateMachine {
   SnapshotReader openSnapshot();
 
   /**
+   * Returns whether a snapshot from {@link #openSnapshot} is being read for a backup, which slows
+   * this node for a while. Cheap, and may be called on any thread.
+   */
+  default boolean isBeingBackedUp() {
+    return false;
+  }
+
+  /**
    * Opens a snapshot that another replica will install. It may leave out what that replica has, see
    * {@link SnapshotReader#awaitsRequest}. Called on a thread that may block, at any time.
    *

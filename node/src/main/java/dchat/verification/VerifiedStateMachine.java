@@ -84,6 +84,11 @@ final class VerifiedStateMachine implements StateMachine {
   }
 
   @Override
+  public boolean isBeingBackedUp() {
+    return chat.isBeingBackedUp();
+  }
+
+  @Override
   public boolean isContradicted() {
     return lifecycle.isContradicted();
   }

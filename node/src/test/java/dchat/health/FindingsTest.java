@@ -480,6 +480,22 @@ class FindingsTest {
   }
 
   @Test
+  void a_slow_node_shows_at_once_and_is_one_message_if_that_lasts() {
+    warnings.put("c", Map.of("SLOW", List.of("c has a slow disk.")));
+    pass(8);
+    assertThat(health().state()).isEqualTo(Health.State.ATTENTION);
+    assertThat(commands).isEmpty();
+    pass(80);
+    assertThat(commands).containsExactly("+slow");
+
+    warnings.clear();
+    pass(8);
+    assertThat(health().state()).isEqualTo(Health.State.OK);
+    pass(80);
+    assertThat(commands).containsExactly("+slow", "-slow");
+  }
+
+  @Test
   void an_upgrade_is_a_problem_after_an_hour_whoever_leads() {
     for (String next : List.of("b", "c", "a")) {
       assertThat(health().state()).isEqualTo(Health.State.OK);

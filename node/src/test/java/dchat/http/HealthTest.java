@@ -97,6 +97,22 @@ class HealthTest extends HttpTest {
   }
 
   @Test
+  void a_late_node_sends_its_readers_away_even_between_two_messages() throws Exception {
+    node.status.set(lagging(Progress.UP_TO_DATE, 0));
+    try (EventReader stream = node.events("/v1/events?after=0")) {
+      assertThat(stream.nextCluster().data().has("behind")).isFalse();
+
+      node.status.set(lagging(Progress.LATE, 0));
+
+      assertFails("/ready", "seconds later than the other nodes");
+      assertThat(node.get("/live").status()).isEqualTo(200);
+      while (!stream.nextCluster().data().has("behind")) {
+        // Skips events that were sent before the change.
+      }
+    }
+  }
+
+  @Test
   void a_stream_reports_when_its_node_is_catching_up_and_when_it_is_done() throws Exception {
     node.status.set(lagging(Progress.RECEIVING_SNAPSHOT, 810));
     try (EventReader stream = node.events("/v1/events?after=0")) {

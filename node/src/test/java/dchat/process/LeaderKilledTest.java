@@ -27,7 +27,9 @@ class LeaderKilledTest {
   @RegisterExtension
   static final ProcessCluster cluster =
       ProcessCluster.withDefaultTimeouts(
-          3, "dchat.raft.compaction.after-entries=60", "dchat.raft.compaction.keep-entries=10");
+          3, "dchat.raft.compaction.after-entries=60", "dchat.raft.compaction.keep-entries=10",
+"dchat.raft.compaction.after-bytes=4KiB",
+"dchat.raft.compaction.keep-for-peers-bytes=4KiB");
 
   @BeforeEach
   void startAll() {

@@ -1,5 +1,6 @@
 package dchat.raft;
 
+import java.util.Map;
 import static dchat.raft.ReplicaFixture.A;
 import static dchat.raft.ReplicaFixture.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -142,7 +143,8 @@ class PeerSerializerTest {
                 Optional.empty(),
                 Optional.of(5L),
                 Optional.of(900L),
-                Optional.of(7L)),
+                Optional.of(7L),
+ Optional.of(Map.of("DISK", 3L, "LINK", 1L << 40))),
             new PeerMessage.PreVoteReply(header, 0, false, Optional.of(twins)))) {
       byte[] bytes = serialization.serialize(message).get();
 

@@ -132,7 +132,8 @@ class SlowLineElectionTest extends ReplicaTest {
   private ReplicaFixture follower() {
     var replica = replica(3);
     replica.appendEntries(A, 3, 0, 0, 0);
-    replica.advance(ofMillis(100));
+    // Long enough to measure its pauses. Further ticks would shift the pings.
+    replica.advance(ofMillis(260));
     for (int sample = 0; sample < RoundTrip.MIN_SAMPLES; sample++) {
       replica.appendEntries(A, 3, 0, 0, 0);
       answerLatestPing(replica, B);

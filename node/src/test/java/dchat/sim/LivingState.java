@@ -49,6 +49,11 @@ final class LivingState implements StateMachine {
   }
 
   @Override
+  public boolean isBeingBackedUp() {
+    return state.isBeingBackedUp();
+  }
+
+  @Override
   public long lastAppliedIndex() {
     return state.lastAppliedIndex();
   }

@@ -41,6 +41,7 @@ final class SimulatedStateMachine implements StateMachine {
   private final TreeMap<String, String> damage = new TreeMap<>();
 
   private boolean wasEverDamaged;
+  private boolean isBeingBackedUp;
   private boolean isUnverifiedCopy;
   private Optional<String> history = Optional.empty();
   private Optional<byte[]> label = Optional.empty();
@@ -199,6 +200,15 @@ final class SimulatedStateMachine implements StateMachine {
   @Override
   public SnapshotReader openSnapshot() {
     return chunksOf(encode(effects));
+  }
+
+  void setBeingBackedUp(boolean now) {
+    isBeingBackedUp = now;
+  }
+
+  @Override
+  public boolean isBeingBackedUp() {
+    return isBeingBackedUp;
   }
 
   /** Half of the snapshots let their receiver choose, like those of a chat with files. */

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
-/** Three simulated nodes with the default settings, equal lines between them, and no faults. */
+/** Simulated nodes, usually three, with the default settings, equal lines and no faults. */
 final class Sites implements AutoCloseable {
   private static final Config RAFT = ConfigFactory.load().getConfig("dchat.raft");
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -26,6 +26,7 @@ final class Sites implements AutoCloseable {
   private final Requests requests;
   private final RandomGenerator random;
   private final List<Duration> latencies = new ArrayList<>();
+  private UnaryOperator<PeerMessage> wire = UnaryOperator.identity();
   private long commands;
   private long appends;
   private long snapshotChunks;
@@ -41,6 +42,10 @@ final class Sites implements AutoCloseable {
 
   /** Starts only some of the nodes. The others can be added later. */
   Sites(SimulatedSystem world, long seed, Line line, Config raft, int founders) {
+    this(world, seed, line, raft, founders, 3 - founders);
+  }
+
+  Sites(SimulatedSystem world, long seed, Line line, Config raft, int founders, int spares) {
     this.simulation = Simulation.begin(world, seed, Trace.off());
     this.requests = new Requests(simulation);
     this.random = simulation.random("writers");
@@ -48,9 +53,9 @@ final class Sites implements AutoCloseable {
         new SimulatedCluster(
             simulation,
             founders,
-            3 - founders,
+            spares,
             raft,
-            this::count,
+            message -> wire.apply(count(message)),
             (node, replyTo) ->
                 SimulatedJournal.create(
                     simulation, node.disk(), node.bootstrap(), UnaryOperator.identity(), replyTo),
@@ -67,6 +72,11 @@ final class Sites implements AutoCloseable {
       snapshotChunks++;
     }
     return message;
+  }
+
+  /** Transforms every message from now on. */
+  void setWire(UnaryOperator<PeerMessage> changed) {
+    wire = changed;
   }
 
   void setLines(Line line) {
@@ -114,11 +124,15 @@ final class Sites implements AutoCloseable {
 
   /** Asks the leader to add a running node without data. */
   void add(SimulatedNode node) {
+    add(node, false);
+  }
+
+  void add(SimulatedNode node, boolean isObserver) {
     String address = SimulatedCluster.addressOf(node.id());
     Optional<String> url = Optional.of("http://" + node.id());
     requests.<RaftActor.Command, RaftActor.AdminReply>ask(
         leader().raft().orElseThrow(),
-        replyTo -> new RaftActor.AddMember(node.id(), address, url, false, true, replyTo),
+        replyTo -> new RaftActor.AddMember(node.id(), address, url, isObserver, true, replyTo),
         TIMEOUT,
         reply -> {});
   }

@@ -210,6 +210,7 @@ final class StageModel implements VerifierTap.Listener {
     boolean lacksEntries = status.lastLogIndex() < status.heardCommitIndex();
     boolean lags =
         status.isCatchingUp()
+            || status.progress() == RaftStatus.Progress.LATE && status.lag() > 0
             || status.progress() == RaftStatus.Progress.DELAYED && status.lag() > 0;
     return status.leader().isEmpty() ? lacksEntries : lags && !status.isLeader();
   }

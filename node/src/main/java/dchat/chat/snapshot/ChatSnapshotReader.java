@@ -38,6 +38,7 @@ public final class ChatSnapshotReader implements StateMachine.SnapshotReader {
   private String table = "";
   private Optional<ResultSet> rows = Optional.empty();
   private Optional<byte[]> carried = Optional.empty();
+  private Runnable onClose = () -> {};
 
   /**
    * Opens a snapshot with all parts of files.
@@ -182,8 +183,14 @@ public final class ChatSnapshotReader implements StateMachine.SnapshotReader {
     return Optional.empty();
   }
 
+  /** Sets what to run when this snapshot is closed. */
+  public void whenClosed(Runnable action) {
+    onClose = action;
+  }
+
   @Override
   public void close() {
+    onClose.run();
     try (connection) {
       connection.rollback();
       connection.setAutoCommit(true);

@@ -52,7 +52,7 @@ public final class ClusterEvents {
       Optional<Member> leader,
       Membership membership,
       Optional<String> clusterId,
-      boolean isCatchingUp,
+      boolean isStale,
       boolean isAtRisk) {}
 
   /** An event stream. Called on any thread; must not block. */
@@ -151,7 +151,7 @@ public final class ClusterEvents {
             now.leader(),
             now.membership(),
             clusterId,
-            now.isCatchingUp(),
+            now.isStale(),
             atRisk.getAsBoolean());
     boolean due = System.nanoTime() - sentAtNanos >= heartbeatNanos;
     if (due || !sent.equals(Optional.of(state))) {

@@ -113,9 +113,9 @@ public final class EventFrames {
     body.put("term", status.term());
     // The log of a node that is catching up ends early, and readers must learn what they lack.
     body.put(
-        "commitIndex", status.isCatchingUp() ? status.heardCommitIndex() : status.commitIndex());
+        "commitIndex", status.isStale() ? status.heardCommitIndex() : status.commitIndex());
     body.put("appliedIndex", status.appliedIndex());
-    if (status.isCatchingUp()) {
+    if (status.isStale()) {
       body.put("behind", status.lag());
     }
     if (isAtRisk) {

@@ -115,7 +115,7 @@ public final class WebEndpoint {
     RaftStatus now = status.get();
     boolean isCurrent =
         now.leader().isPresent()
-            && !now.isCatchingUp()
+            && !now.isStale()
             && !stopping.getAsBoolean()
             && context.services().wrongTables().isEmpty();
     return HttpResponse.create()

@@ -83,6 +83,8 @@ public record RaftStatus(
     UP_TO_DATE,
     /** Was up to date, and has lagged for a few seconds. */
     DELAYED,
+    /** Keeps up, but for some time has been seconds slower than a majority of the voters. */
+    LATE,
     /** Lacks what was committed a long time ago, or while it was away. */
     CATCHING_UP,
     /** Catches up by receiving or installing a snapshot. */
@@ -105,13 +107,26 @@ public record RaftStatus(
     return leader.isPresent() && progress.isCatchingUp();
   }
 
+  /** Returns whether this node's readers should move to another one. */
+  public boolean isStale() {
+    return isCatchingUp() || leader.isPresent() && progress == Progress.LATE;
+  }
+
+  /** Returns a sentence about this node if it is {@link Progress#LATE}. */
+  public Optional<String> lateness() {
+    return progress == Progress.LATE
+        ? Optional.of(self + " delivers messages seconds later than the other nodes.")
+        : Optional.empty();
+  }
+
   /**
    * Returns whether this node is catching up, or has lagged by more than {@code maxLag} entries for
    * seconds. A busy cluster commits thousands of entries in a moment, so their number alone says
    * nothing.
    */
   public boolean isBehind(long maxLag) {
-    return isCatchingUp() || progress == Progress.DELAYED && lag() > maxLag;
+    boolean lags = progress == Progress.DELAYED || progress == Progress.LATE;
+    return isCatchingUp() || lags && lag() > maxLag;
   }
 
   /** Returns whether this node has no data and knows no voter, so a leader has to contact it. */

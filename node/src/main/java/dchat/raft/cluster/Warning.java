@@ -18,6 +18,7 @@ public record Warning(Kind kind, String text) {
     CLOCK,
     UPGRADE,
     OVERLOAD,
+    SLOW,
     PROXY;
 
     public Warning of(String text) {

@@ -81,6 +81,16 @@ class ChatSnapshotTest {
   }
 
   @Test
+  void a_backup_lasts_until_its_snapshot_is_closed() {
+    StateMachine.SnapshotReader reader = source.chat.openSnapshot();
+    assertThat(source.chat.isBeingBackedUp()).isTrue();
+
+    reader.close();
+
+    assertThat(source.chat.isBeingBackedUp()).isFalse();
+  }
+
+  @Test
   void a_snapshot_excludes_later_writes() {
     long before = source.chat.lastAppliedIndex();
     List<byte[]> chunks = new ArrayList<>();

@@ -133,6 +133,9 @@ public final class HealthEndpoints extends Endpoint {
       return Optional.of(
           "No leader is known%s.".formatted(status.noLeaderCause().map(": "::concat).orElse("")));
     }
+    if (status.lateness().isPresent()) {
+      return status.lateness();
+    }
     if (status.isBehind(settings.readyMaxLag())) {
       return Optional.of(describeBacklog(status));
     }

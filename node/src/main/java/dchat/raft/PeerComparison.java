@@ -1,0 +1,179 @@
+package dchat.raft;
+
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.NodeId;
+import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.RaftStatus.Progress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Compares this node's {@link Delays} with those that the other voters report in their answers to
+ * {@link Pings}. Slowness that all share is no finding, and neither is a delay that a peer hasn't
+ * reported. Used only on the RaftActor's thread.
+ *
+ * <p>A node compares what it needs nearly every time with what a peer usually needs. So nodes that
+ * slow down or recover together don't differ just because they took their samples at other moments.
+ */
+final class PeerComparison {
+  /** Readers notice this much. It is longer than any supported round trip. */
+  private static final Duration LATE = Duration.ofMillis(1_500);
+
+  private static final Duration LONGEST_SUPPORTED_LINK = Duration.ofSeconds(1);
+  private static final Duration REPORT_EXPIRY = Duration.ofSeconds(5);
+
+  private record Report(NodeId from, long nanos, Map<Bottleneck, Duration> delays) {}
+
+  /** Begins after ten seconds of evidence, and takes up to twice as long to end. */
+  private static final class Verdict {
+    private static final int SECONDS = 10;
+
+    private int score;
+    private boolean holds;
+
+    void count(boolean isEvident) {
+      score = Math.clamp(score + (isEvident ? 1 : -1), 0, 2 * SECONDS);
+      holds = score >= SECONDS || holds && score > 0;
+    }
+  }
+
+  private final Replica replica;
+  private final Map<NodeId, Report> reports = new TreeMap<>();
+  private final Map<Bottleneck, Verdict> slow = new EnumMap<>(Bottleneck.class);
+  private final Map<Bottleneck, String> descriptions = new EnumMap<>(Bottleneck.class);
+  private final Verdict late = new Verdict();
+  private Map<Bottleneck, Duration> own = Map.of();
+  private boolean othersAreMajority;
+  private boolean isInService;
+  private long comparedNanos;
+
+  PeerComparison(Replica replica) {
+    this.replica = replica;
+    comparedNanos = replica.nanos();
+    Stream.of(Bottleneck.values()).forEach(cause -> slow.put(cause, new Verdict()));
+  }
+
+  /** Returns this node's report. It has none while it couldn't take over from another. */
+  Optional<Map<String, Long>> report() {
+    Map<String, Long> millis = new TreeMap<>();
+    replica.delays().usual().forEach((cause, time) -> millis.put(cause.name(), time.toMillis()));
+    return Optional.of(millis).filter(any -> isInService);
+  }
+
+  void reported(NodeId peer, Optional<Map<String, Long>> millis) {
+    reports.remove(peer);
+    if (millis.isPresent()) {
+      Map<Bottleneck, Duration> delays = new EnumMap<>(Bottleneck.class);
+      for (Bottleneck cause : Bottleneck.values()) {
+        Optional.ofNullable(millis.get().get(cause.name()))
+            .ifPresent(time -> delays.put(cause, Duration.ofMillis(time)));
+      }
+      reports.put(peer, new Report(peer, replica.nanos(), delays));
+    }
+  }
+
+  /** Compares once a second. Cheap enough to be called for every message. */
+  void update(RaftStatus status) {
+    long now = replica.nanos();
+    if (now - comparedNanos < RoundTrip.INTERVAL.toNanos()) {
+      return;
+    }
+    comparedNanos = now;
+    isInService =
+        status.trouble().isEmpty()
+            && (status.progress() == Progress.UP_TO_DATE || status.progress() == Progress.DELAYED);
+    reports.keySet().removeIf(id -> !replica.membership().isVoter(id));
+    reports.values().removeIf(report -> now - report.nanos() > REPORT_EXPIRY.toNanos());
+    replica.delays().measureLink();
+    own = replica.delays().atLeast();
+    slow.forEach(this::judge);
+    List<NodeId> faster =
+        reports.values().stream()
+            .filter(peer -> isMuchLonger(total(own), total(peer.delays()), LATE))
+            .map(Report::from)
+            .toList();
+    late.count(replica.membership().isMajority(faster));
+    othersAreMajority = replica.membership().isMajority(reports.keySet());
+  }
+
+  private void judge(Bottleneck cause, Verdict verdict) {
+    Optional<Report> fastest =
+        fasterIn(cause).min(Comparator.comparing(peer -> peer.delays().get(cause)));
+    verdict.count(fastest.isPresent());
+    if (fastest.isPresent()) {
+      long millis = own.get(cause).toMillis();
+      long peerMillis = fastest.get().delays().get(cause).toMillis();
+      descriptions.put(
+          cause, cause.text().formatted(replica.self(), millis, fastest.get().from(), peerMillis));
+    }
+  }
+
+  /**
+   * Returns whether this node's clients would get messages seconds earlier elsewhere. That needs a
+   * majority of faster voters in service, so the last nodes never leave a load balancer.
+   */
+  boolean isLate() {
+    return late.holds && othersAreMajority;
+  }
+
+  /** Describes why this node is slow, if it is. */
+  Optional<String> slowness() {
+    return causes().findFirst().map(descriptions::get);
+  }
+
+  /** The same for administrators, who know that a distant site or an observer is far away. */
+  Optional<String> warning() {
+    return causes()
+        .filter(cause -> cause != Bottleneck.LINK || !isMerelyFar())
+        .findFirst()
+        .map(descriptions::get);
+  }
+
+  /** Returns the voter that would lead best, if this node is slow and it is twice as fast in all. */
+  Optional<NodeId> muchFasterVoter(Predicate<NodeId> among) {
+    return causes()
+        .flatMap(this::fasterIn)
+        .filter(peer -> among.test(peer.from()))
+        .filter(peer -> total(peer.delays()).multipliedBy(2).compareTo(total(own)) < 0)
+        .min(Comparator.comparing(peer -> total(peer.delays())))
+        .map(Report::from);
+  }
+
+  private Stream<Bottleneck> causes() {
+    return slow.keySet().stream().filter(cause -> slow.get(cause).holds);
+  }
+
+  private Stream<Report> fasterIn(Bottleneck cause) {
+    return reports.values().stream()
+        .filter(peer -> own.containsKey(cause) && peer.delays().containsKey(cause))
+        .filter(peer -> isMuchLonger(own.get(cause), peer.delays().get(cause), cause.margin()));
+  }
+
+  /** Only a link's past tells a distance from a fault. */
+  private boolean isMerelyFar() {
+    Duration now = own.getOrDefault(Bottleneck.LINK, Duration.ZERO);
+    Duration best = replica.delays().bestLink().orElse(now);
+    boolean isAsEver =
+        now.minus(best).compareTo(Bottleneck.LINK.margin()) < 0
+            && now.compareTo(LONGEST_SUPPORTED_LINK) <= 0;
+    return isAsEver || replica.membership().find(replica.self()).stream().anyMatch(Member::isObserver);
+  }
+
+  /** Adds up the delays that this node knows of itself. A peer's unknown ones count as equal. */
+  private Duration total(Map<Bottleneck, Duration> delays) {
+    return own.keySet().stream()
+        .map(cause -> delays.getOrDefault(cause, own.get(cause)))
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private static boolean isMuchLonger(Duration time, Duration other, Duration margin) {
+    return time.compareTo(other.multipliedBy(Leader.OUTRUN_FACTOR).plus(margin)) > 0;
+  }
+}
