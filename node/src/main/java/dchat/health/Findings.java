@@ -77,7 +77,16 @@ final class Findings {
   private static boolean isAboutToEnd(StoredMatter open, Facts facts) {
     return switch (kind(open.name())) {
       case "away" -> node(open.name()).flatMap(facts::member).flatMap(Seen::report).isPresent();
-      case "at-risk", "link", "copy", "crashes", "job", "clock", "upgrade", "overload", "slow", "proxy" ->
+      case "at-risk",
+          "link",
+          "copy",
+          "crashes",
+          "job",
+          "clock",
+          "upgrade",
+          "overload",
+          "slow",
+          "proxy" ->
           true;
       default -> false;
     };

@@ -1,8 +1,8 @@
 package dchat.raft;
 
-import java.time.Duration;
 import dchat.raft.log.LogEntry;
 import dchat.raft.log.SnapshotMeta;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 

@@ -23,7 +23,9 @@ enum Bottleneck {
     return margin;
   }
 
-  /** Returns a sentence with the format arguments: a node, its time, a peer, and the peer's time. */
+  /**
+   * Returns a sentence with the format arguments: a node, its time, a peer, and the peer's time.
+   */
   String text() {
     return text;
   }

@@ -1,6 +1,5 @@
 package dchat.raft;
 
-import java.util.stream.Stream;
 import dchat.raft.log.LogEntry;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Measures what each {@link Bottleneck} costs on this node. Delays that come from the node's work

@@ -1,8 +1,8 @@
 package dchat.raft;
 
-import dchat.raft.log.LogEntry;
 import dchat.raft.log.Journal;
 import dchat.raft.log.JournalEvent;
+import dchat.raft.log.LogEntry;
 import dchat.raft.log.PersistentState;
 import dchat.storage.RootCause;
 import java.time.Duration;

@@ -136,7 +136,9 @@ final class PeerComparison {
         .map(descriptions::get);
   }
 
-  /** Returns the voter that would lead best, if this node is slow and it is twice as fast in all. */
+  /**
+   * Returns the voter that would lead best, if this node is slow and it is twice as fast in all.
+   */
   Optional<NodeId> muchFasterVoter(Predicate<NodeId> among) {
     return causes()
         .flatMap(this::fasterIn)
@@ -163,7 +165,8 @@ final class PeerComparison {
     boolean isAsEver =
         now.minus(best).compareTo(Bottleneck.LINK.margin()) < 0
             && now.compareTo(LONGEST_SUPPORTED_LINK) <= 0;
-    return isAsEver || replica.membership().find(replica.self()).stream().anyMatch(Member::isObserver);
+    return isAsEver
+        || replica.membership().find(replica.self()).stream().anyMatch(Member::isObserver);
   }
 
   /** Adds up the delays that this node knows of itself. A peer's unknown ones count as equal. */

@@ -423,7 +423,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
         || replica.hasWaitingRequests()
         || journalWriter.isWriting()
         || replica.applyWatchdog().needsTicks()
- || replica.delays().needsTicks();
+        || replica.delays().needsTicks();
   }
 
   /**
@@ -534,7 +534,11 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
         Stream.of(
                 copies.warnings().stream().map(Warning.Kind.COPY::of),
                 role.warnings().stream().map(Warning.Kind.UPGRADE::of),
-                replica.comparison().warning().map(text -> Warning.Kind.SLOW.of(text + lateness)).stream())
+                replica
+                    .comparison()
+                    .warning()
+                    .map(text -> Warning.Kind.SLOW.of(text + lateness))
+                    .stream())
             .flatMap(some -> some)
             .toList();
     return new ClusterView(

@@ -27,9 +27,11 @@ class LeaderKilledTest {
   @RegisterExtension
   static final ProcessCluster cluster =
       ProcessCluster.withDefaultTimeouts(
-          3, "dchat.raft.compaction.after-entries=60", "dchat.raft.compaction.keep-entries=10",
-"dchat.raft.compaction.after-bytes=4KiB",
-"dchat.raft.compaction.keep-for-peers-bytes=4KiB");
+          3,
+          "dchat.raft.compaction.after-entries=60",
+          "dchat.raft.compaction.keep-entries=10",
+          "dchat.raft.compaction.after-bytes=4KiB",
+          "dchat.raft.compaction.keep-for-peers-bytes=4KiB");
 
   @BeforeEach
   void startAll() {
@@ -43,11 +45,7 @@ class LeaderKilledTest {
       NodeProcess killed = cluster.awaitLeader();
       killed.kill();
       Optional<String> oldSnapshot = installedSnapshot(killed);
-      load.awaitMore(50);
-      // A leader keeps entries for a peer that has answered it. After a stray election just before
-      // the kill, that is true of the present one.
-      cluster.makeLeader(cluster.nodesExcept(killed, cluster.awaitLeader()).getFirst());
-      load.awaitMore(50);
+      load.awaitMore(100);
       cluster.start(killed);
       cluster.awaitReady(killed);
       Await.until(

@@ -270,7 +270,9 @@ class DiskFailureTest extends ReplicaTest {
   /** Otherwise compaction could drop the membership that the commit index still points to. */
   @Test
   void rule_17_a_batch_applied_after_journal_recovery_counts_as_committed() {
-    var replica = replicaWith("compaction { keep-entries = 0, after-bytes = 1, keep-for-peers-bytes = 1 }", 3);
+    var replica =
+        replicaWith(
+            "compaction { keep-entries = 0, after-bytes = 1, keep-for-peers-bytes = 1 }", 3);
     replica.failpoints.arm(Place.BEFORE_APPLY, Kind.ERROR);
     LogEntry[] log = {configuration(1, SELF, A, B), entry(2, 3), entry(3, 3)};
     replica.appendEntries(A, 3, 0, 0, 3, log);

@@ -1,6 +1,5 @@
 package dchat.raft;
 
-import java.util.Map;
 import static dchat.raft.ReplicaFixture.A;
 import static dchat.raft.ReplicaFixture.B;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.serialization.Serialization;
@@ -144,7 +144,7 @@ class PeerSerializerTest {
                 Optional.of(5L),
                 Optional.of(900L),
                 Optional.of(7L),
- Optional.of(Map.of("DISK", 3L, "LINK", 1L << 40))),
+                Optional.of(Map.of("DISK", 3L, "LINK", 1L << 40))),
             new PeerMessage.PreVoteReply(header, 0, false, Optional.of(twins)))) {
       byte[] bytes = serialization.serialize(message).get();
 

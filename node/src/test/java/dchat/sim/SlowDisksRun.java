@@ -1,12 +1,12 @@
 package dchat.sim;
 
-import java.util.Comparator;
-import dchat.raft.log.JournalEvent;
-import dchat.raft.PeerMessage;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dchat.raft.PeerMessage;
 import dchat.raft.RaftActor;
+import dchat.raft.log.JournalEvent;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dchat.sim;
 
-import dchat.raft.log.JournalEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.raft.RaftActor;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.log.JournalEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dchat.sim;
 
-import org.apache.pekko.actor.typed.ActorRef;
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -14,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -403,7 +403,10 @@ class SlowServerTest {
     List<R> replies = new ArrayList<>();
     new Requests(sites.cluster().simulation())
         .<RaftActor.Command, R>ask(
-            node.raft().orElseThrow(), request::apply, LONG, reply -> reply.ifPresent(replies::add));
+            node.raft().orElseThrow(),
+            request::apply,
+            LONG,
+            reply -> reply.ifPresent(replies::add));
     sites.await("an answer", () -> !replies.isEmpty());
     return replies.getFirst();
   }

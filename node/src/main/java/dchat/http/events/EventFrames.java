@@ -112,8 +112,7 @@ public final class EventFrames {
     body.put("leader", status.leader().map(Member::id).map(id -> id.value()).orElse(null));
     body.put("term", status.term());
     // The log of a node that is catching up ends early, and readers must learn what they lack.
-    body.put(
-        "commitIndex", status.isStale() ? status.heardCommitIndex() : status.commitIndex());
+    body.put("commitIndex", status.isStale() ? status.heardCommitIndex() : status.commitIndex());
     body.put("appliedIndex", status.appliedIndex());
     if (status.isStale()) {
       body.put("behind", status.lag());
