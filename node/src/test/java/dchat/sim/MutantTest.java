@@ -98,7 +98,7 @@ class MutantTest {
                 RAFT + "Role.java",
                 "isNewer(reply) ? stepDown(reply) : isStale(reply) ? this : onVoteReply(reply)",
                 "isNewer(reply) ? stepDown(reply) : onVoteReply(reply)")
-            .foundBefore(99_000_000_279L),
+            .foundBefore(99_000_000_301L),
         Mutant.of(
                 "considers a longer log more up-to-date",
                 RAFT + "log/RaftLog.java",

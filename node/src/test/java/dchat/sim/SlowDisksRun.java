@@ -90,21 +90,27 @@ final class SlowDisksRun {
     // The nodes measure their round trips.
     simulation.runFor(Duration.ofSeconds(3));
     slowDown();
-    int uploadRound = random.nextInt(2 * ROUNDS);
     for (int round = 0; round < ROUNDS; round++) {
       requireCommit("slow disks");
-      if (round == uploadRound) {
-        upload(random.nextInt(1, MAX_FILE_PARTS));
-      } else if (random.nextBoolean()) {
+      if (random.nextBoolean()) {
         // Without this pause, the fault finds writes in progress.
         simulation.runFor(cluster.settings().journalWriteTimeout());
       }
-      cluster.require("a node leads", bound(), () -> cluster.leader().isPresent());
-      Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
-      inject(fault, cluster.leader().orElseThrow());
-      lackingBytes = (long) FILE_PART_BYTES * Math.min(parts, lackingEntries());
-      requireCommit(fault.name());
+      requireCommitAfterFault();
     }
+    // Last, because the time for catching up would hide a slow election.
+    if (random.nextBoolean()) {
+      upload(random.nextInt(1, MAX_FILE_PARTS));
+      requireCommitAfterFault();
+    }
+  }
+
+  private void requireCommitAfterFault() {
+    cluster.require("a node leads", bound(), () -> cluster.leader().isPresent());
+    Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
+    inject(fault, cluster.leader().orElseThrow());
+    lackingBytes = FILE_PART_BYTES * Math.min(parts, lackingEntries());
+    requireCommit(fault.name());
   }
 
   /** A snapshot takes as long as the chat is large, so no bound would hold. */
