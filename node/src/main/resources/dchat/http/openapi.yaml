@@ -4994,7 +4994,7 @@ components:
         term: {type: integer, format: int64}
         commitIndex: {type: integer, format: int64}
         appliedIndex: {type: integer, format: int64}
-        behind: {type: integer, format: int64, description: "only while the node is catching up: the committed entries that it hasn't applied"}
+        behind: {type: integer, format: int64, description: "only while the node is catching up, or is seconds slower than the others: the committed entries that it hasn't applied, which may be 0"}
         atRisk: {const: true, description: only while one more failure would stop a cluster of several voters}
         reconnectSpreadMillis: {type: integer, format: int64, description: "only if the node has many streams: when this one breaks, wait for half a second plus a random part of this time"}
         nodes: {type: array, description: URLs of the members for clients, items: {type: string}}
