@@ -69,7 +69,9 @@ class OwnWritesTest extends HttpTest {
             "a webhook", () -> Person.ask(node, "POST", hook, TEXT, "Idempotency-Key", "k1"));
 
     List<CompletableFuture<String>> answers =
-        writes.entrySet().stream().map(write -> describe(write.getKey(), write.getValue())).toList();
+        writes.entrySet().stream()
+            .map(write -> describe(write.getKey(), write.getValue()))
+            .toList();
 
     assertThat(answers.stream().map(CompletableFuture::join))
         .allMatch(answer -> answer.endsWith(": 504 outcome-unknown"));

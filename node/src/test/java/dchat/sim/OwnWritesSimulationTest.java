@@ -34,7 +34,9 @@ class OwnWritesSimulationTest {
                 withheld.addAndGet(new Run(sites).run());
               }
             });
-    assertThat(withheld).as("committed writes that their node didn't show in time").hasPositiveValue();
+    assertThat(withheld)
+        .as("committed writes that their node didn't show in time")
+        .hasPositiveValue();
   }
 
   private static final class Run {

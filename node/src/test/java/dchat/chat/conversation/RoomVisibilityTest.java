@@ -162,7 +162,8 @@ class RoomVisibilityTest {
 
   @Test
   void a_ban_does_not_tell_a_limited_account_whether_a_room_is_hidden_or_deleted() {
-    people.accepted(new SetLimited(people.by("olga"), people.account("eve"), true, Optional.empty()));
+    people.accepted(
+        new SetLimited(people.by("olga"), people.account("eve"), true, Optional.empty()));
     banEve();
     assertThat(people.answer(people.post("eve", "ops", "hello"))).isEqualTo("unknown-room");
 
@@ -213,7 +214,9 @@ class RoomVisibilityTest {
 
   private List<String> listedRooms(String reader) {
     return new ConversationHistory(node.queries)
-        .unread(people.account(reader)).rooms().stream().map(unread -> unread.room().name()).toList();
+        .unread(people.account(reader)).rooms().stream()
+            .map(unread -> unread.room().name())
+            .toList();
   }
 
   private String read(StreamScope stream, long after) {

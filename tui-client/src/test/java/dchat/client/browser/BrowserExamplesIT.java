@@ -289,7 +289,8 @@ class BrowserExamplesIT {
   @Test
   void a_search_result_opens_at_its_word_also_in_a_translation() {
     String filler = "We went on.\n".repeat(100);
-    String id = post(filler + "The [zebra](https://a.test/) left.\n" + filler).getAttribute("data-id");
+    String id =
+        post(filler + "The [zebra](https://a.test/) left.\n" + filler).getAttribute("data-id");
     Page reader = demo.browser.another(page.context(), demo.page(room));
     Locator word = reader.locator("[data-id='" + id + "'] a");
     word.waitFor();
@@ -477,7 +478,8 @@ class BrowserExamplesIT {
     var copies =
         Map.of(
             "Do **not** run `make deploy` on Friday", "Do not run make deploy on Friday",
-            "Do read [the terms](https://a.test/t) now", "Do read [the terms](https://a.test/t) now",
+            "Do read [the terms](https://a.test/t) now",
+                "Do read [the terms](https://a.test/t) now",
             "Do ask @omar, ~~not~~ _me_", "Do ask @omar, ~~not~~ me");
     copies.forEach(
         (text, expected) -> {

@@ -113,13 +113,17 @@ class MessageRowsTest {
         .endsWith("    [20 more lines: ^X v]", "    why?");
     assertThat(texts(rows(lines + "@ann why?\n" + lines.strip())))
         .containsSubsequence(
-            "    [23 more lines of text: ^X v]", "    @ann why?", "    [23 more lines of text: ^X v]");
+            "    [23 more lines of text: ^X v]",
+            "    @ann why?",
+            "    [23 more lines of text: ^X v]");
   }
 
   @Test
   void only_what_is_long_on_the_screen_is_folded() {
     // Fences aren't drawn, so these are 21 lines but only 7 rows.
     assertThat(rows("```\nls\n```\n".repeat(7))).hasSize(7);
-    assertThat(texts(rows("word ".repeat(200)))).hasSize(12).contains("    [29 more lines of text: ^X v]");
+    assertThat(texts(rows("word ".repeat(200))))
+        .hasSize(12)
+        .contains("    [29 more lines of text: ^X v]");
   }
 }
