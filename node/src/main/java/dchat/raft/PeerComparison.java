@@ -169,10 +169,10 @@ final class PeerComparison {
         || replica.membership().find(replica.self()).stream().anyMatch(Member::isObserver);
   }
 
-  /** Adds up the delays that this node knows of itself. A peer's unknown ones count as equal. */
+  /** Adds up a node's delays. Those that it doesn't know count as equal to this node's. */
   private Duration total(Map<Bottleneck, Duration> delays) {
-    return own.keySet().stream()
-        .map(cause -> delays.getOrDefault(cause, own.get(cause)))
+    return Stream.of(Bottleneck.values())
+        .map(cause -> delays.getOrDefault(cause, own.getOrDefault(cause, Duration.ZERO)))
         .reduce(Duration.ZERO, Duration::plus);
   }
 

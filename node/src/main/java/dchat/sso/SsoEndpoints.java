@@ -253,7 +253,7 @@ public final class SsoEndpoints extends Endpoint {
 
   /** Returns the index of the command. Waits through an election, because the code is used up. */
   private long commit(SsoCommand command, Answer answer) {
-    return switch (await(consensus.submitUntilApplied(command))) {
+    return switch (await(consensus.submitUntilKnown(command))) {
       case Outcome.Applied(ChatResult.Accepted accepted) -> accepted.index();
       case Outcome.Applied(ChatResult.Rejected rejected) -> throw problem(rejected, answer);
       case Outcome.UpgradeUnderWay(String reason) ->

@@ -9,8 +9,10 @@ import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Warning;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -229,6 +231,27 @@ class SlowServerTest {
     assertThat(sites.term() - term).isBetween(1L, 3L);
     term = sites.term();
     stays(() -> sites.term() == term);
+  }
+
+  @Test
+  void failed_transfers_become_rarer_because_each_holds_up_writes() {
+    start(3);
+    Set<Long> attempts = new HashSet<>();
+    long[] seconds = {0};
+    sites.setWire(
+        message -> {
+          if (message instanceof PeerMessage.TimeoutNow) {
+            attempts.add(seconds[0] / 10);
+            return new PeerMessage.CommitAdvanced(message.header(), 0);
+          }
+          return message;
+        });
+    inject(Fault.LINK, first);
+    for (; seconds[0] < 180; seconds[0]++) {
+      sites.runFor(SECOND);
+    }
+
+    assertThat(attempts).hasSizeBetween(2, 6);
   }
 
   @Test

@@ -69,8 +69,7 @@ export function listed(mentions) {
  * @param {string} message
  * @param {string} text
  */
-export const withLead = (message, text) =>
-  text.startsWith(message.match(LEAD)?.[0] ?? '') ? message : `… ${message}`;
+export const withLead = (message, text) => (text.startsWith(message.match(LEAD)?.[0] ?? '') ? message : `… ${message}`);
 
 /**
  * Returns a mention's line, or in a long line the words around it.
