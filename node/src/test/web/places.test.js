@@ -28,7 +28,7 @@ test('a mention is one click below a place among new messages', () => {
   const returned = after(busy, open('#general'));
   assert.deepEqual(returned.pane.start, { index: 3, exact: true });
   const there = land(returned, 3, 9);
-  assert.equal(bar(there), '1 mention ↓ More unread · Latest ↓');
+  assert.equal(bar(there), '1 mention ↓ 52 unread · Latest ↓');
   assert.equal(after(there, { type: 'first-unread', mention: true }).pane.start.index, 61);
 });
 

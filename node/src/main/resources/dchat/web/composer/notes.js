@@ -23,7 +23,8 @@ import { MAX_CHARACTERS, candidatesIn, isTooLong, offerFor, withoutBlock } from 
 import { isShownIn } from './writing.js';
 import { externalWords } from '../accounts/limited.js';
 
-const LOOKUP_TIMEOUT = 5000;
+/** Without a connection, the offer appears after this time. */
+const LOOKUP_TIMEOUT = 1000;
 
 /** Returns the message that waits for its sender's confirmation. @param {Model} model @param {Pane} pane */
 export const askingIn = (model, pane) =>

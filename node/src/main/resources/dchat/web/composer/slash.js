@@ -118,6 +118,7 @@ export const COMMANDS = [
   { names: ['dm', 'msg', 'query'], what: '[NAME,NAME… [TEXT]]', does: 'write to one person, to several, or to yourself', run(what, model, actions) {
     if (!model.me?.token) return 'Direct messages need an account.';
     if (!what) return actions.dialog({ kind: 'new-direct' });
+    if (/^[,;:]/.test(what)) return 'Write a space before the name: /dm bob hello';
     const [, list = '', text = ''] = what.match(/^(\S+)\s*([^]*)$/) ?? [];
     const names = list.split(',').map((name) => name.replace(/^@/, ''));
     const wrong = names.find((name) => !isName(name));

@@ -43,6 +43,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.Reader;
+import java.nio.charset.CodingErrorAction;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -63,6 +64,9 @@ public final class PlainChat {
 
   /** Much longer than a message can be. */
   private static final int LONGEST_LINE = 100_000;
+
+  /** Not the usual U+FFFD, which copied logs may contain. */
+  private static final String UNDECODABLE = "\uFFFF";
 
   /** How long to wait for each message to be committed after the end of the input. */
   private static final long LAST_LINES_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -141,7 +145,7 @@ public final class PlainChat {
   private void read(InputStream in) {
     try (BufferedReader reader = new BufferedReader(decoded(in))) {
       for (Optional<String> line = line(reader); line.isPresent(); line = line(reader)) {
-        boolean hasLostLetters = !isPipe() && line.get().contains("\uFFFD");
+        boolean hasLostLetters = !isPipe() && line.get().contains(UNDECODABLE);
         inputs.add(hasLostLetters ? Msg.Told.notUtf8("that line is ignored") : new Read(line));
       }
     } catch (IOException e) {
@@ -151,7 +155,13 @@ public final class PlainChat {
   }
 
   private Reader decoded(InputStream in) throws IOException {
-    return isPipe() ? PipedText.reader(in) : new InputStreamReader(in, Shell.charset());
+    var decoder =
+        Shell.charset()
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .onUnmappableCharacter(CodingErrorAction.REPLACE)
+            .replaceWith(UNDECODABLE);
+    return isPipe() ? PipedText.reader(in) : new InputStreamReader(in, decoder);
   }
 
   /**

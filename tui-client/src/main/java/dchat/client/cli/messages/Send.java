@@ -193,7 +193,7 @@ public final class Send implements Callable<Integer> {
     // The caption depends only on the text, so that a repeated command sends the same message.
     String caption = Excerpts.outerLines(line.text());
     if (!Excerpts.missing(line.text(), caption).isEmpty()) {
-      Answers.note(spec, "names in the file notify nobody");
+      Answers.note(spec, "names that are only in the file notify nobody");
     }
     Say say = new Say(line.id(), line.user(), line.conversation(), caption).in(line.thread());
     return send(client, say, List.of(LocalFile.ofText(line.text(), "the message")), patience);

@@ -176,6 +176,9 @@ public final class SettingsFile {
     }
     PrivateFile.createFolder(file.getParent());
     // Replacing a link would detach the settings from the reader's dotfiles.
+    if (Files.isSymbolicLink(file) && Files.notExists(file)) {
+      Files.writeString(file, "");
+    }
     Path target = Files.isSymbolicLink(file) ? file.toRealPath() : file;
     PrivateFile.write(target, (String.join("\n", lines) + "\n").getBytes(bytes));
   }

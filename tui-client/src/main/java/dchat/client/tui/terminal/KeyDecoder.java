@@ -146,6 +146,7 @@ final class KeyDecoder {
       hasLostLetters = false;
       messages.add(Msg.Told.notUtf8("check your text, and press Enter again"));
     } else {
+      hasLostLetters &= first != CONTROL_C;
       plain(first, false);
     }
     return 1;

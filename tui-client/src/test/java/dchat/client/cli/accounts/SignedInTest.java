@@ -264,7 +264,7 @@ class SignedInTest {
   void only_the_outer_lines_of_a_long_text_notify_and_no_name_is_looked_up() throws Exception {
     cluster.node(0).setBehavior(new FakeNode.Behavior.LimitsText(100));
     String text = "@omar roll back\n" + "copied\n".repeat(9) + "@here old\n" + "copied\n".repeat(9);
-    assertThat(dchatReading(text, "send", "ops", "-")).contains("names in the file notify nobody");
+    assertThat(dchatReading(text, "send", "ops", "-")).contains("only in the file notify nobody");
     assertThat(cluster.log()).singleElement().extracting("text").isEqualTo("@omar roll back");
     assertThat(cluster.files().values()).containsExactly(text.getBytes(UTF_8));
     assertThat(cluster.node(0).requests().toString()).doesNotContain("/v1/accounts", "/v1/groups");

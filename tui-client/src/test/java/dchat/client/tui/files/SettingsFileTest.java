@@ -139,5 +139,10 @@ class SettingsFileTest {
 
     assertThat(link).isSymbolicLink();
     assertThat(target).hasContent("theme = \"light\"\n# mine\n");
+
+    Files.delete(target);
+    file(Theme.DARK).write("notify", "all");
+    assertThat(link).isSymbolicLink();
+    assertThat(target).content().contains("notify");
   }
 }

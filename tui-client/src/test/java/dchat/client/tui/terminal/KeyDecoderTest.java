@@ -204,6 +204,7 @@ class KeyDecoderTest {
     assertThat(first).filteredOn(Msg.Told.class::isInstance).hasSize(2);
     assertThat(first.getLast()).asString().contains("UTF-8");
     assertThat(feed("\r")).containsExactly(key(Key.Name.ENTER));
+    assertThat(feedLatin1("\u00e9 \u0003ok\r")).endsWith(key(Key.Name.ENTER));
   }
 
   @Test
