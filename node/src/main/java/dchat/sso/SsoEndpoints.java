@@ -232,7 +232,7 @@ public final class SsoEndpoints extends Endpoint {
             .flatMap(answer::whyGroupsAreKept)
             .<SsoCommand>map(why -> SsoCommand.SsoDoubt.of(confirm, true, why))
             .orElse(confirm);
-    await(consensus.submitUntilKnown(command));
+    await(consensus.submitUntilApplied(command));
   }
 
   /** Moves links first, or the person could get a second account before the leader does that. */

@@ -23,7 +23,7 @@ import { MAX_CHARACTERS, candidatesIn, isTooLong, offerFor, withoutBlock } from 
 import { isShownIn } from './writing.js';
 import { externalWords } from '../accounts/limited.js';
 
-/** Without a connection, the offer appears after this time. */
+/** A failed lookup is retried for this long. */
 const LOOKUP_TIMEOUT = 1000;
 
 /** Returns the message that waits for its sender's confirmation. @param {Model} model @param {Pane} pane */

@@ -78,7 +78,7 @@ export class Folding extends Component {
     // A later change of only the height would refold a message when the pointer enters it.
     if (this.size.width !== innerWidth) this.size = { width: innerWidth, height: heightWithoutKeyboard() };
 
-    for (const element of [box, ...allIn(box, '.part, .cited')]) element.classList.remove('cut', 'shortened', 'shown');
+    for (const element of [box, ...parts]) element.classList.remove('cut', 'shortened');
     const row = lineHeightOf(body);
     const mentions = allIn(body, '.for-reader:not(.cited *)');
     const cited = this.props.fold.excerpts.flatMap(({ mention }) => mentions[mention] ?? []);

@@ -59,7 +59,7 @@ export function UnreadBar({ model, actions, chat, pane }) {
       h(
         'button',
         { class: below ? 'latest more' : 'latest', onClick: tell('latest') },
-        below && detail(`${count} unread · `),
+        below && detail(`${skipped ? 'More' : count} unread · `),
         'Latest ↓',
       ),
   );
