@@ -227,7 +227,9 @@ export async function runErrand(world) {
     page.scroll(front(), dice.pick([-2, -5, -100]));
     await calmDown();
     const { chat, pane, screen } = front();
-    return !chat.gone && !pane.atEnd && !pane.held && screen.top > 0 && screen.top !== top && front();
+    const isInMiddle = !chat.gone && !pane.atEnd && !pane.held && screen.top > 0 && screen.top !== top;
+    // A deleted direct message leaves no line to return to.
+    return isInMiddle && !(chat.kind === 'direct' && node.messageAt(screen.top).deleted) && front();
   }
 
   /** The reader leaves in the middle, and anything may happen before they return. */
@@ -238,6 +240,8 @@ export async function runErrand(world) {
     if (!other || !where) return;
     const { top } = view.screen;
     const thread = openThread(page.model)?.id;
+    // No event tells the page that a reply from another device has read the thread, which rightly ends the place.
+    if (thread && where.messages.find(({ id }) => id === thread).marker > view.chat.marker) return;
     await perform({ type: 'open', chat: keyOf(other) });
     const arrivals = dice.pick([0, 3, 125]);
     for (let left = arrivals; left > 0; left--) post(where, { thread });

@@ -192,7 +192,7 @@ function followThread(before, after, message) {
  * @returns {Result}
  */
 export function withPlaces(before, after, message) {
-  if (before.allReadTo !== after.allReadTo) return [{ ...after, places: {}, postponed: {} }, []];
+  if (after.allReadTo > before.allReadTo) return [{ ...after, places: {}, postponed: {} }, []];
   if ((before.pane === after.pane && message.type !== 'scrolled') || whoOf(before.me) !== whoOf(after.me))
     return [after, []];
   const result = followThread(before, followConversation(before, after, message), message);
