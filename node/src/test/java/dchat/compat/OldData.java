@@ -108,8 +108,12 @@ public final class OldData {
       try (var chat = DriverManager.getConnection("jdbc:sqlite:" + node.resolve("chat.db"));
           var sql = chat.createStatement()) {
         sql.execute("DELETE FROM chat_backup");
-        sql.execute("DELETE FROM chat_clock");
         sql.execute("UPDATE chat_applied SET " + positions.get(version));
+        if ("ed19a31".equals(version)) {
+          sql.execute("DELETE FROM chat_clock");
+          sql.execute(
+              "UPDATE chat_counted_time SET clock_at = 1799070408319, counted_at = 1799070406793");
+        }
       }
     }
   }
