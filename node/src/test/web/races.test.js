@@ -81,3 +81,22 @@ for (const command of [{ do: 'rooms' }, { do: 'find-room', chat: '#ops' }])
     }
     assert.equal(model.chats['#ops'].topic, 'new');
   });
+
+test('the open conversation is requested again after no node has answered', async (t) => {
+  const timers = [];
+  t.mock.method(globalThis, 'setTimeout', (task) => timers.push(task));
+  globalThis.navigator ??= {};
+  globalThis.document ??= { hidden: true, hasFocus: () => false };
+  const failures = [{ status: 0 }, { status: 0 }];
+  const nodes = { ask: async () => failures.pop() ?? { status: 200, data: { messages: [line(3)], more: false } } };
+  let model = withChat(opened({ current: '#ops' }), '#ops', { lines: [], older: true, live: false });
+  effects({ nodes, model: () => model, dispatch: (message) => (model = after(model, message)) })({
+    do: 'open',
+    chat: '#ops',
+  });
+  for (let round = 0; round < 4; round++) {
+    timers.shift()?.();
+    await new Promise(setImmediate);
+  }
+  assert.deepEqual([model.chats['#ops'].lines.length, timers.length], [1, 0]);
+});

@@ -24,6 +24,9 @@ import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
 const SPREAD = 10;
 const LONGEST_SPREAD = 10_000;
 
+/** A conversation that no node has delivered is requested again after this time. */
+const PAGE_RETRY = 5000;
+
 /** An import changes many names. */
 const NAMES_PAUSE = 5000;
 
@@ -62,6 +65,8 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason, since: answer.since });
     // The event stream deals with the end of a session.
     if (answer.status !== 404 && answer.status !== 401 && !(answer.passing && model().fallback)) set({ problem: answer.reason });
+    // The offline copy has its own retries.
+    if (answer.passing && !model().fallback) setTimeout(() => isOpen(model(), chat) && !model().chats[chat]?.loading && commands.open({ chat }), PAGE_RETRY);
     return null;
   }
 

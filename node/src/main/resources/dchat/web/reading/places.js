@@ -92,14 +92,17 @@ function placeAfter(place, before, after, { type, pane: id = MAIN, moved }) {
   return (hasScrolled || arrivedAt?.exact || hasOpenedAtNew) && !isOnlyLooking ? { ...here, isAmongNew } : place;
 }
 
-/** @param {Model} model @param {string | number} id @param {View} view that the reader leaves */
-function withLeft(model, id, view) {
+/**
+ * @param {Model} model @param {string | number} id @param {View} view that the reader leaves
+ * @param {number} readTo a marker that nodes have, too. An open thread's own may be ahead of theirs
+ */
+function withLeft(model, id, view, readTo = view.chat.marker) {
   const place = model.places[id];
   if (!place) return model;
   const { marker, unread } = view.chat;
   const firstUnread = unread ? (newIn(model, view.chat, marker)[0]?.index ?? marker + 1) : undefined;
   const isAmongNew = place.isAmongNew && reachesNew(view, place);
-  return withPlace(model, id, { ...place, isAmongNew, left: { cursor: model.cursor, marker, firstUnread } });
+  return withPlace(model, id, { ...place, isAmongNew, left: { cursor: model.cursor, marker: readTo, firstUnread } });
 }
 
 /**
@@ -174,7 +177,8 @@ function withThreadLoaded(model, thread) {
 function followThread(before, after, message) {
   const [old, now] = [before.pane.thread, after.pane.thread];
   if (!old || old.id !== now?.id) {
-    const next = old?.root ? withLeft(after, threadPane(old.id), viewIn(before, old)) : after;
+    const readTo = (old?.root && before.threads.get(old.root.index)?.readTo) || 0;
+    const next = old?.root ? withLeft(after, threadPane(old.id), viewIn(before, old), readTo) : after;
     return withThread(next, { mayResume: !now?.jump && !message.unread });
   }
   if (now.root && !old.root) return withThreadLoaded(after, now);
