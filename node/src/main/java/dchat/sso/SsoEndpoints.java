@@ -232,7 +232,7 @@ public final class SsoEndpoints extends Endpoint {
             .flatMap(answer::whyGroupsAreKept)
             .<SsoCommand>map(why -> SsoCommand.SsoDoubt.of(confirm, true, why))
             .orElse(confirm);
-    await(consensus.submitUntilApplied(command));
+    await(consensus.submitUntilKnown(command));
   }
 
   /** Moves links first, or the person could get a second account before the leader does that. */
@@ -253,7 +253,7 @@ public final class SsoEndpoints extends Endpoint {
 
   /** Returns the index of the command. Waits through an election, because the code is used up. */
   private long commit(SsoCommand command, Answer answer) {
-    return switch (await(consensus.submitUntilKnown(command))) {
+    return switch (await(consensus.submitUntilApplied(command))) {
       case Outcome.Applied(ChatResult.Accepted accepted) -> accepted.index();
       case Outcome.Applied(ChatResult.Rejected rejected) -> throw problem(rejected, answer);
       case Outcome.UpgradeUnderWay(String reason) ->
