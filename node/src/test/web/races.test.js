@@ -98,5 +98,5 @@ test('the open conversation is requested again after no node has answered', asyn
     timers.shift()?.();
     await new Promise(setImmediate);
   }
-  assert.deepEqual([model.chats['#ops'].lines.length, timers.length], [1, 0]);
+  assert.deepEqual([model.chats['#ops'].lines.length, timers.length, model.problem], [1, 0, '']);
 });

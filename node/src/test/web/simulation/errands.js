@@ -241,7 +241,8 @@ export async function runErrand(world) {
     const { top } = view.screen;
     const thread = openThread(page.model)?.id;
     // No event tells the page that a reply from another device has read the thread, which rightly ends the place.
-    if (thread && where.messages.find(({ id }) => id === thread).marker > view.chat.marker) return;
+    const readTo = (thread && where.messages.find(({ id }) => id === thread).marker) || 0;
+    if (readTo > view.chat.marker && readTo >= view.screen.lines.at(-1).index) return;
     await perform({ type: 'open', chat: keyOf(other) });
     const arrivals = dice.pick([0, 3, 125]);
     for (let left = arrivals; left > 0; left--) post(where, { thread });

@@ -17,15 +17,13 @@ import { PAGE, inLines, pageReader } from '../state/pages.js';
 import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
 import { api } from '../api/calls.js';
+import { longBackoff } from '../api/retry.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** After some events, the pages of all people read the same, so they spread their requests: milliseconds for each person. */
 const SPREAD = 10;
 const LONGEST_SPREAD = 10_000;
-
-/** A conversation that no node has delivered is requested again after this time. */
-const PAGE_RETRY = 5000;
 
 /** An import changes many names. */
 const NAMES_PAUSE = 5000;
@@ -57,16 +55,26 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
   /** Changes when the reader goes to another part of a conversation, so that late pages of the former one are dropped. @type {Map<Key, symbol | undefined>} */
   const visits = new Map();
 
-  /** @param {Key} chat @param {{before?: number, after?: number}} range */
-  async function page(chat, range) {
+  /** The last failure of a page that is requested again. @type {{count: number, reason: string, timer: any} | null} */
+  let failure = null;
+
+  /**
+   * @param {Key} chat @param {{before?: number, after?: number}} range
+   * @param {(reason: string) => void} [retry] called if no node has answered
+   */
+  async function page(chat, range, retry) {
     const answer = await readPage(api.messages(chat, { limit: PAGE, ...range, threads: 'collapsed' }), range.before);
     if (!answer) return null;
-    if (answer.ok) return { ...answer.data, since: answer.since };
+    if (answer.ok) {
+      if (failure?.reason === model().problem) set({ problem: '' });
+      if (failure) failure.count = 0;
+      return { ...answer.data, since: answer.since };
+    }
+    // The offline copy has its own retries.
+    if (answer.passing && !model().fallback) retry?.(answer.reason);
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason, since: answer.since });
     // The event stream deals with the end of a session.
     if (answer.status !== 404 && answer.status !== 401 && !(answer.passing && model().fallback)) set({ problem: answer.reason });
-    // The offline copy has its own retries.
-    if (answer.passing && !model().fallback) setTimeout(() => isOpen(model(), chat) && !model().chats[chat]?.loading && commands.open({ chat }), PAGE_RETRY);
     return null;
   }
 
@@ -96,13 +104,27 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
       /** @param {string} place @param {any} found @param {number} [edge] the loaded message that the page adjoins */
       const report = (place, found, edge) => found && visit === visits.get(chat)
         && dispatch({ type: 'page', chat, place, edge, lines: inLines(found.messages), more: found.more, since: found.since, conversationId: found.conversationId });
+      const { pane: asked, me } = model();
+      function isStillWanted() {
+        const { pane, me: now } = model();
+        const isSameVisit = visit === visits.get(chat) && isOpen(model(), chat) && now?.token === me?.token;
+        return isSameVisit && (latest ? pane.atEnd : pane.jump === asked.jump && pane.start === asked.start);
+      }
+      /** @param {string} reason */
+      function retry(reason) {
+        if (!isStillWanted()) return;
+        clearTimeout(failure?.timer);
+        const count = failure?.count ?? 0;
+        const again = () => isStillWanted() && commands.load({ chat, latest, around });
+        failure = { count: count + 1, reason, timer: setTimeout(again, longBackoff(count)) };
+      }
       const [first, last] = latest ? [] : [lines[0]?.index, lines.at(-1)?.index];
       if (around !== undefined) {
-        const [before, after] = await Promise.all([page(chat, { before: around + 1 }), page(chat, { after: around })]);
+        const [before, after] = await Promise.all([page(chat, { before: around + 1 }, retry), page(chat, { after: around }, retry)]);
         report('around', after && before);
         report('after', before && after, before && inLines(before.messages).at(-1)?.index);
       } else if (newer) report('after', await page(chat, { after: last ?? 0 }), last);
-      else report(first ? 'before' : 'latest', await page(chat, { before: first }), first);
+      else report(first ? 'before' : 'latest', await page(chat, { before: first }, latest ? retry : undefined), first);
     },
 
     async search({ text, before }) {

@@ -94,7 +94,7 @@ function placeAfter(place, before, after, { type, pane: id = MAIN, moved }) {
 
 /**
  * @param {Model} model @param {string | number} id @param {View} view that the reader leaves
- * @param {number} readTo a marker that nodes have, too. An open thread's own may be ahead of theirs
+ * @param {number} readTo what this page has marked as read. An open thread's own marker may be further
  */
 function withLeft(model, id, view, readTo = view.chat.marker) {
   const place = model.places[id];
