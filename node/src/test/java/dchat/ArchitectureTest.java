@@ -107,6 +107,7 @@ class ArchitectureTest {
           "dchat.chat.moderation",
           "dchat.chat.attention",
           "dchat.chat.thread",
+          "dchat.chat.paging",
           "dchat.chat.push",
           "dchat.chat.retention",
           "dchat.chat.snapshot",

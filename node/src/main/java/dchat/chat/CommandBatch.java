@@ -138,7 +138,7 @@ public final class CommandBatch {
     return isNew;
   }
 
-  int highestFormat() {
+  public int highestFormat() {
     return highestFormat;
   }
 
@@ -293,6 +293,15 @@ public final class CommandBatch {
   /** Records an event that only some accounts may see. */
   public void tell(PersonalEvent event) {
     events.add(event);
+  }
+
+  /** The same, unless an earlier step of this entry has recorded it. */
+  public void tellOnce(PersonalEvent event) {
+    if (events.reversed().stream()
+        .takeWhile(earlier -> earlier.index() == event.index())
+        .noneMatch(event::equals)) {
+      tell(event);
+    }
   }
 
   /** Makes clients reload people if a room has a limited account, which sees its members. */

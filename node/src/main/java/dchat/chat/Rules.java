@@ -37,6 +37,7 @@ import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.Once;
 import dchat.chat.command.Origin;
+import dchat.chat.command.PagingCommand;
 import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.PushCommand;
 import dchat.chat.command.RetentionCommand;
@@ -66,6 +67,7 @@ import dchat.chat.moderation.AuditLog;
 import dchat.chat.moderation.PolicyRules;
 import dchat.chat.moderation.ReportRules;
 import dchat.chat.moderation.RestrictionRules;
+import dchat.chat.paging.PageRules;
 import dchat.chat.push.PushRules;
 import dchat.chat.retention.ErasureRules;
 import dchat.chat.webhook.HookCallRules;
@@ -98,6 +100,7 @@ final class Rules {
   private final HookRules hooks;
   private final HookCallRules hookCalls;
   private final PushRules pushes;
+  private final PageRules pages;
   private final ActivityRules activity;
   private final SubscriptionRules subscriptions;
 
@@ -124,6 +127,7 @@ final class Rules {
     hookCalls = new HookCallRules(batch, posting);
     activity = version.activity(batch);
     subscriptions = new SubscriptionRules(batch);
+    pages = new PageRules(batch);
     pushes = new PushRules(batch.tables().sql());
   }
 
@@ -153,6 +157,7 @@ final class Rules {
     ChatResult result = dispatch(command, thread, mentions, now);
     if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
       activity.applied(command, mentions, now);
+      pages.applied(command, mentions, now);
       hookCalls.posted(command, now);
     }
     // A clean-up finds the webhooks that were locked out before the upgrade.
@@ -191,6 +196,10 @@ final class Rules {
       case AttentionCommand.FireReminder fire -> subscriptions.fireReminder(now);
       case AccountCommand account -> apply(account, now);
       case PeopleCommand people -> apply(people, now);
+      case PagingCommand.SetPaging set -> authorized(set, now, pages::set);
+      case PagingCommand.StopPaging stop -> authorized(stop, now, pages::stop);
+      case PagingCommand.TakePages take -> authorized(take, now, pages::take);
+      case PagingCommand.AdvancePage(long root) -> pages.advance(root, now);
       case SsoCommand sso -> apply(sso, now);
       case TwoFactorCommand twoFactor -> apply(twoFactor, now);
       case RoomCommand room -> apply(room, now);

@@ -149,6 +149,13 @@ public final class Schema {
           table("chat_breakthrough", "attention").with(OF_ROOM, "conversation"),
           table("chat_thread", "thread").with(OF_EVENT, "root"),
           table("chat_follower", "thread").with(OF_EVENT, "root"),
+          table("chat_paging", "paging").with(KEY, "name"),
+          table("chat_page", "paging")
+              .with(OF_EVENT, "root")
+              .with(OF_ERASED_TEXT, "message")
+              .with(OF_ACCOUNT, "taker")
+              .with(TIME, "changed_at", "resolved_at"),
+          table("chat_page_group", "paging").with(OF_EVENT, "root").with(KEY, "name"),
           table("chat_imported_person", "imports").with(KEY, "id"),
           table("chat_imported_thread", "imports").with(OF_EVENT, "root").with(KEY, "id"),
           table("chat_stale_thread", "imports").with(OF_EVENT, "root"),

@@ -95,7 +95,8 @@ public final class HealthWatch {
         new CachedCheck(
             new SettingsChecks.NoProvider(
                 services.sso(), () -> new LinkQueries(services.history()).issuers()));
-    reading = List.of(holdings, provider);
+    var paging = new CachedCheck(new PagingCheck(services));
+    reading = List.of(holdings, provider, paging);
     findings =
         new Findings(
             periods,
@@ -103,7 +104,8 @@ public final class HealthWatch {
             services.names()::of,
             holdings,
             new LimitCheck(services),
-            provider);
+            provider,
+            paging);
   }
 
   /** Returns the pause between two calls of {@link #look}. */

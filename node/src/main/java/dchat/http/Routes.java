@@ -30,6 +30,7 @@ import dchat.http.endpoint.conversation.ActivityEndpoints;
 import dchat.http.endpoint.conversation.ChatEndpoint;
 import dchat.http.endpoint.conversation.ConversationEndpoints;
 import dchat.http.endpoint.conversation.MessagesEndpoint;
+import dchat.http.endpoint.conversation.PageEndpoints;
 import dchat.http.endpoint.conversation.RoomEndpoints;
 import dchat.http.endpoint.conversation.RoomSettingEndpoints;
 import dchat.http.endpoint.conversation.SearchEndpoints;
@@ -92,6 +93,7 @@ final class Routes {
                     new SearchEndpoints(context).routes(),
                     new SubscriptionEndpoints(context).routes(),
                     new ActivityEndpoints(context).routes(),
+                    new PageEndpoints(context).routes(),
                     threads.routes(),
                     threads.list(),
                     new SessionEndpoints(context).routes(),

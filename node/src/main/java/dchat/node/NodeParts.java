@@ -25,13 +25,13 @@ import dchat.raft.log.Journal;
 import dchat.raft.log.JournalChecks;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
+import dchat.service.DueTimer;
 import dchat.service.ErasureBackpressure;
 import dchat.service.Housekeeping;
 import dchat.service.Jobs;
 import dchat.service.MentionResolver;
 import dchat.service.Overload;
 import dchat.service.PeerCalls;
-import dchat.service.ReminderTimer;
 import dchat.service.Services;
 import dchat.storage.DataPlace;
 import dchat.storage.NodeData;
@@ -215,7 +215,7 @@ final class NodeParts {
         chat.stateMachine()::view,
         chat.stateMachine()::formatInUse,
         settings.accounts().firstPolicy());
-    repeat("reminders", ReminderTimer.EVERY, ReminderTimer.of(services));
+    repeat("reminders and pages", DueTimer.EVERY, DueTimer.of(services));
     if (settings.data() instanceof DataPlace.Folder(Path folder)) {
       repeat(
           "lost message count",

@@ -35,11 +35,8 @@ final class Notices {
    *     reminder has its negated index, so that no message replaces it
    */
   record Place(String service, long session, String conversation, long thread) {
-
-    /** Returns the name under which a newer notification replaces an older one at the service. */
-    String topic() {
-      return thread == 0 ? conversation : conversation + " " + thread;
-    }
+    /** In place of a thread. Pages merge only with each other, so no other message hides them. */
+    static final long PAGES = -1;
   }
 
   /**

@@ -85,7 +85,7 @@ public final class PushCheckEndpoint extends Endpoint {
     String sender = contact.address(PushSender.clientUrl(status));
     long now = services.clock().millis();
     ObjectNode body =
-        switch (await(client.send(device, content, "test", KEPT, keys, sender, now))) {
+        switch (await(client.send(device, content, KEPT, keys, sender, now))) {
           case Result.Taken taken -> Json.object().put("outcome", "accepted");
           case Result.Ended ended -> Json.object().put("outcome", "expired");
           case Result.Later later when later.isAnswer() -> failed(device, "busy", later.why());

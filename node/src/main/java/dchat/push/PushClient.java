@@ -73,16 +73,15 @@ final class PushClient {
   }
 
   /**
-   * Sends a notification. Never fails.
+   * Sends a notification. Never fails. It has no {@code Topic}, because Google delivers only 20 of
+   * those to a device, and then one every three minutes.
    *
-   * @param topic a later notification with the same topic replaces this one
    * @param kept how long the service may keep it for a device that is offline
    * @param contact see {@link SenderKeys#authorization}
    */
   CompletionStage<Result> send(
       Device device,
       byte[] content,
-      String topic,
       Duration kept,
       SenderKeys keys,
       String contact,
@@ -101,7 +100,6 @@ final class PushClient {
               .addHeader(RawHeader.create("Content-Encoding", "aes128gcm"))
               .addHeader(RawHeader.create("TTL", Long.toString(kept.toSeconds())))
               .addHeader(RawHeader.create("Urgency", "high"))
-              .addHeader(RawHeader.create("Topic", Encryption.topic(topic, secret)))
               .addHeader(RawHeader.create("Authorization", authorization));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return CompletableFuture.completedFuture(new Result.Refused(RootCause.describe(e), false));

@@ -12,8 +12,9 @@ import java.util.Optional;
  * @param chat the conversation as the reader knows it: {@code #ops}, {@code @bob} or
  *     {@code @bob,carl}
  * @param cause why it reaches the reader
+ * @param page the message that paged, if this calls the reader. A round shows its text
  */
-record PushMessage(News news, String chat, Optional<Cause> cause) {
+record PushMessage(News news, String chat, Optional<Cause> cause, Optional<News.Message> page) {
   /** Phones show less. */
   private static final int MAX_CHARACTERS = 200;
 
@@ -22,21 +23,26 @@ record PushMessage(News news, String chat, Optional<Cause> cause) {
    */
   byte[] json(boolean withText) {
     News.Message message = news.message();
+    News.Message shown = page.filter(any -> news.isRound()).orElse(message);
     ObjectNode json =
         Json.object()
             .put("id", message.id())
             .put("index", message.index())
             .put("chat", chat)
-            .put("user", message.user());
+            .put("user", shown.user());
     message.root().ifPresent(root -> json.put("thread", root.id()));
-    cause.ifPresent(why -> json.put("cause", why.code()));
+    cause.ifPresent(why -> json.put("cause", why.apiCode()));
+    page.ifPresent(paged -> json.put("page", paged.index()));
+    if (news.isRound()) {
+      json.put("round", true);
+    }
     if (news.isReminder()) {
       json.put("reminder", news.index());
     }
     if (cause.equals(Optional.of(Cause.ADDED))) {
       json.put("text", "added you to " + chat);
     } else if (withText) {
-      json.put("text", beginning(message));
+      json.put("text", beginning(shown));
     }
     return Json.bytes(json);
   }

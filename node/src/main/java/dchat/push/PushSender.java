@@ -74,6 +74,7 @@ public final class PushSender {
   private final Queue<String> ended = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
   private final SenderContact contact;
+  private final SessionWarnings warnings;
 
   /** Whether a connection has become free since the last look. */
   private final AtomicBoolean hasRoom = new AtomicBoolean();
@@ -97,6 +98,7 @@ public final class PushSender {
     recipients = new Recipients(services, queries);
     client = new PushClient(system, settings.pushServices(), settings.outboundProxy());
     contact = new SenderContact(settings);
+    warnings = new SessionWarnings(services, client, contact);
   }
 
   /**
@@ -145,6 +147,7 @@ public final class PushSender {
   private boolean isIdle() {
     return services.chat().get().appliedIndex() <= position
         && !mustRecord
+        && !warnings.areDue()
         && notices.sentUpTo(position) == position;
   }
 
@@ -179,6 +182,9 @@ public final class PushSender {
         notices.failed(notice, now + FIRST_RETRY.toMillis());
       }
     }
+    if (warnings.areDue()) {
+      warnings.send();
+    }
     if (mustRecord && System.nanoTime() - recordedAtNanos >= RECORD_EVERY.toNanos()) {
       record();
     }
@@ -202,25 +208,27 @@ public final class PushSender {
     if (services.clock().millis() - news.atMillis() > TOO_OLD.toMillis()) {
       return;
     }
-    List<Device> devices =
-        recipients.of(news).stream()
-            .filter(one -> !skipsForPause(one))
-            .map(Recipient::device)
-            .toList();
-    if (devices.isEmpty()) {
+    List<Recipient> notified =
+        recipients.of(news).stream().filter(one -> !skipsForPause(one)).toList();
+    if (notified.isEmpty()) {
       return;
     }
     Set<Long> connected = services.presence().connected();
     // The clock of another leader may have been ahead.
     long now = Math.min(services.clock().millis(), news.atMillis());
-    for (Device device : devices) {
-      note(news, device, connected.contains(device.account()) ? now + TO_READ.toMillis() : now);
+    long thread = news.isReminder() ? -news.index() : news.message().thread();
+    for (Recipient one : notified) {
+      boolean mayBeReading = !one.isCalled() && connected.contains(one.device().account());
+      note(
+          news,
+          one.device(),
+          one.isCalled() ? Place.PAGES : thread,
+          mayBeReading ? now + TO_READ.toMillis() : now);
     }
   }
 
-  private void note(News news, Device device, long dueMillis) {
+  private void note(News news, Device device, long thread, long dueMillis) {
     String chat = news.where().nameFor(device.account());
-    long thread = news.isReminder() ? -news.index() : news.message().thread();
     var place = new Place(PushClient.serviceOf(device), device.session(), chat, thread);
     var notice =
         new Notice(
@@ -254,8 +262,7 @@ public final class PushSender {
     Optional<Recipient> recipient = hasSession(notice, now) ? latest(notice) : Optional.empty();
     Optional<Device> device = recipient.map(Recipient::device);
     Optional<PushMessage> message =
-        recipient.map(
-            found -> new PushMessage(found.news(), notice.place().conversation(), found.cause()));
+        recipient.map(found -> message(found, notice.place().conversation()));
     boolean isTooOld = now - notice.atMillis() > TOO_OLD.toMillis();
     if (message.isPresent() && isTooOld) {
       LOG.warn("dropped a notification for {}: its message is too old by now", host(device.get()));
@@ -269,13 +276,18 @@ public final class PushSender {
         .send(
             device.get(),
             message.get().json(services.policy().pushesTexts()),
-            notice.place().topic(),
-            PushClient.KEPT,
+            // A phone that comes online shouldn't ring for pages that are long over.
+            message.get().news().isRound() ? TOO_OLD : PushClient.KEPT,
             keys.get(),
             contact.address(clientUrl(services.consensus().status())),
             now)
         .thenAccept(result -> finish(notice, device.get(), result))
         .thenRun(this::sendNext);
+  }
+
+  private PushMessage message(Recipient to, String conversation) {
+    Optional<News> page = to.isCalled() ? queries.at(to.news().page()) : Optional.empty();
+    return new PushMessage(to.news(), conversation, to.cause(), page.map(News::message));
   }
 
   private boolean hasSession(Notice notice, long nowMillis) {

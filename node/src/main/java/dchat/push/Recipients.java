@@ -34,32 +34,52 @@ final class Recipients {
    * A device that is notified, unless its account has paused notifications or has quiet hours.
    *
    * @param cause empty if it is notified of every message of the conversation
+   * @param isCalled whether a waiting page calls its account, which nothing silences
    */
-  record Recipient(Device device, News news, Optional<Cause> cause, boolean isPaused) {}
+  record Recipient(
+      Device device, News news, Optional<Cause> cause, boolean isPaused, boolean isCalled) {}
 
   List<Recipient> of(News news) {
+    List<Device> called = queries.calledBy(news);
+    Stream<Recipient> others = news.isRound() ? Stream.empty() : byLevel(news);
+    return Stream.concat(
+            called.stream().map(device -> called(device, news)),
+            others.filter(one -> !called.contains(one.device())))
+        .toList();
+  }
+
+  private static Recipient called(Device device, News news) {
+    return new Recipient(device, news, Optional.of(Cause.PAGE), false, true);
+  }
+
+  private Stream<Recipient> byLevel(News news) {
     Set<Long> named = namedWithoutActivity(news);
     Map<String, WeeklyHours> hours = new HashMap<>();
     return Stream.concat(
             queries.audienceOf(news).stream(),
             named.stream().flatMap(account -> queries.readersOf(news, account).stream()))
         .distinct()
-        .flatMap(reader -> recipient(reader, news, named, hours).stream())
-        .toList();
+        .flatMap(reader -> recipient(reader, news, named, hours).stream());
   }
 
   /** Decides again for one device: messages, rights and levels may have changed meanwhile. */
   Optional<Recipient> again(long index, long account, long session) {
-    return queries
-        .at(index)
-        .flatMap(
-            news ->
-                queries.readersOf(news, account).stream()
-                    .filter(reader -> reader.device().session() == session)
-                    .findFirst()
-                    .flatMap(
-                        reader ->
-                            recipient(reader, news, namedWithoutActivity(news), new HashMap<>())));
+    return queries.at(index).flatMap(news -> again(news, account, session));
+  }
+
+  private Optional<Recipient> again(News news, long account, long session) {
+    Optional<Recipient> called =
+        queries.calledBy(news).stream()
+            .filter(device -> device.session() == session)
+            .findFirst()
+            .map(device -> called(device, news));
+    if (called.isPresent() || news.isRound()) {
+      return called;
+    }
+    return queries.readersOf(news, account).stream()
+        .filter(reader -> reader.device().session() == session)
+        .findFirst()
+        .flatMap(reader -> recipient(reader, news, namedWithoutActivity(news), new HashMap<>()));
   }
 
   /**
@@ -92,7 +112,7 @@ final class Recipients {
         };
     return isWanted && (isPersonal || !isMuted(device, news.where()))
         ? Optional.of(
-            new Recipient(device, news, cause, reader.isPaused() || isQuiet(device, news, hours)))
+            new Recipient(device, news, cause, reader.isPaused() || isQuiet(device, news, hours), false))
         : Optional.empty();
   }
 

@@ -1,18 +1,22 @@
 package dchat.service;
 
 import dchat.chat.ChatView;
+import dchat.chat.account.Account;
 import dchat.chat.account.Accounts;
 import dchat.chat.account.PeopleQueries;
+import dchat.chat.account.Session;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
+import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.file.CheckedFiles;
 import dchat.chat.moderation.Moderation;
+import dchat.chat.push.PushHistory.Device;
 import dchat.chat.search.SearchIndex;
 import dchat.chat.snapshot.Backup;
 import dchat.presence.ActiveUsers;
@@ -35,6 +39,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -202,5 +207,20 @@ public record Services(
   /** Returns why this address may not use the chat, or empty if it may. */
   public Optional<Refusal> refusal(Optional<InetAddress> address, BannedRanges ranges) {
     return address.flatMap(from -> Bans.refusal(moderation(), ranges, from, clock.millis()));
+  }
+
+  /** Returns the session of a device that gets notifications, unless it has expired. */
+  public Optional<Session> sessionOf(Device device) {
+    var session = new SessionRef(device.account(), device.session());
+    return accounts().withId(device.account()).flatMap(it -> it.session(session, clock().millis()));
+  }
+
+  /** Returns the names of the accounts that get notifications on one of these devices. */
+  public Set<String> namesWithPush(List<Device> devices) {
+    return devices.stream()
+        .filter(device -> policy().sendsPush() && sessionOf(device).isPresent())
+        .flatMap(device -> accounts().withId(device.account()).stream())
+        .map(Account::name)
+        .collect(Collectors.toSet());
   }
 }

@@ -2109,6 +2109,59 @@ paths:
         "200": {$ref: "#/components/responses/Index", description: Deleted}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/groups/{name}/paging:
+    parameters: [{$ref: "#/components/parameters/path-name"}]
+    put:
+      operationId: setPaging
+      summary: Make mentions of a group repeat until somebody takes them (moderators)
+      description: "Replaces the whole setting. Pages pass notification levels, pauses and quiet hours."
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {content: {application/json: {schema: {$ref: "#/components/schemas/Paging"}}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Stored}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: stopPaging
+      summary: "Turn paging off for a group, and stop its pages (moderators)"
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Turned off}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/pages:
+    get:
+      operationId: getPages
+      summary: "The pages in your rooms that nobody has taken, newest first"
+      security: [{session: []}]
+      parameters:
+        - {name: before, in: query, schema: {type: integer, format: int64, minimum: 0}, description: the id of the last page that you have}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/minIndex"}
+      responses:
+        "200": {description: The open pages, content: {application/json: {schema: {$ref: "#/components/schemas/OpenPages"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/pages/take:
+    post:
+      operationId: takePages
+      summary: "Take pages, which stops their rounds"
+      description: "Safe to repeat. Takes as many as it can, and fails only if none of them is taken afterwards. Bots can't take pages."
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/PageIds"}}}}
+      responses:
+        "200": {description: The state of each page, content: {application/json: {schema: {$ref: "#/components/schemas/TakenPages"}}}}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{name}/picture:
     parameters: [{$ref: "#/components/parameters/path-name"}]
     put:
@@ -3160,6 +3213,7 @@ components:
             - unknown-hook
             - sso-off
             - unknown-group
+            - unknown-page
             - method-not-allowed
             - redirected-as-get
             - request-timeout
@@ -3333,6 +3387,9 @@ components:
               preview: {type: boolean, description: the file has a preview}
         mentions: {type: array, items: {type: string}, description: "the names in the text that mean an account, a group or everybody, in lower case"}
         cause: {type: string, enum: [mention, reply, group, here, channel, thread], description: "why the message is meant for you, if it is"}
+        paged: {type: boolean, description: "the message calls you for a page. If it is new and the page is `waiting`, notify at every level and during pauses and quiet hours"}
+        round: {type: boolean, description: the message is a round of its thread's page}
+        pageNotice: {type: boolean, description: the message reports how its thread's page has ended}
         pinned: {type: boolean}
         imported: {type: boolean, description: the message comes from another chat}
         thread: {type: string, description: "for a reply and its deletion, the id of the thread's root"}
@@ -3343,6 +3400,7 @@ components:
         lastReplyAt: {type: string, format: date-time}
         repliedBy: {type: array, items: {type: string}, description: "up to five names, the latest first; `~` marks a guest or a webhook"}
         state: {type: string, enum: [firing, resolved], description: of an alert}
+        page: {$ref: "#/components/schemas/PageStatus"}
         threadVersion: {type: integer, format: int64, description: "of two summaries of a thread, the one with the higher version is newer"}
         following: {type: boolean, description: "you follow this root's thread; not in live events"}
         newReplies: {type: boolean, description: "this root has replies that you haven't read; not in live events"}
@@ -3363,6 +3421,7 @@ components:
         lastReplyAt: {type: string, format: date-time}
         repliedBy: {type: array, items: {type: string}, description: "up to five names, the latest first; `~` marks a guest or a webhook"}
         state: {type: string, enum: [firing, resolved], description: of an alert}
+        page: {$ref: "#/components/schemas/PageStatus"}
         threadVersion: {type: integer, format: int64, description: "of two summaries of a thread, the one with the higher version is newer"}
     Events:
       type: array
@@ -3554,6 +3613,50 @@ components:
             properties:
               name: {type: string, description: in lower case}
               members: {type: array, items: {type: string}, description: names of accounts}
+              paging: {$ref: "#/components/schemas/Paging"}
+              withoutPush: {type: array, items: {type: string}, description: "the members without a device that gets notifications; only for moderators"}
+    Paging:
+      type: object
+      additionalProperties: false
+      properties:
+        every: {type: integer, minimum: 10, maximum: 86400, default: 300, description: seconds between two rounds}
+        then: {type: string, description: "a group that is called too from the third round on, or at once if the first has nobody to call"}
+    PageStatus:
+      type: object
+      description: "a thread's page. One that wasn't taken disappears when it is resolved or stopped"
+      required: [id, state]
+      properties:
+        id: {type: integer, format: int64, description: the index of the message that paged}
+        state: {type: string, enum: [waiting, taken, unanswered]}
+        takenBy: {type: string, description: missing if that account was deleted}
+    OpenPages:
+      type: object
+      required: [pages, more]
+      properties:
+        pages:
+          type: array
+          items:
+            type: object
+            required: [id, state, rounds, mine, message]
+            properties:
+              id: {type: integer, format: int64}
+              state: {type: string, enum: [waiting, unanswered]}
+              rounds: {type: integer, description: how many have been posted}
+              mine: {type: boolean, description: "you are in one of its groups, or in their second groups"}
+              message: {$ref: "#/components/schemas/Event"}
+        more: {type: boolean}
+    PageIds:
+      type: object
+      required: [pages]
+      additionalProperties: false
+      properties:
+        pages: {type: array, minItems: 1, maxItems: 500, items: {type: integer, format: int64, minimum: 0}}
+    TakenPages:
+      type: object
+      required: [index, pages]
+      properties:
+        index: {type: integer, format: int64}
+        pages: {type: array, items: {$ref: "#/components/schemas/PageStatus"}, description: "without those that are over. Check `takenBy`, because somebody may have been faster"}
     GroupMembers:
       type: object
       additionalProperties: false
@@ -4000,6 +4103,7 @@ components:
               accounts: {type: array, items: {type: string}, description: up to three accounts that may be meant}
         confirm: {type: boolean, description: "whether to warn the sender: it reaches more than 20 people, or somebody is unreachable or misnamed"}
         mentions: {type: array, items: {type: string}, description: "the names in the text that mean somebody, in lower case; missing before 0.11.0"}
+        pages: {type: array, items: {type: string}, description: "the groups that it would page as a new message, which the sender should confirm; missing if there are none"}
     Activity:
       type: object
       required: [items, more, unread]
@@ -4136,6 +4240,13 @@ components:
         displayName: {type: string, maxLength: 64, description: the name that others see}
         role: {type: string, enum: [member, bot, moderator, owner]}
         createdAt: {type: string, format: date-time}
+        session:
+          type: object
+          description: missing before 0.11.0
+          required: [expiresAt, warnAt]
+          properties:
+            expiresAt: {type: string, format: date-time, description: when this session expires even if it is in use}
+            warnAt: {type: string, format: date-time, description: from when a client should offer to sign in again}
     Role:
       type: object
       required: [role]
@@ -4400,6 +4511,9 @@ components:
         savedMessages:
           type: array
           items: {type: object, required: [index], properties: {index: {type: integer, format: int64}, remindAt: {type: string, format: date-time}}}
+        takenPages:
+          type: array
+          items: {type: object, required: [message, at], properties: {message: {type: integer, format: int64}, at: {type: string, format: date-time}}}
         notifiedDevices:
           type: array
           description: "devices that get notifications while the chat is closed, without their addresses"

@@ -41,6 +41,8 @@ public final class AuditSentences {
           entry("revoke-invitation", e -> e.did("revoked an invitation")),
           entry("group-add", e -> e.didTo("created the group") + ": " + e.reason),
           entry("group-change", e -> e.didTo("changed the group") + ": " + e.reason),
+          entry("group-paging-on", e -> e.didTo("turned on paging for") + ": " + e.reason),
+          entry("group-paging-off", e -> e.didTo("turned off paging for")),
           entry("group-delete", e -> e.didTo("deleted the group")),
           entry("bot-add", e -> e.didTo("created the bot")),
           entry("bot-renew", e -> e.didTo("renewed the token of the bot")),

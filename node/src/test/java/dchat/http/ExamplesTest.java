@@ -164,6 +164,11 @@ class ExamplesTest extends HttpTest {
       -                   ann PUT /v1/rooms/general/messages/a1/saved {"remindAt":"2023-11-20T08:00:00.000Z"}
       saved               ann GET /v1/saved
       message             ann GET /v1/messages/15
+      -                   ann PUT /v1/groups/oncall/paging {"every":300}
+      -                   ann PUT /v1/rooms/general/messages/p1 {"text":"@oncall the database is down"}
+      pages               ann GET /v1/pages
+      taken-pages         ann POST /v1/pages/take {"pages":[$INDEX]}
+      -                   ann DELETE /v1/groups/oncall/paging
       unread-in-joined    ann GET /v1/unread?scope=joined
       -                   ann PUT /v1/rooms/general/messages/t1 {"text":"Who has the key?"}
       -                   guest POST /chat {"type":"chat","user":"fred","room":"general","text":"I do","id":"t2","thread":"t1"}
@@ -282,6 +287,7 @@ class ExamplesTest extends HttpTest {
       String[] words =
           line.replace("$GRANT", lastGrant)
               .replace("$OTP", lastOtp)
+              .replace("$INDEX", Long.toString(node.chat.lastAppliedIndex()))
               .replace("$code", lastCode.path("code").asText())
               .replace("$deviceCode", lastCode.path("deviceCode").asText())
               .split(" +", 5);

@@ -19,7 +19,6 @@ import dchat.process.Await;
 import dchat.process.CapturedLog;
 import dchat.push.FakePushService;
 import dchat.push.PushSender;
-import dchat.service.Tokens;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Base64;
@@ -108,8 +107,8 @@ class PushTest extends HttpTest {
     assertThat(first.headers().getFirst("TTL")).isEqualTo("86400");
     assertThat(service.received)
         .extracting(one -> one.headers().getFirst("Topic"))
-        .doesNotHaveDuplicates()
-        .allMatch(topic -> topic.length() == 32);
+        .as("Google throttles pushes with a topic")
+        .containsOnlyNulls();
     JsonNode mention =
         service.notifications("phone").stream()
             .filter(one -> one.path("id").asText().equals(id))
@@ -272,7 +271,7 @@ class PushTest extends HttpTest {
   }
 
   @Test
-  void a_topic_stays_the_same_but_differs_between_devices() throws Exception {
+  void a_token_is_used_again() throws Exception {
     subscribe("olga", "tablet");
     chat.post("ann", "ops", "@bob @olga one");
     textsUpTo("phone", "@bob @olga one");
@@ -286,10 +285,6 @@ class PushTest extends HttpTest {
           return texts("phone").size() == 2;
         });
 
-    assertThat(headers("phone", "Topic").distinct())
-        .hasSize(1)
-        .doesNotContainAnyElementsOf(headers("tablet", "Topic").toList())
-        .doesNotContain(Tokens.hash("#ops").substring(0, 32));
     assertThat(headers("phone", "Authorization").distinct()).as("one token").hasSize(1);
   }
 

@@ -221,6 +221,10 @@ class RoutePermissionsTest extends HttpTest {
       GET /v1/groups | 401 200 200 200 200 200 403 401 401
       PUT /v1/groups/{id} {"members":["{target}"]} | 401 403 403 200 200 403 403 401 401
       PATCH /v1/groups/{id} {"add":["{target}"]} | 401 403 403 404 404 403 403 401 401
+      PUT /v1/groups/{id}/paging | 401 403 403 404 404 403 403 401 401
+      DELETE /v1/groups/{id}/paging | 401 403 403 404 404 403 403 401 401
+      GET /v1/pages | 401 200 200 200 200 200 403 401 401
+      POST /v1/pages/take {"pages":[1]} | 401 404 404 404 404 404 403 401 401
       DELETE /v1/groups/{id} | 401 403 403 404 404 403 403 401 401
       GET /v1/files | 401 403 403 200 200 403 403 401 401
       GET /v1/restrictions | 401 200 200 200 200 200 403 401 401

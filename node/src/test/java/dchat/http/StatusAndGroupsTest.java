@@ -186,7 +186,7 @@ class StatusAndGroupsTest extends HttpTest {
     done("ann", "PATCH", "/v1/groups/oncall", "{'remove':['bob']}");
     done("ann", "DELETE", "/v1/groups/DBA", "");
     assertThat(get("administrator", "/v1/groups").toString().replace('"', '\''))
-        .isEqualTo("{'groups':[{'name':'oncall','members':['ann']}]}");
+        .isEqualTo("{'groups':[{'name':'oncall','members':['ann'],'withoutPush':['ann']}]}");
   }
 
   @Test

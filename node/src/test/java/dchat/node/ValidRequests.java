@@ -55,6 +55,8 @@ final class ValidRequests {
       PUT /v1/accounts/.*/(status|pause) | until=<later>
       PUT /v1/accounts/me/quiet-hours | timeZone=UTC hours=22:00-07:00
       .* /v1/(device-codes.*|session/device) | code=<userCode> deviceCode=<deviceCode>
+      .* /v1/groups/.name./paging | name=<group> every=300 then=<second>
+      POST /v1/pages/take | pages=<page>
       PUT /v1/groups/.* | name=<new>
       .* /v1/groups/.* | name=<group> add=<account> remove=<account>
       .* /v1/hooks/.name./.token. | token=<token> thread_key=<new> thread_ts=<message>
@@ -158,7 +160,13 @@ final class ValidRequests {
     return switch (kind) {
       case "now" -> Instant.now().toString();
       case "later" -> Instant.now().plusSeconds(3_600).toString();
-      case "group" -> put("/v1/groups/", name, "{'members':[]}");
+      case "page" -> {
+        ask("PUT", "/v1/groups/<group>/paging", "{}");
+        yield ask("PUT", "/v1/rooms/<room>/messages/" + name, "{'text':'@<group> help'}")
+            .path("index")
+            .asText();
+      }
+      case "group", "second" -> put("/v1/groups/", name, "{'members':[]}");
       case "password" -> PASSWORD;
       case "secret" -> name + "s".repeat(32);
       case "address" -> cluster.programAddress();

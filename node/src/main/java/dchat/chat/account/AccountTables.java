@@ -1,5 +1,6 @@
 package dchat.chat.account;
 
+import dchat.chat.command.ChatSyntax;
 import dchat.storage.Statements;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -196,6 +197,15 @@ public record AccountTables(Statements sql) {
    */
   public void addPlaceholder(long id, String name) throws SQLException {
     delete(bare(id, name, 0), 0);
+  }
+
+  /** Returns the placeholder that sends the cluster's messages. The first use gives it this id. */
+  public long clusterSender(long index) throws SQLException {
+    Optional<Long> known = placeholder(ChatSyntax.CLUSTER_SENDER);
+    if (known.isEmpty()) {
+      addPlaceholder(index, ChatSyntax.CLUSTER_SENDER);
+    }
+    return known.orElse(index);
   }
 
   /** Finds the placeholder with exactly this name. */

@@ -138,6 +138,13 @@ public enum PersonDetails {
           + " :account ORDER BY s.message";
     }
   },
+  TAKEN_PAGES("takenPages", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT message AS \"message\", changed_at AS \"at\" FROM chat_page"
+          + " WHERE taker = :account ORDER BY message";
+    }
+  },
   /** Devices that get notifications while the chat is closed there, without their addresses. */
   NOTIFIED_DEVICES("notifiedDevices", false) {
     @Override

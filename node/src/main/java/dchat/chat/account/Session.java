@@ -85,6 +85,31 @@ public record Session(
     return createdAtMillis + totalMillis;
   }
 
+  /**
+   * The time at which a session expires.
+   *
+   * @param isIdle whether using the session would postpone it
+   */
+  public record Limit(long atMillis, long lengthMillis, boolean isIdle) {
+    private static final long LONGEST_WARNING_MILLIS = 3 * 86_400_000L;
+
+    /** Returns the beginning of the last three days, or of the last quarter if that is shorter. */
+    public long warnAtMillis() {
+      return atMillis - Math.min(LONGEST_WARNING_MILLIS, lengthMillis / 4);
+    }
+  }
+
+  public Limit totalLimit() {
+    return new Limit(expiresAtMillis(), totalMillis, false);
+  }
+
+  /** Returns the limit that ends the session unless it is used. */
+  public Limit nextLimit() {
+    return idleMillis < expiresAtMillis() - usedAtMillis
+        ? new Limit(usedAtMillis + idleMillis, idleMillis, true)
+        : totalLimit();
+  }
+
   /** Returns whether a use at this time is worth recording. */
   public boolean isWorthNoting(long atMillis) {
     return atMillis - usedAtMillis >= idleMillis / USES_NOTED_PER_IDLE_TIME;

@@ -159,7 +159,7 @@ public final class ActivityHistory {
             row ->
                 new Item(
                     row.index(),
-                    row.cause().code(),
+                    row.cause().apiCode(),
                     !row.isUnread(),
                     row.cause() == Cause.ADDED ? notice(handle, row) : messages.get(row.message())))
         .toList();
@@ -190,7 +190,8 @@ public final class ActivityHistory {
         .first();
   }
 
-  private static Map<Long, ChatEvent> messages(Handle handle, long account, List<Long> indexes) {
+  /** Reads those of these messages that an account may read, by their index. */
+  public static Map<Long, ChatEvent> messages(Handle handle, long account, List<Long> indexes) {
     return indexes.isEmpty()
         ? Map.of()
         : handle

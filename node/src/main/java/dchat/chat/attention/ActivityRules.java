@@ -93,6 +93,10 @@ public class ActivityRules {
                 && place.isReadBy(account);
     Map<Long, Cause> reached = audience(place, message, mentions, before).causes(isReachable);
     reached.entrySet().removeIf(to -> to.getValue() == Cause.GROUP && !known.includes(to.getKey()));
+    // No edit ends a page.
+    having(before.reached(), Cause.PAGE).stream()
+        .filter(isReachable)
+        .forEach(called -> reached.put(called, Cause.PAGE));
     if (!mentions.names().equals(before.names())) {
       tables.setNames(message, mentions.names(), event.index());
     }

@@ -34,7 +34,7 @@ public record ActivityTables(Statements sql) {
     return sql.list(Audience.LISTENERS, row -> row.getLong(1), place.id());
   }
 
-  List<Long> membersOf(String group) throws SQLException {
+  public List<Long> membersOf(String group) throws SQLException {
     return sql.list(Audience.GROUP_MEMBERS, row -> row.getLong(1), group);
   }
 
@@ -78,6 +78,21 @@ public record ActivityTables(Statements sql) {
         cause.code(),
         index,
         message);
+  }
+
+  /** Replaces what a new message is to these accounts by a page. */
+  public void call(List<Long> accounts, Place place, long message) throws SQLException {
+    remove(accounts, message);
+    add(accounts, place, message, Cause.PAGE, message);
+  }
+
+  /** Marks the rounds of a thread as read for everybody. */
+  public void readRounds(long root) throws SQLException {
+    sql.update(
+        "UPDATE chat_activity SET is_read = 1 WHERE message IN (SELECT e.log_index FROM chat_event"
+            + " e JOIN chat_mark k ON k.name = 'round' AND k.target = e.log_index WHERE e.thread ="
+            + " ?)",
+        root);
   }
 
   void setCause(List<Long> accounts, long message, Cause cause) throws SQLException {

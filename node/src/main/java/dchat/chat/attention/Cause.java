@@ -4,6 +4,8 @@ import java.util.Locale;
 
 /** Why something is in an account's activity. If several causes apply, the first one counts. */
 public enum Cause {
+  /** The message is a page or one of its rounds, and the account is on call. */
+  PAGE,
   MENTION,
   REPLY,
   GROUP,
@@ -16,9 +18,14 @@ public enum Cause {
   /** The time of a saved message has come. Stored apart: see {@link ReminderTables}. */
   REMINDER;
 
-  /** Returns the name in the tables and in the API. */
+  /** Returns the name in the tables. */
   public String code() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the name in the API. Clients that know no pages take them for a group's mention. */
+  public String apiCode() {
+    return (this == PAGE ? GROUP : this).code();
   }
 
   public static Cause ofCode(String code) {

@@ -2,6 +2,7 @@ package dchat.chat.attention;
 
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.PublicHistory;
+import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /** Reads reminders. All methods block on the disk. */
@@ -26,19 +27,18 @@ public final class Reminders {
         .one();
   }
 
-  /** Counts the reminders of all accounts that are due and haven't fired, up to {@code max}. */
-  public static int countDue(PublicHistory history, long atMillis, int max) {
+  /** Returns the earliest times of all accounts' reminders that haven't fired. */
+  public static List<Long> nextDue(PublicHistory history, int max) {
     return history
         .reading()
         .withHandle(
             handle ->
                 handle
                     .select(
-                        "SELECT count(*) FROM (SELECT 1 FROM chat_reminder WHERE fired_index = 0"
-                            + " AND due_at <= ? LIMIT ?) AS due",
-                        atMillis,
+                        "SELECT due_at FROM chat_reminder WHERE fired_index = 0 ORDER BY due_at"
+                            + " LIMIT ?",
                         max)
-                    .mapTo(Integer.class)
-                    .one());
+                    .mapTo(Long.class)
+                    .list());
   }
 }

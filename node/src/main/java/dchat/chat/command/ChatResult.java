@@ -58,6 +58,8 @@ public sealed interface ChatResult {
     /** There is no such webhook, or its token was renewed. */
     UNKNOWN_HOOK("unknown-hook"),
     UNKNOWN_GROUP("unknown-group"),
+    /** The page is over, or the sender can't read its message. */
+    UNKNOWN_PAGE("unknown-page"),
     /** There are too many groups, or the group would have too many members. */
     GROUP_LIMIT("group-limit"),
     /** Another bot or webhook has the token that the client has chosen. */

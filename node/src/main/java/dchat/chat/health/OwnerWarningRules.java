@@ -2,7 +2,6 @@ package dchat.chat.health;
 
 import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
-import dchat.chat.account.AccountTables;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatSyntax;
@@ -142,7 +141,7 @@ public final class OwnerWarningRules {
   }
 
   private void send(long owner, String text, Moment now) throws SQLException {
-    long sender = sender(now);
+    long sender = batch.tables().accounts().clusterSender(now.index());
     String id = "health-" + now.index();
     Place place =
         batch.tables().directs().open(new Conversation.With(owner, ""), sender, now.index());
@@ -160,14 +159,5 @@ public final class OwnerWarningRules {
             MessageDetails.NONE),
         place,
         Optional.of(new SessionRef(sender, 0)));
-  }
-
-  private long sender(Moment now) throws SQLException {
-    AccountTables accounts = batch.tables().accounts();
-    Optional<Long> known = accounts.placeholder(ChatSyntax.CLUSTER_SENDER);
-    if (known.isEmpty()) {
-      accounts.addPlaceholder(now.index(), ChatSyntax.CLUSTER_SENDER);
-    }
-    return known.orElse(now.index());
   }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param message as it is now
  * @param hasAudience whether the tables name anybody whom it may notify
  * @param isResolved whether a node has found names in the text that mean somebody
+ * @param page the id of the page that waits in the new message's thread, or 0
  */
 public record News(
     long index,
@@ -21,7 +22,9 @@ public record News(
     Message message,
     boolean hasAudience,
     boolean isResolved,
-    boolean isReminder) {
+    boolean isReminder,
+    long page,
+    boolean isRound) {
 
   /**
    * A conversation.

@@ -31,7 +31,11 @@ public final class NewsQueries {
               WHERE e.log_index > :after AND e.log_index <= :upTo)) AS has_audience,
         EXISTS (SELECT 1 FROM chat_mention n WHERE n.message = m.log_index) AS is_resolved,
         m.thread, (SELECT r.id FROM chat_event r WHERE r.log_index = m.thread) AS root_id,
-        m.thread_only, FALSE AS is_reminder
+        m.thread_only, FALSE AS is_reminder,
+        (SELECT p.message FROM chat_page p WHERE p.root = coalesce(m.thread, m.log_index)
+          AND p.message <= m.log_index AND m.log_index = chat_event.log_index
+          AND p.state = 'waiting' AND p.resolved_at = 0) AS page,
+        EXISTS (SELECT 1 FROM chat_mark WHERE name = 'round' AND target = m.log_index) AS is_round
       FROM chat_event
       JOIN chat_event m ON m.log_index = CASE chat_event.type WHEN 'chat' THEN chat_event.log_index
         ELSE (SELECT r.message FROM chat_reference r WHERE r.log_index = chat_event.log_index) END
@@ -44,7 +48,7 @@ public final class NewsQueries {
   private static final String ADMISSIONS =
       """
       SELECT n.log_index, n.at, c.id, c.name, NULL, n.log_index, 'room ' || n.log_index, n.author,
-        0, '', NULL, TRUE, TRUE, NULL, NULL, NULL, FALSE
+        0, '', NULL, TRUE, TRUE, NULL, NULL, NULL, FALSE, NULL, FALSE
       FROM chat_room_notice n JOIN chat_conversation c ON c.id = n.room
       WHERE n.log_index > :after AND n.log_index <= :upTo
         AND EXISTS (SELECT 1 FROM chat_activity a WHERE a.message = n.log_index)
@@ -56,7 +60,7 @@ public final class NewsQueries {
         m.log_index, m.id, m.author, m.account, m.text,
         (SELECT f.name FROM chat_file f WHERE f.message = m.log_index ORDER BY f.place LIMIT 1),
         TRUE, TRUE, m.thread, (SELECT r.id FROM chat_event r WHERE r.log_index = m.thread),
-        m.thread_only, TRUE
+        m.thread_only, TRUE, NULL, FALSE
       FROM chat_reminder w JOIN chat_event m ON m.log_index = w.message
       JOIN chat_conversation c ON c.id = m.conversation
       WHERE w.fired_index > :after AND w.fired_index <= :upTo
@@ -73,6 +77,15 @@ public final class NewsQueries {
       FROM chat_reminder w JOIN chat_push p ON p.account = w.account
       JOIN chat_conversation c ON c.id = :conversation
       WHERE w.fired_index = :entry AND w.is_read = 0 AND p.since < :entry AND %s
+      """
+          .formatted(PushHistory.DEVICE, Visibility.readable(":message", "p.account"));
+
+  /** Reading doesn't answer a page, so it doesn't stop the notification either. */
+  private static final String CALLED =
+      """
+      SELECT %s FROM chat_activity a JOIN chat_push p ON p.account = a.account
+      JOIN chat_conversation c ON c.id = a.conversation
+      WHERE a.message = :message AND a.cause = 'page' AND p.since < :message AND %s
       """
           .formatted(PushHistory.DEVICE, Visibility.readable(":message", "p.account"));
 
@@ -161,6 +174,20 @@ public final class NewsQueries {
     return news.hasAudience() ? readers(news, IN_AUDIENCE, Map.of()) : List.of();
   }
 
+  /** Returns the devices of those whom the news calls for a page that still waits. */
+  public List<Device> calledBy(News news) {
+    if (news.page() == 0) {
+      return List.of();
+    }
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(CALLED)
+                .bind("message", news.index())
+                .map((row, context) -> PushHistory.device(row))
+                .list());
+  }
+
   /** Returns the devices of one account, whether it is in the audience or not. */
   public List<Reader> readersOf(News news, long account) {
     return readers(news, "AND p.account = :account", Map.of("account", account));
@@ -220,6 +247,8 @@ public final class NewsQueries {
             root(row)),
         row.getBoolean("has_audience"),
         row.getBoolean("is_resolved"),
-        row.getBoolean("is_reminder"));
+        row.getBoolean("is_reminder"),
+        row.getLong("page"),
+        row.getBoolean("is_round"));
   }
 }

@@ -68,6 +68,16 @@ public final class PushHistory {
                 .list());
   }
 
+  /** Returns all devices, including those whose session has expired. */
+  public List<Device> all() {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery("SELECT " + DEVICE + " FROM chat_push p")
+                .map((row, context) -> device(row))
+                .list());
+  }
+
   static Device device(ResultSet row) throws SQLException {
     return new Device(
         row.getLong(1),

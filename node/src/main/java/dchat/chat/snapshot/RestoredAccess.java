@@ -2,6 +2,7 @@ package dchat.chat.snapshot;
 
 import static dchat.chat.account.AccountKinds.BOTS;
 
+import dchat.chat.paging.PageTables;
 import dchat.chat.webhook.HookTables;
 import dchat.storage.Statements;
 import java.sql.SQLException;
@@ -48,6 +49,7 @@ public record RestoredAccess(
     sql.execute("UPDATE chat_sso_link SET sealed = ''");
     // Recovery codes may have been used since.
     sql.execute("UPDATE chat_two_factor SET recovery = '', pending = '', pending_index = 0");
+    new PageTables(sql).stopRestored();
     endSessions(sql, tokens);
     if (tokens == Tokens.END) {
       new HookTables(sql).stopRestored();

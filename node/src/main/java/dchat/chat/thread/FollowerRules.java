@@ -45,6 +45,13 @@ public final class FollowerRules {
     return tables.reachedBy(reply);
   }
 
+  /** Makes those follow whom a page's new reply has called, without delivering it to others. */
+  public void called(CommandBatch.Added added, long root) throws SQLException {
+    long index = added.event().index();
+    tables.addMentioned(root, index, index);
+    tables.addStarters(root, added.place().id(), index - 1);
+  }
+
   /** Called after a message was recovered. A reply gives its thread followers, but isn't unread. */
   public void recovered(long message) throws SQLException {
     Optional<ThreadTables.Position> position = batch.tables().threads().position(message);

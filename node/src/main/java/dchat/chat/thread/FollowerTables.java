@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public record FollowerTables(Statements sql) {
 
   /** The causes that make somebody follow. {@code @here} and {@code @channel} don't. */
-  static final String IS_PERSONAL = "cause IN ('mention', 'reply', 'group')";
+  static final String IS_PERSONAL = "cause IN ('mention', 'reply', 'group', 'page')";
 
   /** The root's author, those whom it is meant for, and everybody in a direct conversation. */
   static final String STARTERS =
@@ -23,8 +23,9 @@ public record FollowerTables(Statements sql) {
   private static final String NEWEST =
       "coalesce((SELECT e.log_index FROM chat_event e WHERE e.thread = chat_follower.root AND"
           + " e.log_index > chat_follower.since AND e.log_index <= %s AND e.type = 'chat' AND"
-          + " e.text IS NOT NULL AND e.account IS DISTINCT FROM chat_follower.account ORDER BY"
-          + " e.log_index DESC LIMIT 1), 0)";
+          + " e.text IS NOT NULL AND e.account IS DISTINCT FROM chat_follower.account AND "
+          + ThreadColumns.isForFollowers("e")
+          + " ORDER BY e.log_index DESC LIMIT 1), 0)";
 
   /**
    * Makes an account follow a thread, even if it has left it.

@@ -71,6 +71,18 @@ public final class ReplyRules {
     }
   }
 
+  /** Gives the message that was just stored the present summary of its thread. */
+  public void summaryChanged(long root, long index) throws SQLException {
+    CommandBatch.Added added = batch.addedAt(index).orElseThrow();
+    tables.touch(root, added.place().id(), index);
+    ThreadSummary summary = tables.summary(root, index);
+    Threading now =
+        added.event().details().threading() instanceof Threading.Within reply
+            ? new Threading.Within(root, reply.quote(), reply.threadOnly(), summary)
+            : new Threading.Root(summary, false, false);
+    batch.replaceLast(added.event().with(now));
+  }
+
   private void announce(CommandBatch.Added added, Message root, boolean threadOnly)
       throws SQLException {
     ThreadSummary summary = tables.summary(root.index(), added.event().index());

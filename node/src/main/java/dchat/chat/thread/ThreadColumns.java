@@ -64,7 +64,16 @@ public final class ThreadColumns {
   /** Returns the condition that the reply with this alias has reached the follower {@code f}. */
   static String reaches(String reply) {
     return ("%1$s.log_index > f.since AND %1$s.log_index <= f.last_reply AND %1$s.account IS"
-            + " DISTINCT FROM f.account AND %1$s.type = 'chat' AND %1$s.text IS NOT NULL")
+            + " DISTINCT FROM f.account AND %1$s.type = 'chat' AND %1$s.text IS NOT NULL AND %2$s")
+        .formatted(reply, isForFollowers(reply));
+  }
+
+  /** Returns the condition that this reply isn't a page's round or notice. */
+  static String isForFollowers(String reply) {
+    return """
+    (%1$s.author <> 'dchat' OR NOT EXISTS (SELECT 1 FROM chat_mark
+      WHERE name IN ('round', 'pageNotice') AND target = %1$s.log_index))\
+    """
         .formatted(reply);
   }
 

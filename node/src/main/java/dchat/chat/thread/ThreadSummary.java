@@ -1,5 +1,6 @@
 package dchat.chat.thread;
 
+import dchat.chat.paging.PageStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,6 +19,7 @@ public record ThreadSummary(
     long lastReplyAtMillis,
     List<String> authors,
     Optional<String> state,
+    Optional<PageStatus> page,
     long version) {
 
   /** The most names that a summary has. */
@@ -26,14 +28,18 @@ public record ThreadSummary(
   /** Selects the text for {@link #parse} from {@link #TABLES}. Names have no space and no comma. */
   static final String COLUMN =
       "t.replies || ' ' || t.last_reply || ' ' || coalesce(l.at, 0) || ' ' || t.authors || ' ' ||"
-          + " coalesce(t.state, '') || ' ' || t.changed_index";
+          + " coalesce(t.state, '') || ' ' || coalesce((SELECT "
+          + PageStatus.COLUMN
+          + " FROM chat_page p WHERE p.root = t.root AND "
+          + PageStatus.IS_SHOWN
+          + "), '') || ' ' || t.changed_index";
 
   /** The thread {@code t} with its last reply {@code l}. */
   static final String TABLES = "chat_thread t LEFT JOIN chat_event l ON l.log_index = t.last_reply";
 
   /** Returns the summary of a thread whose replies are all deleted. */
   static ThreadSummary empty(long version) {
-    return new ThreadSummary(0, 0, 0, List.of(), Optional.empty(), version);
+    return new ThreadSummary(0, 0, 0, List.of(), Optional.empty(), Optional.empty(), version);
   }
 
   static ThreadSummary parse(String stored) {
@@ -44,6 +50,7 @@ public record ThreadSummary(
         Long.parseLong(parts[2]),
         parts[3].isEmpty() ? List.of() : List.of(parts[3].split(",")),
         Optional.of(parts[4]).filter(state -> !state.isEmpty()),
-        Long.parseLong(parts[5]));
+        Optional.of(parts[5]).filter(page -> !page.isEmpty()).map(PageStatus::parse),
+        Long.parseLong(parts[6]));
   }
 }

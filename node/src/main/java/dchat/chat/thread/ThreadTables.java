@@ -62,7 +62,7 @@ public record ThreadTables(Statements sql) {
     save(
         root,
         conversation,
-        new ThreadSummary(before.replies() + 1, reply, 0, authors, before.state(), reply));
+        new ThreadSummary(before.replies() + 1, reply, 0, authors, before.state(), before.page(), reply));
   }
 
   /**
@@ -88,7 +88,7 @@ public record ThreadTables(Statements sql) {
             + " (SELECT 1 FROM chat_event WHERE log_index = chat_thread.root AND text IS NULL)",
         root);
     ThreadSummary before = summary(root, index);
-    if (authors.isEmpty() && before.state().isEmpty()) {
+    if (authors.isEmpty() && before.state().isEmpty() && before.page().isEmpty()) {
       sql.update("DELETE FROM chat_thread WHERE root = ?", root);
     } else {
       save(
@@ -100,6 +100,7 @@ public record ThreadTables(Statements sql) {
               0,
               authors.stream().limit(ThreadSummary.MAX_AUTHORS).map(Author::name).toList(),
               before.state(),
+              before.page(),
               Math.max(index, before.version())));
     }
     followers().forgetMissingReplies(root);
@@ -132,6 +133,17 @@ public record ThreadTables(Statements sql) {
         root,
         conversation,
         state,
+        index);
+  }
+
+  /** Gives a thread's summary a new version, after its page has changed. */
+  public void touch(long root, long conversation, long index) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_thread (root, conversation, replies, last_reply, authors, changed_index)"
+            + " VALUES (?, ?, 0, 0, '', ?) ON CONFLICT (root) DO UPDATE SET changed_index ="
+            + " excluded.changed_index",
+        root,
+        conversation,
         index);
   }
 

@@ -53,10 +53,11 @@ public final class UnreadThreads {
         SELECT e.log_index FROM chat_event e
         WHERE e.thread = f.root AND e.log_index > f.marker AND e.log_index <= f.last_reply
           AND e.type = 'chat' AND e.text IS NOT NULL AND e.account IS DISTINCT FROM :me AND %s
+          AND %s
         ORDER BY e.log_index DESC LIMIT :most) AS unread) AS replies
       FROM chat_follower f WHERE f.root IN (<roots>) AND f.account = :me AND f.last_reply > f.marker
       """
-          .formatted(Visibility.readableMessage("e"));
+          .formatted(Visibility.readableMessage("e"), ThreadColumns.isForFollowers("e"));
 
   private UnreadThreads() {}
 

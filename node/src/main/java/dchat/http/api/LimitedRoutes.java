@@ -69,6 +69,8 @@ final class LimitedRoutes {
           /v1/groups GET
           /v1/invitations/{code}/acceptance POST
           /v1/messages/{index} GET
+          /v1/pages GET
+          /v1/pages/take POST
           /v1/people GET
           /v1/policy GET
           /v1/read-markers PUT

@@ -151,6 +151,11 @@ public final class Rejections {
                   + " stopped, or have a new address.");
       case UNKNOWN_GROUP ->
           Problem.ofField(ProblemType.UNKNOWN_GROUP, "name", "There is no group " + about + ".");
+      case UNKNOWN_PAGE ->
+          Problem.ofField(
+              ProblemType.UNKNOWN_PAGE,
+              "pages",
+              "This page is over, or it is in a room that you can't read.");
       case GROUP_LIMIT ->
           Problem.of(
               ProblemType.GROUP_LIMIT,

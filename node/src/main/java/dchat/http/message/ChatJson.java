@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.attention.Attention;
+import dchat.chat.attention.Cause;
 import dchat.chat.attention.Mentioned;
 import dchat.chat.attention.QuietHours;
 import dchat.chat.attention.UnreadIndexes;
@@ -20,6 +21,7 @@ import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.DirectUnread;
 import dchat.chat.message.ConversationHistory.Unread;
 import dchat.chat.message.MessageDetails;
+import dchat.chat.paging.PageStatus;
 import dchat.chat.thread.UnreadThreads;
 import java.io.IOException;
 import java.util.List;
@@ -47,6 +49,7 @@ public final class ChatJson {
         .addSerializer(ChatEvent.class, serializer(ChatJson::writeEvent))
         .addSerializer(PersonalEvent.class, serializer(ChatJson::writePersonal))
         .addSerializer(UnreadThreads.Entry.class, serializer(ThreadJson::writeListed))
+        .addSerializer(PageStatus.class, serializer(ThreadJson::writePage))
         .addSerializer(ListedRoom.class, serializer(ChatJson::writeListed))
         .addSerializer(QuietHours.class, serializer(ChatJson::writeQuietHours))
         .addSerializer(Unread.class, serializer(ChatJson::writeUnread))
@@ -169,7 +172,8 @@ public final class ChatJson {
   private static void writeMentioned(JsonGenerator json, Mentioned mentioned) throws IOException {
     writeNames(json, "mentions", mentioned.names());
     if (mentioned.cause().isPresent()) {
-      json.writeStringField("cause", mentioned.cause().get().code());
+      json.writeStringField("cause", mentioned.cause().get().apiCode());
+      ThreadJson.writeFlag(json, "paged", mentioned.cause().get() == Cause.PAGE);
     }
   }
 

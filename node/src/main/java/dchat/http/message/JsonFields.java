@@ -202,7 +202,19 @@ public final class JsonFields {
     if (!has(field)) {
       throw missing(field);
     }
-    JsonNode value = object.path(field);
+    return number(field, object.path(field));
+  }
+
+  /** A list of at least one such number. */
+  public List<Long> numbers(String field, int max) {
+    JsonNode values = object.path(field);
+    if (!values.isArray() || values.isEmpty() || values.size() > max) {
+      throw wrongType(field, "a list of 1 to " + max + " integers");
+    }
+    return values.valueStream().map(value -> number(field, value)).toList();
+  }
+
+  private static long number(String field, JsonNode value) {
     // Some languages write 17.0 for a whole number that was the result of a division.
     if (!value.isNumber()
         || !value.canConvertToExactIntegral()

@@ -55,6 +55,7 @@ public enum ProblemType {
   UNKNOWN_HOOK(404, "unknown-hook", "Unknown webhook"),
   SSO_OFF(404, "sso-off", "Single sign-on isn't set up"),
   UNKNOWN_GROUP(404, "unknown-group", "Unknown group"),
+  UNKNOWN_PAGE(404, "unknown-page", "Unknown page"),
   METHOD_NOT_ALLOWED(405, "method-not-allowed", "The path doesn't support this method"),
   REDIRECTED_AS_GET(405, "redirected-as-get", "A redirected POST arrived as GET"),
   REQUEST_TIMEOUT(408, "request-timeout", "The body didn't arrive in time"),

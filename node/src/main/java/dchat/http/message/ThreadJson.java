@@ -2,6 +2,7 @@ package dchat.http.message;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.paging.PageStatus;
 import dchat.chat.thread.ThreadSummary;
 import dchat.chat.thread.Threading;
 import dchat.chat.thread.UnreadThreads;
@@ -52,10 +53,24 @@ final class ThreadJson {
     if (summary.state().isPresent()) {
       json.writeStringField("state", summary.state().get());
     }
+    if (summary.page().isPresent()) {
+      json.writeFieldName("page");
+      writePage(json, summary.page().get());
+    }
     json.writeNumberField("threadVersion", summary.version());
   }
 
-  private static void writeFlag(JsonGenerator json, String field, boolean value)
+  static void writePage(JsonGenerator json, PageStatus page) throws IOException {
+    json.writeStartObject();
+    json.writeNumberField("id", page.id());
+    json.writeStringField("state", page.state());
+    if (page.takenBy().isPresent()) {
+      json.writeStringField("takenBy", page.takenBy().get());
+    }
+    json.writeEndObject();
+  }
+
+  static void writeFlag(JsonGenerator json, String field, boolean value)
       throws IOException {
     if (value) {
       json.writeBooleanField(field, true);

@@ -42,9 +42,11 @@ public final class LostMessages {
   private static final String IS_PRIVATE =
       "c.kind = 'private' OR " + Visibility.secret("e.log_index");
 
-  /** A health notice is out of date by now, and nobody can post as its sender. */
+  /** Health notices and rounds are out of date by now, and nobody can post as their sender. */
   private static final String IS_NOTICE =
-      "c.id < 0 AND e.author = '" + ChatSyntax.CLUSTER_SENDER + "' AND e.id GLOB 'health-*'";
+      "e.author = '"
+          + ChatSyntax.CLUSTER_SENDER
+          + "' AND (c.id < 0 AND e.id GLOB 'health-*' OR e.id GLOB 'page-*')";
 
   /** A direct message of a deleted account must not reach a later holder of its name. */
   private static final String AUTHOR =

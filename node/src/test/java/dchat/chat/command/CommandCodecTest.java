@@ -249,6 +249,10 @@ class CommandCodecTest {
         new PeopleCommand.SetGroup(ADMINISTRATOR, "oncall", List.of(3L, 23L)),
         new PeopleCommand.ChangeGroup(MEMBER, "oncall", List.of(24L), List.of(3L)),
         new PeopleCommand.DeleteGroup(MEMBER, "oncall"),
+        new PagingCommand.SetPaging(MEMBER, "oncall", 300, Optional.of("backup")),
+        new PagingCommand.StopPaging(ADMINISTRATOR, "oncall"),
+        new PagingCommand.TakePages(MEMBER, List.of(41L, 70_001L)),
+        new PagingCommand.AdvancePage(41),
         new SignIn(LOG_IN, "terminal on laptop", "192.0.2.1"),
         new SsoCommand.SsoSignIn(
             "answer",

@@ -82,7 +82,8 @@ class OnceTest {
     assertThat(edit(4, "hi").once(KEY).earlier()).contains(edit(4, "hi"));
     assertThat(new CleanUp().encoded()[0]).isEqualTo((byte) LogCommand.LATEST_FORMAT);
     assertThat(new CleanUp(LogCommand.LATEST_FORMAT, 60_000).earlier())
-        .contains(new CleanUp(12, 60_000));
+        .contains(new CleanUp(13, 60_000));
+    assertThat(new CleanUp(13, 60_000).earlier()).contains(new CleanUp(12, 60_000));
     assertThat(new CleanUp(12, 60_000).earlier()).contains(new CleanUp(11, 60_000));
     assertThat(new CleanUp(11, 60_000).earlier()).contains(new CleanUp(10, 60_000));
     assertThat(new CleanUp(10, 60_000).earlier()).contains(new CleanUp(9, 60_000));
@@ -97,6 +98,7 @@ class OnceTest {
     LogCommand of040 =
         found
             .earlier()
+            .flatMap(LogCommand::earlier)
             .flatMap(LogCommand::earlier)
             .flatMap(LogCommand::earlier)
             .flatMap(LogCommand::earlier)

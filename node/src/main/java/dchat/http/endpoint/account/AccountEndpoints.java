@@ -9,6 +9,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
+import dchat.chat.account.Session;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatSyntax;
@@ -136,6 +137,15 @@ public final class AccountEndpoints extends Endpoint {
       body.put("limited", true);
     }
     member.account().displayName().ifPresent(name -> body.put("displayName", name));
+    member
+        .account()
+        .session(member.session(), services.clock().millis())
+        .map(Session::totalLimit)
+        .ifPresent(
+            limit ->
+                body.putObject("session")
+                    .put("expiresAt", Json.time(limit.atMillis()))
+                    .put("warnAt", Json.time(limit.warnAtMillis())));
     return Json.response(body);
   }
 

@@ -11,11 +11,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
 import dchat.chat.account.PeopleQueries;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.PagingCommand;
 import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.PeopleCommand.ChangeGroup;
 import dchat.chat.command.PeopleCommand.DeleteGroup;
 import dchat.chat.command.PeopleCommand.SetGroup;
+import dchat.chat.command.Role;
 import dchat.chat.conversation.VisiblePeople;
+import dchat.chat.paging.PageQueries;
+import dchat.chat.paging.PageQueries.Paging;
+import dchat.chat.push.PushHistory;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
@@ -28,11 +34,16 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/groups}: names such as {@code @oncall} that mention several people. */
 public final class GroupEndpoints extends Endpoint {
+  private static final long DEFAULT_PAGING_SECONDS = 300;
+
   private final PeopleQueries queries;
 
   /** Creates the routes of one node. */
@@ -51,7 +62,13 @@ public final class GroupEndpoints extends Endpoint {
                 concat(
                     put(() -> asAuthority((request, by) -> set(request, by, key(name)))),
                     patch(() -> asAuthority((request, by) -> change(request, by, key(name)))),
-                    delete(() -> asAuthority((request, by) -> remove(request, by, key(name)))))));
+                    delete(() -> asAuthority((request, by) -> remove(request, by, key(name)))))),
+        api.resource(
+            "/v1/groups/{name}/paging",
+            name ->
+                concat(
+                    put(() -> asAuthority((request, by) -> page(request, by, key(name)))),
+                    delete(() -> asAuthority((request, by) -> stop(request, by, key(name)))))));
   }
 
   private static String key(String name) {
@@ -63,15 +80,32 @@ public final class GroupEndpoints extends Endpoint {
     VisiblePeople known = peopleVisibleTo(by.id());
     ObjectNode body = Json.object();
     ArrayNode groups = body.putArray("groups");
+    Map<String, Paging> paging = query(new PageQueries(services.history())::groups);
+    Optional<Set<String>> withPush =
+        by.role(services.moderation()).includes(Role.MODERATOR)
+            ? Optional.of(services.namesWithPush(query(new PushHistory(services.history())::all)))
+            : Optional.empty();
     query(queries::groups)
         .forEach(
-            (name, members) -> {
-              if (known.includesGroup(name)) {
-                members.stream()
-                    .filter(
-                        one -> services.accounts().named(one).filter(known::includes).isPresent())
-                    .forEach(groups.addObject().put("name", name).putArray("members")::add);
+            (name, all) -> {
+              if (!known.includesGroup(name)) {
+                return;
               }
+              List<String> members =
+                  all.stream()
+                      .filter(
+                          one -> services.accounts().named(one).filter(known::includes).isPresent())
+                      .toList();
+              ObjectNode group = groups.addObject().put("name", name).putPOJO("members", members);
+              if (paging.containsKey(name)) {
+                ObjectNode how =
+                    group.putObject("paging").put("every", paging.get(name).everySeconds());
+                paging.get(name).then().filter(known::includesGroup).ifPresent(then -> how.put("then", then));
+              }
+              withPush.ifPresent(
+                  reached ->
+                      group.putPOJO(
+                          "withoutPush", members.stream().filter(one -> !reached.contains(one)).toList()));
             });
     return Json.response(body);
   }
@@ -96,6 +130,34 @@ public final class GroupEndpoints extends Endpoint {
     return submit(request, new DeleteGroup(by.origin(), name), name);
   }
 
+  private HttpResponse page(Request request, Authority by, String name) {
+    JsonFields fields = await(request.optionalFields("every", "then"));
+    long every = fields.optionalNumber("every").orElse(DEFAULT_PAGING_SECONDS);
+    if (every < PagingCommand.MIN_SECONDS || every > PagingCommand.MAX_SECONDS) {
+      throw JsonFields.wrongType("every", "between 10 seconds and a day (86400)");
+    }
+    Optional<String> then = fields.optionalName("then").map(Account::key);
+    if (then.equals(Optional.of(name))) {
+      throw JsonFields.wrongType("then", "another group");
+    }
+    return proposals.submit(
+        request,
+        new PagingCommand.SetPaging(by.origin(), name, (int) every, then),
+        Responses::ok,
+        reason -> {
+          boolean lacksSecond =
+              reason == Reason.UNKNOWN_GROUP
+                  && then.isPresent()
+                  && services.moderation().groups().contains(name);
+          return (lacksSecond ? problem(reason, then.get()).about("then") : problem(reason, name))
+              .response();
+        });
+  }
+
+  private HttpResponse stop(Request request, Authority by, String name) {
+    return submit(request, new PagingCommand.StopPaging(by.origin(), name), name);
+  }
+
   private List<Long> accounts(JsonFields fields, String field) {
     return fields.names(field, PeopleCommand.MAX_GROUP_MEMBERS).stream()
         .map(
@@ -110,7 +172,7 @@ public final class GroupEndpoints extends Endpoint {
         .toList();
   }
 
-  private HttpResponse submit(Request request, PeopleCommand command, String name) {
+  private HttpResponse submit(Request request, LogCommand command, String name) {
     return proposals.submit(
         request, command, Responses::ok, reason -> problem(reason, name).response());
   }

@@ -19,6 +19,7 @@ import dchat.chat.command.Mentions;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.VisiblePeople;
+import dchat.chat.paging.PageQueries;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -58,13 +59,15 @@ public final class SubscriptionEndpoints extends ConversationResource {
    * @param unreachable the names of people in it who can't read the conversation
    * @param misnamed those whom it calls by their display name, which isn't a mention
    * @param mentions the names in it that mean somebody
+   * @param pages the groups that it would page as a new message
    */
   private record Preview(
       long notified,
       List<String> unreachable,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Misnamed> misnamed,
       boolean confirm,
-      List<String> mentions) {}
+      List<String> mentions,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pages) {}
 
   /** Makes a command from the sender's session and the conversation in the path. */
   private interface Change extends BiFunction<SessionRef, Conversation, AttentionCommand> {}
@@ -199,7 +202,20 @@ public final class SubscriptionEndpoints extends ConversationResource {
               .toList();
     }
     boolean confirm = notified > MAX_UNASKED || !unreachable.isEmpty() || !misnamed.isEmpty();
-    return Json.response(new Preview(notified, unreachable, misnamed, confirm, found.names()));
+    return Json.response(
+        new Preview(
+            notified, unreachable, misnamed, confirm, found.names(), pages(found, where, member)));
+  }
+
+  private List<String> pages(Mentions found, Conversation where, Caller member) {
+    if (found.groups().isEmpty()
+        || where.room().isEmpty()
+        || services.moderation().isLimited(member.id())) {
+      return List.of();
+    }
+    return found.groups().stream()
+        .filter(query(new PageQueries(services.history())::groups)::containsKey)
+        .toList();
   }
 
   private boolean mayPost(Conversation where, Caller member) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The timers of several nodes share one log. The test decides what becomes of their proposals. */
-class ReminderTimerTest {
+class DueTimerTest {
   private static final long DUE = ChatFixture.T0 + 60_000;
 
   private ChatFixture chat;
@@ -32,9 +32,10 @@ class ReminderTimerTest {
     private CompletableFuture<Boolean> outcome = new CompletableFuture<>();
     private boolean leads = true;
     private long clockErrorMillis;
-    private final ReminderTimer timer =
-        new ReminderTimer(
+    private final DueTimer timer =
+        new DueTimer(
             () -> leads,
+            chat.chat::lastAppliedIndex,
             chat.queries,
             () -> Instant.ofEpochMilli(people.now + clockErrorMillis),
             command -> {

@@ -1,0 +1,170 @@
+package dchat.chat.paging;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.Permissions.Person;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.MessageCommand.React;
+import dchat.chat.conversation.Place;
+import dchat.chat.conversation.Room;
+import dchat.chat.message.MessageTables.Message;
+import dchat.chat.paging.StoredPage.State;
+import dchat.chat.thread.ReplyRules;
+import dchat.chat.thread.ThreadTables;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The rules that end pages. An entry has room for only one event, so the thread gets its notice
+ * from a later entry. No round can come in between.
+ */
+final class PageEndings {
+  private final CommandBatch batch;
+  private final PageTables tables;
+  private final RoundRules rounds;
+
+  PageEndings(CommandBatch batch, RoundRules rounds) {
+    this.batch = batch;
+    this.rounds = rounds;
+    tables = new PageTables(batch.tables().sql());
+  }
+
+  /** Takes as many as possible. Fails only if none of them is taken afterwards. */
+  ChatResult take(Actor actor, List<Long> ids, Moment now) throws SQLException {
+    long account = actor.person().id().orElse(0);
+    Optional<Reason> refusal = Optional.empty();
+    boolean isChanged = false;
+    boolean isAnyTaken = false;
+    for (long id : ids) {
+      Optional<StoredPage> page = tables.withId(id);
+      if (page.isEmpty() || !batch.tables().messages().mayRead(id, account)) {
+        continue;
+      }
+      if (page.get().isOpen()) {
+        Optional<Reason> own = take(page.get(), account, now);
+        refusal = refusal.or(() -> own);
+        isChanged |= own.isEmpty();
+      }
+      isAnyTaken |= page.get().state() == State.TAKEN;
+    }
+    return isChanged || isAnyTaken
+        ? new Accepted(now.index(), !isChanged)
+        : new Rejected(refusal.orElse(Reason.UNKNOWN_PAGE));
+  }
+
+  /** Takes an open page, or returns why this account can't. */
+  private Optional<Reason> take(StoredPage page, long account, Moment now) throws SQLException {
+    Room room = batch.roomMadeAt(page.room()).orElseThrow();
+    if (batch.account(account).isEmpty()
+        || rounds.isBot(account)
+        || batch.moderation().isLimited(account) && !onCall(page, room).contains(account)) {
+      return Optional.of(Reason.NOT_ALLOWED);
+    }
+    Optional<Reason> restriction =
+        batch
+            .permissions()
+            .restriction(
+                Person.of(batch.account(account).orElseThrow()),
+                Optional.of(room.name()),
+                now.atMillis());
+    if (restriction.isEmpty()) {
+      tables.end(page.root(), State.TAKEN, account, now);
+      ended(page, now);
+    }
+    return restriction;
+  }
+
+  private Set<Long> onCall(StoredPage page, Room room) throws SQLException {
+    return rounds.onCall(tables.groupsOf(page.root()), page.rounds(), Place.of(room), page.sender());
+  }
+
+  /** Called after a reaction was added. */
+  void reacted(React react, Place place, Moment now) throws SQLException {
+    long account = react.session().account();
+    long message = batch.messages().indexOf(place, react.messageId(), account).orElseThrow();
+    long root =
+        batch.tables().threads().position(message).map(ThreadTables.Position::root).orElse(message);
+    Optional<StoredPage> page = tables.inThread(root).filter(StoredPage::isOpen);
+    if (page.isPresent()
+        && (message == root || message == page.get().message() || tables.belongsToPage(message))) {
+      take(page.get(), account, now);
+    }
+  }
+
+  /** Called after a webhook has reported in this thread that its alert is over. */
+  void resolved(long root, Moment now) throws SQLException {
+    Optional<StoredPage> page = tables.inThread(root).filter(found -> !found.isResolved());
+    if (page.isPresent() && isResolvedFor(page.get(), now)) {
+      tables.setResolved(root, now.atMillis());
+      ended(page.get(), now);
+      new ReplyRules(batch).summaryChanged(root, now.index());
+    }
+  }
+
+  /** A webhook can't resolve another's alert, or a person's page in a thread that is no alert. */
+  private boolean isResolvedFor(StoredPage page, Moment now) throws SQLException {
+    Optional<String> state = batch.tables().threads().summary(page.root(), now.index()).state();
+    return state.map("resolved"::equals).orElse(page.sender() == 0);
+  }
+
+  /** Stops those of these pages that can't go on. */
+  void check(List<StoredPage> pages, Moment now) throws SQLException {
+    for (StoredPage page : pages) {
+      Optional<Room> room = batch.roomMadeAt(page.room());
+      Optional<Message> message =
+          room.isPresent() && root(page, room.get()).isPresent()
+              ? batch.messages().shared(Place.of(room.get()), page.message())
+              : Optional.empty();
+      if (message.isEmpty()) {
+        // A notice is impossible, or would show everybody that there was a private page.
+        ended(page, now);
+        tables.remove(page.root());
+      } else if (page.state().lacksAnswer()) {
+        Optional<State> stop = reasonToStop(page, room.get(), message.get());
+        if (stop.isPresent()) {
+          tables.end(page.root(), stop.get(), 0, now);
+          ended(page, now);
+        }
+      }
+    }
+  }
+
+  /** Finds a page's root if the thread takes replies. */
+  Optional<Message> root(StoredPage page, Room room) throws SQLException {
+    return new ReplyRules(batch).openRoot(page.root(), Place.of(room));
+  }
+
+  private Optional<State> reasonToStop(StoredPage page, Room room, Message message)
+      throws SQLException {
+    if (message.text().isEmpty()) {
+      return Optional.of(State.DELETED);
+    }
+    if (room.isArchived()) {
+      return Optional.of(State.ARCHIVED);
+    }
+    return tables.groupsOf(page.root()).isEmpty() ? Optional.of(State.OFF) : Optional.empty();
+  }
+
+  /** Withdraws the rounds' notifications. Those who were called may not follow the room. */
+  private void ended(StoredPage page, Moment now) throws SQLException {
+    batch.tables().threads().touch(page.root(), page.room(), now.index());
+    batch.markStale(now);
+    batch.tables().activity().readRounds(page.root());
+    // A deleted message no longer says whom it has called.
+    Set<Long> called = new TreeSet<>(tables.calledIn(page.root()));
+    Optional<Room> room = batch.roomMadeAt(page.room());
+    if (room.isPresent() && page.isOpen()) {
+      called.addAll(onCall(page, room.get()));
+    }
+    for (long account : called) {
+      batch.tellOnce(batch.tables().preferences().changed(account, now.index()));
+    }
+  }
+}

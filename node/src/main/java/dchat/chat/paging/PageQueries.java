@@ -1,0 +1,152 @@
+package dchat.chat.paging;
+
+import dchat.chat.Page;
+import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.attention.ActivityHistory;
+import dchat.chat.conversation.Visibility;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.PublicHistory;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reads paging groups and pages. All methods block on the disk. */
+public final class PageQueries {
+  private static final String READABLE =
+      " FROM chat_page p JOIN chat_event ON chat_event.log_index = p.message WHERE "
+          + Visibility.READABLE;
+
+  private static final String IS_MINE =
+      """
+      EXISTS (SELECT 1 FROM chat_page_group g JOIN chat_paging s ON s.name = g.name
+        JOIN chat_group_member m ON m.name IN (s.name, s.second_group)
+        WHERE g.root = p.root AND g.active = 1 AND m.account = :me)\
+      """;
+
+  private final ReadOnlyJdbi reading;
+
+  /** Reads from the database of this history. */
+  public PageQueries(PublicHistory history) {
+    reading = history.reading();
+  }
+
+  /**
+   * How a group pages.
+   *
+   * @param then its second group, which may have been deleted since
+   */
+  public record Paging(long everySeconds, Optional<String> then) {}
+
+  /** Returns the paging groups by name. */
+  public Map<String, Paging> groups() {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery("SELECT name, every_ms, nullif(second_group, '') FROM chat_paging")
+                .map(
+                    (row, context) ->
+                        Map.entry(
+                            row.getString(1),
+                            new Paging(
+                                row.getLong(2) / 1_000, Optional.ofNullable(row.getString(3)))))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+  }
+
+  /**
+   * A page that can be taken.
+   *
+   * @param mine whether the reader is in one of its groups or their second groups
+   */
+  public record Open(long id, String state, int rounds, boolean mine, ChatEvent message) {}
+
+  /** Returns the open pages before an id that an account may read, newest first. */
+  public Page<Open> open(long account, long before, int limit) {
+    record Row(long id, String state, int rounds, boolean mine) {}
+    return reading.inTransaction(
+        handle -> {
+          Page<Row> rows =
+              Page.of(
+                  handle
+                      .createQuery(
+                          "SELECT p.message, p.state, p.rounds, "
+                              + IS_MINE
+                              + READABLE
+                              + " AND p.message < :before AND "
+                              + StoredPage.IS_OPEN
+                              + " ORDER BY 1 DESC LIMIT :max")
+                      .bind("me", account)
+                      .bind("before", before)
+                      .bind("max", limit + 1)
+                      .map(
+                          (row, context) ->
+                              new Row(
+                                  row.getLong(1),
+                                  row.getString(2),
+                                  row.getInt(3),
+                                  row.getBoolean(4)))
+                      .list(),
+                  limit);
+          Map<Long, ChatEvent> messages =
+              ActivityHistory.messages(
+                  handle, account, rows.items().stream().map(Row::id).toList());
+          return new Page<>(
+              rows.items().stream()
+                  .map(row -> new Open(row.id, row.state, row.rounds, row.mine, messages.get(row.id)))
+                  .toList(),
+              rows.more());
+        });
+  }
+
+  /** Returns the present state of those of these pages that an account may read. */
+  public List<PageStatus> statuses(long account, List<Long> ids) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(
+                    "SELECT "
+                        + PageStatus.COLUMN
+                        + READABLE
+                        + " AND p.message IN (<ids>) AND "
+                        + PageStatus.IS_SHOWN
+                        + " ORDER BY p.message")
+                .bind("me", account)
+                .bindList("ids", ids)
+                .map((row, context) -> PageStatus.parse(row.getString(1)))
+                .list());
+  }
+
+  /** A thread whose page needs a round or a notice at this time. */
+  public record Due(long root, long atMillis) {}
+
+  /** Returns what is due first, whether or not its time has come. */
+  public List<Due> nextDue(int max) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .select(
+                    "SELECT root, 0 FROM chat_page WHERE announce = 1 UNION ALL SELECT p.root,"
+                        + " p.changed_at + "
+                        + StoredPage.INTERVAL
+                        + " FROM chat_page p WHERE "
+                        + StoredPage.IS_WAITING
+                        + " ORDER BY 2, 1 LIMIT ?",
+                    max)
+                .map((row, context) -> new Due(row.getLong(1), row.getLong(2)))
+                .list());
+  }
+
+  /** Returns for each group when the last of its pages that are still unanswered was given up. */
+  public Map<String, Long> unanswered() {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(
+                    "SELECT g.name, max(p.changed_at) FROM chat_page p JOIN chat_page_group g ON"
+                        + " g.root = p.root WHERE g.active = 1 AND p.state = 'unanswered' AND "
+                        + StoredPage.IS_OPEN
+                        + " GROUP BY g.name")
+                .map((row, context) -> Map.entry(row.getString(1), row.getLong(2)))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+  }
+}

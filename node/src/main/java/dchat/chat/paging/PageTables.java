@@ -1,0 +1,198 @@
+package dchat.chat.paging;
+
+import dchat.chat.Moment;
+import dchat.chat.paging.StoredPage.State;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** Writes paging groups and pages, in the transaction of its connection. */
+public record PageTables(Statements sql) {
+
+  /**
+   * A paging group.
+   *
+   * @param second the name of its second group, or an empty text
+   */
+  record Group(String name, long everyMillis, String second) {}
+
+  Optional<Group> group(String name) throws SQLException {
+    return sql.first(
+        "SELECT every_ms, second_group FROM chat_paging WHERE name = ?",
+        row -> new Group(name, row.getLong(1), row.getString(2)),
+        name);
+  }
+
+  void save(Group group) throws SQLException {
+    sql.update("DELETE FROM chat_paging WHERE name = ?", group.name());
+    sql.update(
+        "INSERT INTO chat_paging (name, every_ms, second_group) VALUES (?, ?, ?)",
+        group.name(),
+        group.everyMillis(),
+        group.second());
+  }
+
+  /** Returns false if the group didn't page. */
+  boolean removeGroup(String name) throws SQLException {
+    sql.update("DELETE FROM chat_page_group WHERE name = ?", name);
+    return sql.update("DELETE FROM chat_paging WHERE name = ?", name) > 0;
+  }
+
+  List<Group> groupsOf(long root) throws SQLException {
+    return sql.list(
+        """
+        SELECT s.name, s.every_ms, s.second_group
+        FROM chat_page_group g JOIN chat_paging s ON s.name = g.name
+        WHERE g.root = ? AND g.active = 1
+        """,
+        row -> new Group(row.getString(1), row.getLong(2), row.getString(3)),
+        root);
+  }
+
+  /** Also returns those of the thread's earlier pages. */
+  List<String> everPaged(long root) throws SQLException {
+    return sql.list("SELECT name FROM chat_page_group WHERE root = ?", row -> row.getString(1), root);
+  }
+
+  Optional<StoredPage> inThread(long root) throws SQLException {
+    return sql.first(StoredPage.SELECT + "p.root = ?", StoredPage::read, root);
+  }
+
+  Optional<StoredPage> withId(long message) throws SQLException {
+    return sql.first(StoredPage.SELECT + "p.message = ?", StoredPage::read, message);
+  }
+
+  List<StoredPage> open() throws SQLException {
+    return sql.list(StoredPage.SELECT + StoredPage.IS_OPEN + " ORDER BY 1", StoredPage::read);
+  }
+
+  /** Returns the pages whose message has left its thread, because the room is public again. */
+  List<StoredPage> detached() throws SQLException {
+    return sql.list(
+        StoredPage.SELECT + "p.message <> p.root AND m.thread IS NULL ORDER BY 1",
+        StoredPage::read);
+  }
+
+  /** Replaces a thread's page by one for the message of this entry. */
+  void start(long root, Moment now) throws SQLException {
+    sql.update("UPDATE chat_page_group SET active = 0 WHERE root = ?", root);
+    sql.update("DELETE FROM chat_page WHERE root = ?", root);
+    sql.update(
+        """
+        INSERT INTO chat_page (root, message, state, rounds, last_round, changed_at, resolved_at,
+          announce) VALUES (?, ?, 'waiting', 0, ?, ?, 0, 0)
+        """,
+        root,
+        now.index(),
+        now.index(),
+        now.atMillis());
+  }
+
+  void addGroups(long root, List<Group> groups) throws SQLException {
+    for (Group group : groups) {
+      sql.update(
+          "INSERT INTO chat_page_group (root, name, active) VALUES (?, ?, 1)"
+              + " ON CONFLICT (root, name) DO UPDATE SET active = 1",
+          root,
+          group.name());
+    }
+  }
+
+  void remove(long root) throws SQLException {
+    sql.update("DELETE FROM chat_page_group WHERE root = ?", root);
+    sql.update("DELETE FROM chat_page WHERE root = ?", root);
+  }
+
+  /** Records a round, a new count, or that nobody has answered, as of this entry. */
+  void advance(long root, State state, int rounds, Moment now) throws SQLException {
+    sql.update(
+        "UPDATE chat_page SET state = ?, rounds = ?, last_round = ?, changed_at = ? WHERE root = ?",
+        state.code(),
+        rounds,
+        now.index(),
+        now.atMillis(),
+        root);
+  }
+
+  void end(long root, State state, long taker, Moment now) throws SQLException {
+    sql.update(
+        """
+        UPDATE chat_page SET state = ?, taker = nullif(?, 0), changed_at = ?,
+          announce = CASE resolved_at WHEN 0 THEN 1 ELSE 0 END
+        WHERE root = ?
+        """,
+        state.code(),
+        taker,
+        now.atMillis(),
+        root);
+  }
+
+  void announced(long root) throws SQLException {
+    sql.update("UPDATE chat_page SET announce = 0 WHERE root = ?", root);
+  }
+
+  /** Records when the alert was resolved, or with 0 that it fires again. */
+  void setResolved(long root, long atMillis) throws SQLException {
+    sql.update("UPDATE chat_page SET resolved_at = ? WHERE root = ?", atMillis, root);
+  }
+
+  /** Stops the pages of a backup, which may have been answered since. */
+  public void stopRestored() throws SQLException {
+    sql.execute(
+        """
+        UPDATE chat_page SET state = 'restored', announce = CASE resolved_at WHEN 0 THEN 1 ELSE 0 END
+        WHERE state IN ('waiting', 'unanswered')
+        """);
+  }
+
+  /** Returns everybody whom a message in this thread has called. */
+  List<Long> calledIn(long root) throws SQLException {
+    return sql.list(
+        """
+        SELECT DISTINCT account FROM chat_activity WHERE cause = 'page' AND message IN
+          (SELECT log_index FROM chat_event WHERE thread = ? OR log_index = ?) ORDER BY 1
+        """,
+        row -> row.getLong(1),
+        root,
+        root);
+  }
+
+  /** Returns whether a message has called somebody, or is a round or a page's notice. */
+  boolean belongsToPage(long message) throws SQLException {
+    return sql.exists(
+        """
+        SELECT 1 FROM chat_mark WHERE name IN ('round', 'pageNotice') AND target = ?
+        UNION ALL SELECT 1 FROM chat_activity WHERE message = ? AND cause = 'page'
+        """,
+        message,
+        message);
+  }
+
+  /** Counts the waiting pages whose last round has called an account after an index. */
+  int countCalls(long account, long after) throws SQLException {
+    return sql.first(
+            "SELECT count(*) FROM chat_activity a JOIN chat_page p ON p.root = a.thread WHERE"
+                + " a.account = ? AND a.is_read IN (0, 1) AND a.log_index > ? AND p.rounds > 0 AND"
+                + " p.last_round = a.message AND "
+                + StoredPage.IS_WAITING,
+            row -> row.getInt(1),
+            account,
+            after)
+        .orElseThrow();
+  }
+
+  /** Counts the pages of a room that were given up after an index. */
+  int countUnanswered(long room, long after) throws SQLException {
+    return sql.first(
+            """
+            SELECT count(*) FROM chat_page p JOIN chat_event m ON m.log_index = p.message
+            WHERE p.announce = 0 AND p.state = 'unanswered' AND p.last_round > ?
+              AND m.conversation = ?
+            """,
+            row -> row.getInt(1),
+            after,
+            room)
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,430 @@
+package dchat.chat.paging;
+
+import static dchat.chat.People.ADMINISTRATOR;
+import static dchat.chat.command.NamedThread.State.FIRING;
+import static dchat.chat.command.NamedThread.State.RESOLVED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.chat.ChatFixture;
+import dchat.chat.People;
+import dchat.chat.attention.ActivityHistory;
+import dchat.chat.attention.Cause;
+import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.InThread;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.Mentioning;
+import dchat.chat.command.Mentions;
+import dchat.chat.command.MessageCommand;
+import dchat.chat.command.ModerationCommand.SetRole;
+import dchat.chat.command.NamedThread;
+import dchat.chat.command.PagingCommand.AdvancePage;
+import dchat.chat.command.PagingCommand.SetPaging;
+import dchat.chat.command.PagingCommand.StopPaging;
+import dchat.chat.command.PagingCommand.TakePages;
+import dchat.chat.command.PeopleCommand;
+import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
+import dchat.chat.command.ThreadRef;
+import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.PostByHook;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.Event;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.thread.Threading;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ann is on call, Bob is her backup, and Olga reports problems. */
+class PageRulesTest {
+  private static final Conversation OPS = new Conversation.InRoom("ops");
+  private static final List<String> NAMES = List.of("olga", "ann", "bob", "carl");
+
+  private ChatFixture node;
+  private People people;
+  private PageQueries queries;
+
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    node = new ChatFixture(folder);
+    people = new People(node);
+    queries = new PageQueries(node.queries);
+    NAMES.forEach(people::join);
+    people.accepted(people.create("olga", "ops"));
+    people.accepted(new AddHook(ADMINISTRATOR, "h", "monitor", "ops", "token", Optional.empty()));
+    group("oncall", "ann");
+    group("backup", "bob");
+    people.accepted(new SetPaging(ADMINISTRATOR, "oncall", 300, Optional.of("backup")));
+  }
+
+  @AfterEach
+  void close() {
+    node.close();
+  }
+
+  @Test
+  void six_rounds_call_the_group_and_from_the_third_on_its_backup() {
+    long page = people.accepted(mention("olga", "m1", "oncall"));
+    assertThat(last()).isEqualTo("waiting, calls ann");
+    assertThat(after(4)).isEmpty();
+    assertThat(after(1)).containsExactly("waiting, calls ann");
+    assertThat(lastEvent().text()).contains("No answer for 5 minutes. Type /take, or react with ✅.");
+    assertThat(people.apply(new AdvancePage(page))).matches(it -> ((Accepted) it).replayed());
+    assertThat(after(5)).containsExactly("waiting, calls ann");
+    group("oncall", "carl");
+    for (int round = 3; round <= 6; round++) {
+      assertThat(after(5)).containsExactly("waiting, calls bob carl");
+    }
+    assertThat(after(5)).containsExactly("unanswered, in the room");
+    assertThat(after(600)).isEmpty();
+    assertThat(take("carl", page)).isEqualTo("ok");
+    assertThat(after(0)).containsExactly("taken by carl");
+  }
+
+  @Test
+  void an_outage_is_followed_by_one_round() {
+    people.accepted(mention("olga", "m1", "oncall"));
+    assertThat(after(180)).containsExactly("waiting, calls ann");
+    assertThat(after(0)).isEmpty();
+  }
+
+  @Test
+  void the_backup_is_called_at_once_if_the_group_has_nobody_else() {
+    people.accepted(mention("ann", "m1", "oncall"));
+    assertThat(last()).isEqualTo("waiting, calls bob");
+  }
+
+  @Test
+  void nobody_is_called_who_is_only_mentioned_or_follows_the_thread() {
+    group("devs", "carl");
+    people.accepted(mention("olga", "m1", "oncall", "devs"));
+    assertThat(last()).isEqualTo("waiting, calls ann");
+    after(5);
+    long round = lastEvent().index();
+    assertThat(lastEvent().details().mentioned().reached()).containsOnlyKeys(people.account("ann"));
+    people.accepted(reply("m1", people.post("bob", "ops", "strange")));
+    assertThat(stored("carl", round).details().mentioned().cause()).isEmpty();
+    assertThat(stored("ann", round).details().mentioned().cause()).contains(Cause.PAGE);
+  }
+
+  @Test
+  void guests_limited_accounts_edits_and_resolved_alerts_start_no_page() {
+    people.accepted(mention("guest", "m1", "oncall"));
+    people.accepted(alert("db", RESOLVED));
+    people.accepted(people.as("olga", new ChatCommand.Chat("m2", "olga", "hm", "ops")));
+    people.accepted(edit("m2", "oncall"));
+    group("oncall", "ann", "carl");
+    limit("carl");
+    people.accepted(mention("carl", "m3", "oncall"));
+    assertThat(queries.nextDue(9)).isEmpty();
+  }
+
+  @Test
+  void only_a_check_mark_of_a_person_takes_a_page() {
+    long page = people.accepted(mention("olga", "m1", "oncall"));
+    people.accepted(reply("m1", people.as("bob", new ChatCommand.Chat("r", "bob", "x", "ops"))));
+    people.accepted(new SetRole(ADMINISTRATOR, people.account("carl"), Role.BOT));
+    react("ann", "m1", "👀");
+    react("ann", "r", "✅");
+    react("carl", "m1", "✅");
+    people.accepted(edit("m1"));
+    assertThat(take("carl", page)).isEqualTo("not-allowed");
+    assertThat(stored("ann", page).details().mentioned().cause()).contains(Cause.PAGE);
+    assertThat(after(5)).containsExactly("waiting, calls ann");
+
+    people.now += Duration.ofMinutes(5).toMillis();
+    react("ann", lastEvent().id(), "✅");
+    assertThat(after(0)).containsExactly("taken by ann");
+    assertThat(take("bob", page)).isEqualTo("ok");
+    assertThat(queries.statuses(people.account("bob"), List.of(page)))
+        .containsExactly(new PageStatus(page, "taken", Optional.of("ann")));
+    assertThat(after(600)).isEmpty();
+  }
+
+  @Test
+  void taking_a_page_withdraws_its_rounds() {
+    long page = people.accepted(mention("olga", "m1", "oncall"));
+    after(5);
+    take("bob", page);
+    assertThat(new ActivityHistory(node.queries).activity(people.account("ann"), 999, 9, true).items())
+        .map(ActivityHistory.Item::index)
+        .containsExactly(page);
+    assertThat(node.events)
+        .contains(
+            new PersonalEvent.PreferencesChanged(
+                node.chat.lastAppliedIndex(), people.account("ann")));
+  }
+
+  @Test
+  void a_limited_account_takes_only_a_page_that_calls_it() {
+    limit("carl");
+    long page = people.accepted(mention("olga", "m1", "oncall"));
+    assertThat(take("carl", page)).isEqualTo("not-allowed");
+    group("oncall", "carl");
+    assertThat(take("carl", page)).isEqualTo("ok");
+  }
+
+  @Test
+  void a_private_page_is_unknown_to_others_and_ends_without_a_trace() {
+    people.accepted(people.as("olga", new ChatCommand.Chat("m1", "olga", "public", "ops")));
+    people.accepted(people.makePrivate("olga", "ops"));
+    long page = people.accepted(reply("m1", mention("olga", "m2", "oncall")));
+    assertThat(take("carl", page)).isEqualTo("unknown-page");
+    assertThat(queries.open(people.account("carl"), 999, 9).items()).isEmpty();
+    take("olga", page);
+    people.accepted(change(Optional.of(false), Optional.empty()));
+    assertThat(queries.nextDue(9)).isEmpty();
+    assertThat(stored("carl", page - 2).details().threading()).matches(it -> !it.toString().contains("taken"));
+  }
+
+  @Test
+  void a_late_take_leaves_a_later_page_alone() {
+    long first = people.accepted(mention("olga", "m1", "oncall"));
+    take("ann", first);
+    people.accepted(reply("m1", mention("olga", "m2", "oncall")));
+    assertThat(last()).isEqualTo("waiting, calls ann");
+    assertThat(take("ann", first)).isEqualTo("unknown-page");
+    assertThat(after(5)).containsExactly("waiting, calls ann");
+  }
+
+  @Test
+  void another_paging_group_joins_a_waiting_page() {
+    group("dba", "carl");
+    people.accepted(new SetPaging(ADMINISTRATOR, "dba", 600, Optional.empty()));
+    long page = people.accepted(alert("db", FIRING));
+    String root = lastEvent().id();
+    people.accepted(reply(root, mention("ann", "m2", "dba")));
+    assertThat(last()).isEqualTo("waiting, calls carl");
+    assertThat(after(5)).containsExactly("waiting, calls ann carl");
+
+    assertThat(take("ann", page)).isEqualTo("ok");
+    people.accepted(reply(root, mention("ann", "m3", "dba")));
+    people.accepted(alert("db", FIRING));
+    assertThat(last()).isEqualTo("waiting");
+    assertThat(after(10)).containsExactly("waiting, calls carl");
+  }
+
+  @Test
+  void an_alerts_repeats_keep_the_count_and_page_again_after_an_hour() {
+    long page = people.accepted(alert("db", FIRING));
+    after(5);
+    after(5);
+    people.accepted(alert("db", FIRING));
+    assertThat(last()).isEqualTo("waiting");
+    assertThat(after(5)).containsExactly("waiting, calls ann bob");
+    take("ann", page);
+    after(59);
+    people.accepted(alert("db", FIRING));
+    assertThat(last()).isEqualTo("taken by ann");
+    after(1);
+    people.accepted(alert("db", FIRING));
+    assertThat(last()).isEqualTo("waiting, calls ann");
+  }
+
+  @Test
+  void a_flapping_alert_continues_its_page() {
+    people.accepted(alert("db", FIRING));
+    after(5);
+    after(5);
+    people.accepted(alert("db", RESOLVED));
+    assertThat(last()).isEqualTo("no page");
+    assertThat(after(29)).isEmpty();
+    people.accepted(alert("db", FIRING));
+    assertThat(after(0)).containsExactly("waiting, calls ann bob");
+    people.accepted(alert("db", RESOLVED));
+    after(30);
+    people.accepted(alert("db", FIRING));
+    assertThat(after(5)).containsExactly("waiting, calls ann");
+  }
+
+  @Test
+  void the_thread_learns_why_a_page_has_stopped() {
+    people.accepted(mention("olga", "m1", "oncall"));
+    people.accepted(reply("m1", people.post("bob", "ops", "keeps the thread")));
+    assertStops(new MessageCommand.DeleteMessage(people.session("olga"), "ops", "m1"), "deleted");
+    people.accepted(mention("olga", "m2", "oncall"));
+    assertStops(change(Optional.empty(), Optional.of(true)), "archived");
+    people.accepted(change(Optional.empty(), Optional.of(false)));
+    people.accepted(mention("olga", "m3", "oncall"));
+    assertStops(new StopPaging(ADMINISTRATOR, "oncall"), "turned off");
+    people.accepted(new SetPaging(ADMINISTRATOR, "oncall", 300, Optional.empty()));
+    people.accepted(mention("olga", "m4", "oncall"));
+    assertStops(new PeopleCommand.DeleteGroup(ADMINISTRATOR, "oncall"), "turned off");
+    group("oncall", "ann");
+    assertThat(queries.groups()).isEmpty();
+  }
+
+  private void assertStops(LogCommand command, String why) {
+    people.accepted(command);
+    assertThat(after(0)).containsExactly("no page");
+    assertThat(lastEvent().text().orElseThrow()).contains(why);
+    assertThat(queries.nextDue(9)).isEmpty();
+  }
+
+  @Test
+  void a_deleted_room_has_no_pages() {
+    people.accepted(mention("olga", "m1", "oncall"));
+    people.accepted(people.delete("olga", "ops"));
+    assertThat(queries.nextDue(9)).isEmpty();
+  }
+
+  @Test
+  void many_pages_all_get_their_rounds_but_call_each_person_three_times() {
+    List<Long> pages =
+        IntStream.range(0, 20).mapToObj(n -> people.accepted(alert("a" + n, FIRING))).toList();
+    for (int round = 1; round <= 6; round++) {
+      List<String> posted = after(5);
+      assertThat(posted).hasSize(20);
+      assertThat(posted).filteredOn(one -> one.contains("ann")).hasSize(3);
+      assertThat(posted).filteredOn(one -> one.contains("bob")).hasSize(round < 3 ? 0 : 3);
+    }
+    assertThat(after(5)).filteredOn(one -> one.contains("in the room")).hasSize(3);
+    people.accepted(new TakePages(people.by("ann"), pages));
+    assertThat(after(0)).hasSize(20).containsOnly("taken by ann");
+  }
+
+  @Test
+  void rounds_of_taken_pages_silence_no_other() {
+    List<Long> pages =
+        IntStream.range(0, 3).mapToObj(n -> people.accepted(alert("a" + n, FIRING))).toList();
+    after(1);
+    people.accepted(alert("later", FIRING));
+    after(4);
+    people.accepted(new TakePages(people.by("ann"), pages));
+    assertThat(after(1)).contains("waiting, calls ann");
+  }
+
+  /** Lets minutes pass, and describes what a leader's proposals then post. */
+  private List<String> after(int minutes) {
+    people.now += Duration.ofMinutes(minutes).toMillis();
+    if (minutes > 0) {
+      NAMES.forEach(name -> people.signIn(name, people.account(name)));
+    }
+    List<String> posted = new ArrayList<>();
+    for (PageQueries.Due due : queries.nextDue(999)) {
+      if (people.apply(new AdvancePage(due.root())) instanceof Accepted done && !done.replayed()) {
+        posted.add(last());
+      }
+    }
+    return posted;
+  }
+
+  private ChatEvent lastEvent() {
+    return node.events.reversed().stream().flatMap(PageRulesTest::message).findFirst().orElseThrow();
+  }
+
+  private static Stream<ChatEvent> message(Event event) {
+    return event instanceof PersonalEvent.Addressed some
+        ? Stream.of(some.event())
+        : Stream.of(event).filter(ChatEvent.class::isInstance).map(ChatEvent.class::cast);
+  }
+
+  private String last() {
+    ChatEvent event = lastEvent();
+    Threading threading = event.details().threading();
+    Optional<PageStatus> page =
+        threading instanceof Threading.Within reply
+            ? reply.summary().page()
+            : ((Threading.Root) threading).summary().page();
+    String called =
+        NAMES.stream()
+            .filter(name -> event.details().mentioned().reached().get(people.account(name)) == Cause.PAGE)
+            .sorted()
+            .collect(Collectors.joining(" "));
+    boolean isNoticeInRoom =
+        "dchat".equals(event.user()) && !((Threading.Within) threading).threadOnly();
+    return page.map(it -> it.state() + it.takenBy().map(" by "::concat).orElse("")).orElse("no page")
+        + (called.isEmpty() ? "" : ", calls " + called)
+        + (isNoticeInRoom ? ", in the room" : "");
+  }
+
+  private ChatEvent stored(String reader, long index) {
+    return new ActivityHistory(node.queries)
+        .message(OptionalLong.of(people.account(reader)), index)
+        .orElseThrow();
+  }
+
+  private void group(String name, String... members) {
+    people.accepted(
+        new PeopleCommand.SetGroup(
+            ADMINISTRATOR, name, Stream.of(members).map(people::account).toList()));
+  }
+
+  private void limit(String name) {
+    long room = node.chat.view().room("ops").orElseThrow().createdIndex();
+    people.accepted(
+        new PeopleCommand.SetLimited(
+            ADMINISTRATOR, people.account(name), true, Optional.of(List.of(room))));
+  }
+
+  private LogCommand change(Optional<Boolean> hidden, Optional<Boolean> archived) {
+    return new RoomCommand.ChangeRoom(
+        people.by("olga"),
+        "ops",
+        hidden,
+        OptionalInt.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        archived);
+  }
+
+  private String take(String name, long page) {
+    return people.answer(new TakePages(people.by(name), List.of(page)));
+  }
+
+  private void react(String name, String id, String emoji) {
+    people.accepted(new MessageCommand.React(people.session(name), OPS, id, emoji, true));
+  }
+
+  private LogCommand mention(String name, String id, String... groups) {
+    return mentioning(people.as(name, new ChatCommand.Chat(id, name, "help", "ops")), groups);
+  }
+
+  private LogCommand edit(String id, String... groups) {
+    return mentioning(
+        new MessageCommand.EditMessage(people.session("olga"), OPS, id, people.id()), groups);
+  }
+
+  private static LogCommand reply(String root, LogCommand message) {
+    var thread = new ThreadRef(root, false);
+    return message instanceof Mentioning outer
+        ? new Mentioning(outer.mentions(), new InThread(thread, outer.message()).encoded())
+        : new InThread(thread, message.encoded());
+  }
+
+  private LogCommand alert(String key, NamedThread.State state) {
+    String id = people.id();
+    var thread = new NamedThread(key, Optional.empty(), Optional.of(state), List.of(), false);
+    return mentioning(
+        new PostByHook(
+            "token",
+            id,
+            Optional.empty(),
+            key + " is " + state,
+            PostByHook.Delivery.of(id, key),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(thread)),
+        "oncall");
+  }
+
+  private static LogCommand mentioning(LogCommand message, String... groups) {
+    return new Mentioning(
+        new Mentions(List.of(groups), List.of(), List.of(groups), List.of(), false),
+        message.encoded());
+  }
+}
