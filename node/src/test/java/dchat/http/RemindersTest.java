@@ -184,14 +184,14 @@ class RemindersTest extends HttpTest {
   void it_goes_with_the_bookmark_and_with_the_message(String sender, String path) {
     done(bob.put(SAVED, soon));
     done(("bob".equals(sender) ? bob : ann).delete(path));
-    assertThat(Reminders.countDue(node.queries, Long.MAX_VALUE, 1)).isZero();
+    assertThat(Reminders.nextDue(node.queries, 1)).isEmpty();
   }
 
   @Test
   void it_goes_with_the_account() {
     done(bob.put(SAVED, soon));
     done(ann.delete("/v1/accounts/bob"));
-    assertThat(Reminders.countDue(node.queries, Long.MAX_VALUE, 1)).isZero();
+    assertThat(Reminders.nextDue(node.queries, 1)).isEmpty();
   }
 
   @Test

@@ -120,7 +120,7 @@ final class LeakNode implements AutoCloseable {
   void advance(Duration time) {
     fixture.nowMillis += time.toMillis();
     fixture.logMillis = fixture.nowMillis;
-    for (int due = Reminders.countDue(fixture.queries, now(), 1_000); due > 0; due--) {
+    while (Reminders.nextDue(fixture.queries, 1).stream().anyMatch(due -> due <= now())) {
       apply(new AttentionCommand.FireReminder());
     }
   }
