@@ -608,6 +608,42 @@ CREATE TABLE chat_limit_change (
   log_index INTEGER NOT NULL
 ) STRICT;
 
+-- ==== chat.db: paging ====
+
+CREATE TABLE chat_paging (
+  name         TEXT PRIMARY KEY,
+  every_ms     INTEGER NOT NULL,
+  -- The group that is called too from the third round on, or an empty text.
+  second_group TEXT NOT NULL
+) STRICT;
+
+CREATE TABLE chat_page (
+  root        INTEGER PRIMARY KEY,
+  -- The message that paged. Its index is the page's id.
+  message     INTEGER NOT NULL,
+  state       TEXT NOT NULL,
+  rounds      INTEGER NOT NULL,
+  -- The index of the last round, or of the message before the first round.
+  last_round  INTEGER NOT NULL,
+  -- The time of the last round or change of state.
+  changed_at  INTEGER NOT NULL,
+  -- 0 unless the alert is resolved. The state stays, in case the alert soon fires again.
+  resolved_at INTEGER NOT NULL,
+  taker       INTEGER,
+  -- 1 until the thread has a notice of the state.
+  announce    INTEGER NOT NULL
+) STRICT;
+CREATE INDEX chat_page_by_message ON chat_page (message);
+CREATE INDEX chat_page_by_state ON chat_page (announce, state, resolved_at);
+
+CREATE TABLE chat_page_group (
+  root   INTEGER NOT NULL,
+  name   TEXT NOT NULL,
+  -- 1 if the thread's latest page calls the group.
+  active INTEGER NOT NULL,
+  PRIMARY KEY (root, name)
+) STRICT, WITHOUT ROWID;
+
 -- ==== chat.db: push ====
 
 CREATE TABLE chat_push (

@@ -64,28 +64,19 @@ final class ChatWalls {
 
   /** The features whose {@code ...Tables} classes a feature may call. */
   private static final Map<String, Set<String>> CALLS =
-      Map.of(
-          "account",
-          Set.of("attention", "conversation", "moderation", "webhook"),
-          "conversation",
-          Set.of("attention", "moderation", "thread"),
-          "attention",
-          Set.of("conversation", "message", "thread"),
-          "message",
-          Set.of("attention", "conversation", "file", "thread", "webhook"),
-          "thread",
-          Set.of("attention", "conversation", "message"),
-          "moderation",
-          Set.of("account", "message", "webhook"),
-          "imports",
-          Set.of("account", "attention", "conversation", "message", "file", "thread"),
-          "health",
-          Set.of("account", "conversation"),
-          "webhook",
-          Set.of("file", "message", "thread"),
+      Map.ofEntries(
+          Map.entry("account", Set.of("attention", "conversation", "moderation", "webhook")),
+          Map.entry("conversation", Set.of("attention", "moderation", "thread")),
+          Map.entry("attention", Set.of("conversation", "message", "thread")),
+          Map.entry("message", Set.of("attention", "conversation", "file", "thread", "webhook")),
+          Map.entry("thread", Set.of("attention", "conversation", "message")),
+          Map.entry("moderation", Set.of("account", "message", "webhook")),
+          Map.entry("imports", Set.of("account", "attention", "conversation", "message", "file", "thread")),
+          Map.entry("health", Set.of("account", "conversation")),
+          Map.entry("paging", Set.of("account", "attention", "message", "thread")),
+          Map.entry("webhook", Set.of("file", "message", "thread")),
           // Overrides steps of the rules of these features.
-          "legacy",
-          Set.of("attention", "conversation", "message", "file", "retention"));
+          Map.entry("legacy", Set.of("attention", "conversation", "message", "file", "retention")));
 
   /** The only ways to a write from outside of the replicated chat. */
   private static final Set<String> ENTRANCES =

@@ -164,11 +164,6 @@ class ExamplesTest extends HttpTest {
       -                   ann PUT /v1/rooms/general/messages/a1/saved {"remindAt":"2023-11-20T08:00:00.000Z"}
       saved               ann GET /v1/saved
       message             ann GET /v1/messages/15
-      -                   ann PUT /v1/groups/oncall/paging {"every":300}
-      -                   ann PUT /v1/rooms/general/messages/p1 {"text":"@oncall the database is down"}
-      pages               ann GET /v1/pages
-      taken-pages         ann POST /v1/pages/take {"pages":[$INDEX]}
-      -                   ann DELETE /v1/groups/oncall/paging
       unread-in-joined    ann GET /v1/unread?scope=joined
       -                   ann PUT /v1/rooms/general/messages/t1 {"text":"Who has the key?"}
       -                   guest POST /chat {"type":"chat","user":"fred","room":"general","text":"I do","id":"t2","thread":"t1"}
@@ -216,6 +211,14 @@ class ExamplesTest extends HttpTest {
   private static final String ON_A_FOLLOWER =
       """
       not-leader guest POST /chat {"type":"room_add","user":"fay","room":"new"}
+      """;
+
+  private static final String PAGING =
+      """
+      -           ann PUT /v1/groups/oncall/paging {"every":300}
+      -           ann PUT /v1/rooms/general/messages/p1 {"text":"@oncall the database is down"}
+      pages       ann GET /v1/pages
+      taken-pages ann POST /v1/pages/take {"pages":[$INDEX]}
       """;
 
   private final DescribedAnswers api = new DescribedAnswers();
@@ -274,6 +277,7 @@ class ExamplesTest extends HttpTest {
 
     play(MANAGING);
     play(SINGLE_SIGN_ON);
+    play(PAGING);
     node.status.set(HttpFixture.following(1, Optional.of(HttpFixture.NODE1)));
     play(ON_A_FOLLOWER);
     assertThat(api.answersExcept(schemasWithExample)).as("answers without an example").isEmpty();

@@ -54,6 +54,13 @@ class PagingTest extends HttpTest {
 
     pass(Duration.ofSeconds(11));
     node.apply(new AdvancePage(page).encoded());
+    Await.until(
+        "the device's rest is over",
+        SOON,
+        () -> {
+          pass(Duration.ofMillis(200));
+          return service.notifications("ann").size() > 1;
+        });
     JsonNode round = pushed("ann", 2);
     assertThat(List.of("user", "text", "cause", "round", "thread"))
         .map(field -> round.path(field).asText())
@@ -117,21 +124,36 @@ class PagingTest extends HttpTest {
   }
 
   @Test
+  void the_health_names_groups_without_a_device_and_pages_without_an_answer() {
+    ask("olga", "PUT /v1/groups/backup", "{'members':['olga']}");
+    ask("olga", "PUT /v1/groups/oncall/paging", "{'every':10,'then':'backup'}");
+    long page = page("@oncall help");
+    for (int round = 1; round <= 7; round++) {
+      pass(Duration.ofSeconds(11));
+      node.apply(new AdvancePage(page).encoded());
+    }
+
+    assertThat(ask("olga", "GET /v1/cluster/health", "").toString())
+        .contains("Nobody has answered a page to @oncall", "Nobody in @backup has a device")
+        .doesNotContain("Nobody in @oncall");
+    ask("ann", "POST /v1/pages/take", "{'pages':[%d]}".formatted(page));
+    assertThat(ask("olga", "GET /v1/cluster/health", "").toString()).doesNotContain("answered");
+  }
+
+  @Test
   void a_device_is_warned_before_its_session_expires_unless_it_has_signed_out() {
     JsonNode total = ask("ann", "GET /v1/accounts/me", "").path("session");
-    assertThat(Duration.between(time(total, "warnAt"), time(total, "expiresAt"))).hasDays(3);
+    // These sessions last an hour.
+    assertThat(Duration.between(time(total, "warnAt"), time(total, "expiresAt"))).hasMinutes(15);
     ask("bob", "DELETE /v1/session", "");
-    Duration idle = node.services.accountSettings().sessionIdle();
 
-    pass(idle.minusDays(3).plusMinutes(1));
+    pass(Duration.ofMinutes(46));
     JsonNode warning = pushed("ann", 1);
-    assertThat(warning.path("renewable").asBoolean()).isTrue();
-    assertThat(Duration.between(Instant.ofEpochMilli(node.nowMillis), time(warning, "sessionEnds")))
-        .isBetween(Duration.ofHours(71), Duration.ofHours(72));
-    pass(Duration.ofMinutes(2));
-    pass(Duration.ofDays(1));
+    assertThat(warning.path("renewable").asBoolean()).isFalse();
+    assertThat(time(warning, "sessionEnds")).isEqualTo(time(total, "expiresAt"));
+    pass(Duration.ofMinutes(5));
     pushed("ann", 2);
-    pass(Duration.ofDays(1));
+    pass(Duration.ofMinutes(5));
     pushed("ann", 3);
     assertThat(service.notifications("bob")).isEmpty();
   }

@@ -207,6 +207,9 @@ public final class JsonFields {
 
   /** A list of at least one such number. */
   public List<Long> numbers(String field, int max) {
+    if (!has(field)) {
+      throw missing(field);
+    }
     JsonNode values = object.path(field);
     if (!values.isArray() || values.isEmpty() || values.size() > max) {
       throw wrongType(field, "a list of 1 to " + max + " integers");

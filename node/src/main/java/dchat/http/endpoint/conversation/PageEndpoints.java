@@ -6,10 +6,10 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import dchat.chat.Page;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.Origin;
 import dchat.chat.command.PagingCommand;
 import dchat.chat.paging.PageQueries;
 import dchat.chat.paging.PageStatus;
-import dchat.http.api.Authority;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
@@ -44,7 +44,7 @@ public final class PageEndpoints extends Endpoint {
   public Route routes() {
     return concat(
         api.resource("/v1/pages", () -> get(() -> asMember(this::list))),
-        api.resource("/v1/pages/take", () -> post(() -> asAuthority(this::take))));
+        api.resource("/v1/pages/take", () -> post(() -> asMember(this::take))));
   }
 
   private HttpResponse list(Request request, Caller member) {
@@ -56,13 +56,13 @@ public final class PageEndpoints extends Endpoint {
     return Json.response(new Listed(found.items(), found.more()));
   }
 
-  private HttpResponse take(Request request, Authority by) {
+  private HttpResponse take(Request request, Caller member) {
     List<Long> ids =
         await(request.fields("pages")).numbers("pages", PagingCommand.MAX_TAKEN_AT_ONCE);
     return proposals.submitAndQuery(
         request,
-        new PagingCommand.TakePages(by.origin(), ids),
-        done -> Json.response(new Taken(done.index(), queries.statuses(by.id(), ids))),
+        new PagingCommand.TakePages(Origin.member(member.session(), request.addressName()), ids),
+        done -> Json.response(new Taken(done.index(), queries.statuses(member.id(), ids))),
         reason -> refusal(reason).response());
   }
 
@@ -70,7 +70,7 @@ public final class PageEndpoints extends Endpoint {
     return reason == Reason.NOT_ALLOWED
         ? Problem.of(
             ProblemType.NOT_ALLOWED,
-            "Only a signed-in person can take a page, and a limited account only if it is on call.")
+            "A bot can't take a page, and a limited account only if it is on call.")
         : Rejections.of(reason, "this room");
   }
 }
