@@ -53,6 +53,8 @@ final class PeerComparison {
   private boolean othersAreMajority;
   private boolean isInService;
   private long comparedNanos;
+  private Optional<Bottleneck> loggedCause = Optional.empty();
+  private boolean hasLoggedLateness;
 
   PeerComparison(Replica replica) {
     this.replica = replica;
@@ -101,6 +103,30 @@ final class PeerComparison {
             .toList();
     late.count(replica.membership().isMajority(faster));
     othersAreMajority = replica.membership().isMajority(reports.keySet());
+    logCause();
+    logLateness(isLate() && !status.isLeader());
+  }
+
+  /** The health's warning reaches only the leader's log, and only if it lasts a minute. */
+  private void logCause() {
+    Optional<Bottleneck> cause = namedCause();
+    if (!cause.equals(loggedCause)) {
+      loggedCause = cause;
+      cause.ifPresentOrElse(
+          named -> replica.logger().warn("{}", descriptions.get(named)),
+          () -> replica.logger().info("{} is no longer reported as slow", replica.self()));
+    }
+  }
+
+  private void logLateness(boolean isLate) {
+    if (isLate && !hasLoggedLateness) {
+      String text = "{} isn't ready: it delivers messages at least {} ms late";
+      replica.logger().warn(text, replica.self(), total(own).toMillis());
+    } else if (!isLate && hasLoggedLateness) {
+      String reason = late.holds ? "the cluster needs it" : "it has recovered";
+      replica.logger().info("{} no longer sends its clients away: {}", replica.self(), reason);
+    }
+    hasLoggedLateness = isLate;
   }
 
   private void judge(Bottleneck cause, Verdict verdict) {
@@ -130,10 +156,11 @@ final class PeerComparison {
 
   /** The same for administrators, who know that a distant site or an observer is far away. */
   Optional<String> warning() {
-    return causes()
-        .filter(cause -> cause != Bottleneck.LINK || !isMerelyFar())
-        .findFirst()
-        .map(descriptions::get);
+    return namedCause().map(descriptions::get);
+  }
+
+  private Optional<Bottleneck> namedCause() {
+    return causes().filter(cause -> cause != Bottleneck.LINK || !isMerelyFar()).findFirst();
   }
 
   /**

@@ -3,6 +3,7 @@ package dchat.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dchat.raft.LogLines;
 import dchat.raft.PeerMessage;
 import dchat.raft.RaftActor;
 import dchat.raft.cluster.RaftStatus;
@@ -19,6 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -132,6 +134,27 @@ class SlowServerTest {
     recover();
     sites.runFor(PROMISE);
     nothingHappens();
+  }
+
+  @Test
+  @ResourceLock(LogLines.LOGGER)
+  void a_node_logs_once_when_and_why_it_is_slow_and_late_and_when_that_ends() {
+    start(3);
+    write(first);
+    try (LogLines log = LogLines.ofThisThread()) {
+      slowDown(Fault.DISK, second, 3_000);
+      sites.runFor(LONG);
+      assertThat(log.containing("WARN " + second.id() + " has a slow disk: a write")).hasSize(1);
+      assertThat(log.containing("WARN " + second.id() + " isn't ready")).hasSize(1);
+      assertThat(log.containing("no longer")).isEmpty();
+
+      recover();
+      sites.runFor(PROMISE);
+      assertThat(log.containing("no longer"))
+          .containsExactlyInAnyOrder(
+              "INFO " + second.id() + " is no longer reported as slow",
+              "INFO " + second.id() + " no longer sends its clients away: it has recovered");
+    }
   }
 
   @Test
