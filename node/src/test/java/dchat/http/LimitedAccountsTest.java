@@ -18,12 +18,15 @@ import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand;
 import dchat.http.HttpFixture.Reply;
 import dchat.raft.RaftActor;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Eve is limited to the public room "project", which she shares with Ann. Olga owns the chat. */
 @Tag("gate")
@@ -162,6 +165,139 @@ class LimitedAccountsTest extends HttpTest {
     assertThat(done("ann", "GET /v1/activity").path("items")).hasSize(1);
   }
 
+  private boolean eveKnows(String name) {
+    return node.services.peopleVisibleTo(chat.account("eve")).includes(chat.account(name));
+  }
+
+  /** Their read markers keep their rows in the table of members when they leave. */
+  private void shareAPrivateRoomWithBob() {
+    chat.createRoom("ann", "deal");
+    chat.makePrivate("ann", "deal");
+    for (String name : List.of("bob", "eve")) {
+      done("ann", "PUT /v1/rooms/deal/members/" + name);
+      chat.post("ann", "deal", "welcome");
+      long index = node.chat.lastAppliedIndex();
+      done(name, "PUT /v1/rooms/deal/read-marker {'index':%d}".formatted(index));
+    }
+    assertThat(eveKnows("bob")).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deal/members/bob", "deal/members/eve", "deal"})
+  void people_are_known_only_while_a_private_room_is_shared(String removed) {
+    shareAPrivateRoomWithBob();
+    done("ann", "DELETE /v1/rooms/" + removed);
+
+    assertThat(eveKnows("bob")).isFalse();
+  }
+
+  @Test
+  void somebody_who_left_a_formerly_private_room_is_a_stranger() {
+    shareAPrivateRoomWithBob();
+    done("ann", "PATCH /v1/rooms/deal {'private':false}");
+    done("bob", "DELETE /v1/rooms/deal/members/me");
+
+    assertThat(eveKnows("bob")).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DELETE " + PROJECT, "PATCH " + PROJECT + " {'private':true}"})
+  void people_are_known_only_while_a_public_room_is_shared(String change) {
+    assertThat(eveKnows("ann")).isTrue();
+    done("ann", change);
+
+    assertThat(eveKnows("ann")).isFalse();
+  }
+
+  @Test
+  void the_rooms_of_another_customer_make_nobody_known() {
+    done("olga", "PUT /v1/accounts/bob/limited {'rooms':['general']}");
+
+    assertThat(eveKnows("bob")).isFalse();
+    assertThat(eveKnows("olga")).isFalse();
+  }
+
+  @Test
+  void a_default_room_makes_no_deleted_account_known() {
+    done("olga", "PUT " + LIMIT + " {'rooms':['general']}");
+    assertThat(eveKnows("bob")).isTrue();
+    done("olga", "DELETE /v1/accounts/bob");
+
+    assertThat(eveKnows("bob")).isFalse();
+  }
+
+  @Test
+  void only_the_accounts_own_groups_are_known_and_mentioned() {
+    done("olga", "PUT /v1/groups/crew {'members':['ann','eve']}");
+    done("olga", "PUT /v1/groups/board {'members':['ann']}");
+    assertThat(done("eve", "GET /v1/groups").findValuesAsText("name")).containsExactly("crew");
+
+    done("eve", "PUT " + PROJECT + "/messages/m1 {'text':'@board @eve'}");
+    assertThat(done("ann", "GET /v1/activity").path("items")).isEmpty();
+  }
+
+  @Test
+  void a_limit_stops_the_bots_of_a_former_owner() {
+    chat.promote("ann", Role.OWNER);
+    String token = done("ann", "POST /v1/bots {'name':'reader'}").path("token").asText();
+    Person bot = new Person(node, "reader", token);
+    chat.promote("ann", Role.MEMBER);
+    assertThat(bot.get("/v1/rooms/general/messages").status()).isEqualTo(200);
+
+    done("olga", "PUT /v1/accounts/ann/limited");
+
+    assertThat(bot.get("/v1/rooms/general/messages").status()).isEqualTo(401);
+  }
+
+  @Test
+  void a_moderator_cannot_be_limited() {
+    chat.promote("ann", Role.MODERATOR);
+
+    assertProblem(ask("olga", "PUT /v1/accounts/ann/limited"), 403, "limited-account");
+  }
+
+  /** The room may have become private after the route has looked it up. */
+  @Test
+  void a_limit_cannot_name_a_private_room() {
+    chat.createPrivateRoom("ann", "deal");
+    var rooms = Optional.of(List.of(node.chat.lastAppliedIndex()));
+    var limit = new SetLimited(PopulatedChat.ADMINISTRATOR, chat.account("eve"), true, rooms);
+
+    assertThat(CommandCodec.decodeResult(node.apply(limit.encoded())))
+        .isEqualTo(new Rejected(Reason.UNKNOWN_ROOM));
+  }
+
+  @Test
+  void an_invitation_that_is_used_up_adds_no_other_customer() {
+    done("olga", "PUT /v1/accounts/bob/limited");
+    String accept = acceptanceOf("{'limited':true,'rooms':['general'],'uses':1}");
+    done("eve", accept);
+
+    assertProblem(ask("bob", accept), 403, "invitation-invalid");
+  }
+
+  @Test
+  void an_expired_invitation_adds_no_customer() {
+    String accept = acceptanceOf("{'limited':true,'rooms':['general'],'expires':'10m'}");
+    node.logMillis += Duration.ofMinutes(11).toMillis();
+
+    assertProblem(ask("eve", accept), 403, "invitation-invalid");
+  }
+
+  @Test
+  void an_invitation_to_a_public_room_does_not_open_its_private_time() {
+    chat.createRoom("ann", "deal");
+    chat.makePrivate("ann", "deal");
+    chat.post("ann", "deal", "secret");
+    done("ann", "PATCH /v1/rooms/deal {'private':false}");
+    chat.post("ann", "deal", "welcome");
+    done("eve", acceptanceOf("{'limited':true,'rooms':['deal']}"));
+
+    assertThat(done("eve", "GET /v1/rooms/deal/messages").toString())
+        .contains("welcome")
+        .doesNotContain("secret");
+  }
+
   @Test
   void an_invitation_gives_only_the_rooms_that_its_maker_still_sees() throws Exception {
     chat.promote("ann", Role.MODERATOR);
@@ -213,6 +349,7 @@ class LimitedAccountsTest extends HttpTest {
 
   @Test
   void an_invitation_still_limits_after_its_room_is_deleted() {
+    chat.createRoom("ann", "internal");
     JsonNode invitation = inviteToProjectAndGeneral();
     done("ann", "DELETE " + PROJECT);
 

@@ -64,6 +64,19 @@ class ScopedEventsTest extends HttpTest {
   }
 
   @Test
+  void a_replay_from_the_tables_has_nothing_of_other_peoples_conversations() throws Exception {
+    index(bob.write("/v1/dms/olga", "m1", "between us"));
+    chat.createPrivateRoom("olga", "board");
+    index(olga.put("/v1/rooms/board/topic", "{\"topic\":\"merger\"}"));
+    restart();
+    index(bob.write(GENERAL, "last", "end"));
+
+    try (EventReader resumed = stream(ann, JOINED + "&after=" + begin)) {
+      assertThat(until(resumed, "chat end")).containsExactly("chat end");
+    }
+  }
+
+  @Test
   void joining_and_leaving_take_effect_in_the_open_stream() throws Exception {
     try (EventReader live = stream(ann, JOINED)) {
       assertThat(live.nextChange().type()).isEqualTo("snapshot");
