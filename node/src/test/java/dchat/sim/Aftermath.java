@@ -90,6 +90,7 @@ final class Aftermath {
       // The first answers may have been on their way before the fault.
       long goal = history.acknowledged() + 5;
       Client client = new Client(cluster, history, "majority" + round, 0, false);
+      client.stayWithWorkingNode();
       client.start();
       require("the healthy majority acknowledges writes", () -> history.acknowledged() >= goal);
       client.stop();

@@ -30,6 +30,11 @@ final class Client {
   private Optional<SimulatedNode> home;
 
   private Optional<SimulatedNode> believedLeader = Optional.empty();
+
+  /** The node that has committed its last command, if this client stays with it. */
+  private Optional<SimulatedNode> working = Optional.empty();
+
+  private boolean staysWithWorkingNode;
   private int count;
   private boolean stopped;
 
@@ -68,6 +73,11 @@ final class Client {
     this.home = mayHaveHome && random.nextInt(3) == 0 ? Optional.of(anyNode()) : Optional.empty();
   }
 
+  /** Without this, chance may send it to the same hung node many times in a row. */
+  void stayWithWorkingNode() {
+    staysWithWorkingNode = true;
+  }
+
   void start() {
     later(maxThinkTime, this::next);
   }
@@ -104,8 +114,9 @@ final class Client {
   // --- commands
 
   private void attempt(History.Operation operation, int number) {
-    Optional<ActorRef<RaftActor.Command>> raft =
-        home.or(() -> believedLeader).orElseGet(this::anyNode).raft();
+    SimulatedNode node = home.or(() -> believedLeader).or(() -> working).orElseGet(this::anyNode);
+    working = Optional.empty();
+    Optional<ActorRef<RaftActor.Command>> raft = node.raft();
     if (raft.isEmpty()) {
       believedLeader = Optional.empty();
       retry(operation, number);
@@ -116,7 +127,12 @@ final class Client {
         raft.get(),
         replyTo -> new RaftActor.Propose(operation.command(), forward, replyTo),
         timeout(),
-        reply -> later(Duration.ofMillis(1), () -> onReply(operation, number, reply)));
+        reply -> {
+          if (staysWithWorkingNode && reply.orElse(null) instanceof RaftActor.Committed) {
+            working = Optional.of(node);
+          }
+          later(Duration.ofMillis(1), () -> onReply(operation, number, reply));
+        });
   }
 
   private void onReply(
