@@ -289,6 +289,8 @@ onKept((key, value) => {
   connection.restart();
 });
 
+// The reader has tapped a warning, and may have dismissed the offer before.
+navigator.serviceWorker?.addEventListener('message', ({ data }) => data.expiry && actions.set({ dismissedExpiry: '' }));
 navigator.serviceWorker?.register(scriptUrl('serviceWorker')).catch(() => {});
 
 followInvitation();

@@ -71,7 +71,8 @@ addEventListener('push', (event) => event.waitUntil(receive(event.data)));
 async function receive(data) {
   try {
     const news = data.json();
-    await (news.test ? inTurn(() => showTest(news.test)) : notify(news));
+    if (news.sessionEnds) await inTurn(() => showExpiry(news));
+    else await (news.test ? inTurn(() => showTest(news.test)) : notify(news));
   } catch {
     await registration.showNotification('DChat', { body: 'New message', tag: 'dchat', icon: ICON, data: {} });
   }
@@ -81,6 +82,14 @@ async function receive(data) {
 async function showTest(id) {
   await registration.showNotification('DChat', { body: 'This is a test notification.', tag: 'test', icon: ICON, data: {}, renotify: true });
   for (const page of await clients.matchAll({ type: 'window', includeUncontrolled: true })) page.postMessage({ tested: id });
+}
+
+/** Warns that the session is about to expire. Any request renews an idle one, and a page sends one when it appears. */
+function showExpiry({ sessionEnds, renewable, quiet }) {
+  const when = new Date(sessionEnds).toLocaleString(undefined, { weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' });
+  const body = `Your session on this device expires on ${when}. After that, you get no notifications here.`;
+  const title = renewable ? 'Open DChat to stay signed in' : 'Sign in to DChat again';
+  return registration.showNotification(title, { body, tag: 'session', icon: ICON, data: { expiry: true }, ...(quiet ? { silent: true } : { renotify: true }) });
 }
 
 /** Browsers stop a worker that has nothing to do, so it can't remember what it has shown. */
@@ -191,13 +200,14 @@ async function revise({ tag, line, text, revisedAt }) {
 }
 
 addEventListener('notificationclick', (event) => {
-  const { chat, line, thread } = event.notification.data;
+  const { chat, line, thread, expiry } = event.notification.data;
   event.notification.close();
   // iOS may ignore the URL, or list a window that can't receive messages yet.
   const tap = new Response(JSON.stringify({ open: chat, line, thread, at: Date.now() }));
   event.waitUntil(inTurn(async () => (await caches.open(SHOWN)).put('/tap', tap)));
   event.waitUntil((async () => {
     const [open] = await clients.matchAll({ type: 'window' });
+    if (expiry) open?.postMessage({ expiry });
     if (!chat) return open ? open.focus() : clients.openWindow('/');
     if (!open && thread) return clients.openWindow(`/#/message/${line.index}`);
     if (!open) return clients.openWindow(`/#/${chat.replace('#', '')}/${line.index}-${encodeURIComponent(line.id)}`);

@@ -5,6 +5,7 @@ import { h } from '../preact.js';
 import { NAME, accountFor, guestsWrite, personOf, pictureOf, statusOf } from './directory.js';
 import { faceOf, nameWithAccount } from './faces.js';
 import { Approval } from './code-dialogs.js';
+import { SignInAgain } from './expiry.js';
 import { Proof, ProviderButton, ProviderLink, providerOf, usesPassword } from './provider-dialogs.js';
 import { roleOf } from '../state/model.js';
 import { Status } from './people.js';
@@ -81,6 +82,7 @@ function SignIn({ actions, model, name, takeover, next, why, ...state }) {
 /** @type {Record<string, (props: any) => any>} */
 export const ACCOUNT_DIALOGS = {
   'sign-in': SignIn,
+  'sign-in-again': SignInAgain,
 
   approve: (props) => h(props.model.me?.token ? Approval : SignIn, { ...props, why: 'Sign in here first. Then you can approve the other device.' }),
 

@@ -8,6 +8,7 @@
  */
 
 import { api } from '../api/calls.js';
+import { send } from '../api/client.js';
 import { signInApi } from '../api/sign-in-calls.js';
 import { requests } from '../page/requests.js';
 import { count } from '../rooms/questions.js';
@@ -49,7 +50,9 @@ export function twoFactorActions(world, { become, device }) {
   function enter({ name, token, recoveryCodes, recoveryCodesLeft = Infinity }) {
     const next = world.model().dialog?.next;
     const missedCodes = world.model().dialog?.setup && !recoveryCodes;
+    const former = world.model().me?.token;
     become({ name, token }, recoveryCodes ? { kind: 'recovery-codes', codes: recoveryCodes, next } : next);
+    if (former) send(world.nodes, api.signOut(), { token: former });
     if (missedCodes) notify('You haven’t seen your recovery codes. Click your name to get new ones.');
     else if (recoveryCodesLeft <= FEW_RECOVERY_CODES) {
       notify(`You have ${count(recoveryCodesLeft, 'recovery code')} left. Click your name to get new ones.`);
@@ -59,8 +62,10 @@ export function twoFactorActions(world, { become, device }) {
   return {
     /** @param {Credentials} credentials */
     async signIn({ name, password, code, takeover = false }) {
+      const { me } = world.model();
+      const replacesOwn = Boolean(me?.token) && me?.name === name;
       const answer = await attemptOnce(
-        api.signIn({ name, password, code, device: device(), ...(takeover && { takeover }) }),
+        api.signIn({ name, password, code, device: device(), ...((takeover || replacesOwn) && { takeover: true }) }),
       );
       const kept = { credentials: { name, password }, takeover, next: world.model().dialog?.next };
       if (answer.ok) enter(answer.data);

@@ -8,7 +8,7 @@ import { isAttended } from '../page/attention.js';
 import { newId } from '../composer/outbox.js';
 import { focusInput } from '../page/focus.js';
 import { requests } from '../page/requests.js';
-import { keep } from '../storage/storage.js';
+import { keep, recall } from '../storage/storage.js';
 import { readingEffects } from '../reading/reading-effects.js';
 import { missingStart } from '../reading/screen.js';
 import { conversationOf } from '../state/conversation.js';
@@ -194,7 +194,11 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
     /** The name still belongs to the person at the screen. */
     'end-session'({ detail }) {
       const { me } = model();
-      const left = me && detail ? { name: me.name, ended: detail } : null;
+      const stored = recall('me', null);
+      // Another tab has signed in again, and this one hasn't noticed yet.
+      const isReplaced = stored?.token && stored.name === me?.name && stored.token !== me?.token;
+      const ended = me && detail ? { name: me.name, ended: detail } : null;
+      const left = isReplaced ? stored : ended;
       keep('me', left);
       dispatch({ type: 'become', me: left, id: newId(Date.now()) });
       restart();

@@ -2,7 +2,7 @@
 /**
  * Groups such as @oncall: everybody can list them, and moderators change them.
  *
- * @typedef {{name: string, members: string[]}} Group
+ * @typedef {{name: string, members: string[], withoutPush?: string[]}} Group
  * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Props
  */
 
@@ -17,7 +17,7 @@ import { isModerator } from '../state/model.js';
 
 /** @param {Props & {only?: string}} props */
 export function Groups({ model, actions, only }) {
-  const row = (/** @type {Group} */ { name, members }) =>
+  const row = (/** @type {Group} */ { name, members, withoutPush = [] }) =>
     h(
       'li',
       { key: name },
@@ -31,6 +31,13 @@ export function Groups({ model, actions, only }) {
           { translate: !members.length },
           members.map((member) => shownName(model, member)).join(', ') || 'nobody',
         ),
+        withoutPush.length > 0 &&
+          h(
+            'small',
+            { class: 'group-note unreachable' },
+            'No device gets notifications: ',
+            h('bdi', { translate: false }, withoutPush.map((member) => shownName(model, member)).join(', ')),
+          ),
       ),
       isModerator(model) &&
         h(

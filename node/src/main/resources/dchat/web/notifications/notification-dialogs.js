@@ -85,7 +85,7 @@ export const NOTIFICATION_DIALOGS = {
 /** Lets the reader turn notifications on and off, and pause them. @param {{model: import('../state/model.js').Model, actions: Actions}} props */
 export const NotificationChoice = ({ model, actions }) => [
   h(DeviceChoice, { model, actions }),
-  model.me?.token && h(PushCheck, { key: chosen().who, model, actions }),
+  model.me?.token && h(PushCheck, { key: model.dialog?.switchedAt, model, actions }),
   h(SoundChoice, null),
   model.personal &&
     h(
@@ -107,13 +107,13 @@ function DeviceChoice({ model, actions }) {
       { class: 'faint' },
       'This browser blocks notifications from the chat. You can allow them in its settings for this site.',
     );
-  const { who, off } = chosen();
+  const { who, off, sent } = chosen();
   const on = permission === 'granted' && !off && (!model.me?.token || who === model.me.name);
   return on
     ? h(
         'p',
         null,
-        'This device notifies you of mentions and direct messages. ',
+        `This device notifies you of mentions and direct messages${sent ? '' : ', but only while the chat is open'}. `,
         h('button', { onClick: actions.notifyNoMore }, 'Turn off'),
       )
     : [

@@ -20,6 +20,8 @@ export class PushCheck extends Component {
     if (this.state.report?.state === 'sending') return;
     this.running.abort();
     this.running = new AbortController();
+    // The test reports the same problem again if it still exists.
+    this.props.actions.set({ problem: '' });
     this.props.actions.checkPush((report) => this.setState({ report }), this.running.signal);
   };
 

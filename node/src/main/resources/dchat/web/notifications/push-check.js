@@ -5,7 +5,7 @@
  * @import { Nodes } from '../api/nodes.js'
  * @import { Model } from '../state/model.js'
  * @typedef {{outcome: string, id?: string, service?: string, reason?: string, node?: string, leader?: string}} Result
- * @typedef {{state: 'sending' | 'waiting' | 'received' | 'failed', text: string, result?: Result}} Report
+ * @typedef {{state: 'asking' | 'sending' | 'waiting' | 'received' | 'failed', text: string, result?: Result}} Report
  */
 
 import { api } from '../api/calls.js';
@@ -13,7 +13,7 @@ import { sendOnce } from '../api/client.js';
 import { REQUEST_TIMEOUT } from '../api/timings.js';
 import { isPaused, isQuiet } from './levels.js';
 import { HOME_SCREEN, chosen, needsHomeScreen } from './push.js';
-import { renew } from './subscription.js';
+import { SLOW, STILL_WAITING, renew } from './subscription.js';
 
 const ARRIVAL_TIMEOUT = 15_000;
 
@@ -32,24 +32,41 @@ const failures = ({ service }) => ({
   busy: `The push service ${service} is busy. Try again in a few minutes.`,
 });
 
-/** Returns why this browser can't receive a push, or an empty text. @param {Model} model */
-async function localProblem({ me }) {
+/** Asks for permission. Returns why this browser can't receive a push, or an empty text. @param {(report: Report) => void} report */
+async function localProblem(report) {
   if (!isSecureContext) return 'Open the chat over HTTPS, or ask your administrator to set that up.';
   if (needsHomeScreen()) return HOME_SCREEN;
   if (!('Notification' in window)) return 'This browser doesn’t support notifications. Try another one.';
+  if (Notification.permission === 'default') {
+    report({ state: 'asking', text: 'Allow notifications when the browser asks. Its question may be in the address bar.' });
+    // Safari asks only during a click, so nothing is awaited before this.
+    await Notification.requestPermission();
+  }
   if (Notification.permission === 'denied') return 'Allow notifications in this browser’s site settings, then reload.';
-  if (Notification.permission !== 'granted' || chosen().who !== me?.name)
-    return 'Notifications are off on this device. Choose “Notify me on this device”. If that has no effect, this browser can’t reach its push service.';
+  if (Notification.permission !== 'granted') return 'The test needs your permission to show notifications.';
   const registration = await navigator.serviceWorker?.getRegistration();
   // The worker of an earlier version can't confirm a test.
   if (registration) return registration.installing ? 'The chat is updating. Try again in a moment.' : '';
   return 'The chat can’t run in the background. This happens in private windows and with an untrusted certificate.';
 }
 
-/** @param {Nodes} nodes @param {Model} model @returns {Promise<Report>} */
-async function sendTest(nodes, model) {
-  const problem = (await localProblem(model)) || (await renew(nodes, model, chosen()));
+/**
+ * Turns notifications on. If that takes long, the test counts as failed for now, so that the button works again.
+ *
+ * @param {Nodes} nodes @param {Model} model @param {(report: Report) => void} report
+ */
+function subscribe(nodes, model, report) {
+  report({ state: 'sending', text: 'Sending …' });
+  const who = model.me?.name;
+  const slow = setTimeout(() => report({ state: 'failed', text: STILL_WAITING }), SLOW);
+  return renew(nodes, model, chosen().who === who ? chosen() : { who }).finally(() => clearTimeout(slow));
+}
+
+/** @param {Nodes} nodes @param {Model} model @param {(report: Report) => void} report @param {AbortSignal} signal @returns {Promise<Report>} */
+async function sendTest(nodes, model, report, signal) {
+  const problem = (await localProblem(report)) || (await subscribe(nodes, model, report));
   if (problem) return { state: 'failed', text: `Not sent. ${problem}` };
+  signal.throwIfAborted();
   // Like a search, a test may be slow although its node is healthy.
   const token = model.me?.token;
   const answer = await sendOnce(nodes, api.testPush(), { token, lane: 'search', longest: REQUEST_TIMEOUT });
@@ -62,7 +79,7 @@ async function sendTest(nodes, model) {
   if (result.outcome === 'expired') {
     // The browser would keep offering the expired subscription.
     await (await (await navigator.serviceWorker.ready).pushManager.getSubscription())?.unsubscribe();
-    const failure = await renew(nodes, model, chosen());
+    const failure = await subscribe(nodes, model, report);
     if (failure) return { state: 'failed', text: `This device’s subscription has expired. ${failure}` };
   }
   return { state: 'failed', text: failures(result)[result.outcome] ?? `The test failed: ${result.outcome}.`, result };
@@ -80,9 +97,8 @@ export async function checkPush(nodes, model, onReport, signal) {
   let update = () => {};
   const onMessage = (/** @type {MessageEvent} */ { data }) => data.tested && arrived.add(data.tested) && update();
   navigator.serviceWorker?.addEventListener('message', onMessage, { signal });
-  report({ state: 'sending', text: 'Sending …' });
   /** @type {Report} */
-  const sent = await sendTest(nodes, model).catch((error) => ({ state: 'failed', text: `The test failed. ${error}` }));
+  const sent = await sendTest(nodes, model, report, signal).catch((error) => ({ state: 'failed', text: `The test failed. ${error}` }));
   report(sent);
   if (sent.state !== 'waiting') return;
   const hasArrived = () => arrived.has(sent.result?.id);

@@ -1,7 +1,7 @@
 // @ts-check
 /** Notifications for this device while the chat is closed: subscribes the browser, and lets the nodes know. */
 
-import { renew } from './subscription.js';
+import { SLOW, STILL_WAITING, renew } from './subscription.js';
 import { newId } from '../composer/outbox.js';
 import { keep, recall } from '../storage/storage.js';
 import { send } from '../api/client.js';
@@ -9,10 +9,6 @@ import { api } from '../api/calls.js';
 
 /** Several conversations may be muted in a row. */
 const SOON = 1000;
-
-/** A browser that can't reach its push service may wait for minutes. */
-const SLOW = 8000;
-const STILL_WAITING = 'This browser is still waiting for its push service. A VPN or firewall may block it.';
 
 /**
  * What the reader has chosen on this device.
@@ -51,6 +47,9 @@ export function pushes({ nodes, model, dispatch }) {
       if (before.me && before.me !== now.me && (now.me?.name ?? '') !== who) {
         keep('push', null);
         leave().catch(() => {});
+      } else if (now.me?.token && before.me?.token !== now.me.token) {
+        // A subscription belongs to its session, and the reader may close the page right after signing in.
+        renew(nodes, now, chosen()).catch(() => {});
       } else if (now.started && (!before.started || before.muted !== now.muted)) {
         clearTimeout(waiting);
         waiting = setTimeout(() => renew(nodes, model(), chosen()).catch(() => {}), SOON);
@@ -69,13 +68,13 @@ export function pushes({ nodes, model, dispatch }) {
         if (problem || !choice) keep('push', choice);
         if (problem) dispatch({ type: 'set', change: { problem } });
       }
-      dispatch({ type: 'dialog', dialog: {} });
+      dispatch({ type: 'dialog', dialog: { switchedAt: Date.now() } });
     },
 
     async notifyNoMore() {
       const { me } = model();
       keep('push', { off: true });
-      dispatch({ type: 'dialog', dialog: {} });
+      dispatch({ type: 'dialog', dialog: { switchedAt: Date.now() } });
       if (me?.token) send(nodes, api.unsubscribe(), { token: me.token, key: newId(Date.now()) });
       await leave().catch(() => {});
     },

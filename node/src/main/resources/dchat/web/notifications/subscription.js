@@ -6,6 +6,12 @@ import { send } from '../api/client.js';
 import { newId } from '../composer/outbox.js';
 import { keep } from '../storage/storage.js';
 
+const BLOCKED = 'A VPN or firewall may block it.';
+export const STILL_WAITING = `This browser is still waiting for its push service. ${BLOCKED}`;
+
+/** A browser that can't reach its push service may wait for minutes. */
+export const SLOW = 8000;
+
 /**
  * Subscribes again if something has changed. Returns why that isn't possible, or an empty text.
  *
@@ -20,11 +26,14 @@ export async function renew(nodes, { me, muted }, { who, sent }) {
   }
   const state = await send(nodes, api.push(), { token: me.token });
   if (!state.ok) return state.reason;
-  if (!state.data.key)
-    return 'An administrator has turned off notifications while the chat is closed. You get them while it is open.';
-  const subscription = await subscribed(state.data.key);
-  if (!subscription)
-    return 'The push service of this browser doesn’t answer. You get notifications while the chat is open. In Brave, allow push messaging in the privacy settings.';
+  const subscription = state.data.key && (await subscribed(state.data.key));
+  if (!subscription) {
+    keep('push', { who });
+    if (!state.data.key)
+      return 'An administrator has turned off notifications while the chat is closed. You get them while it is open.';
+    const advice = 'brave' in navigator ? 'Allow push messaging in Brave’s privacy settings.' : BLOCKED;
+    return `The push service of this browser doesn’t answer. ${advice}`;
+  }
   const { endpoint, keys } = subscription.toJSON();
   const body = {
     address: endpoint,

@@ -2,6 +2,7 @@
 /** Explains what doesn't work at the moment, and what that means for the reader. */
 
 import { h } from '../preact.js';
+import { ExpiryNote } from '../accounts/expiry.js';
 import { copy } from './input.js';
 import { OfflineNote } from '../offline/note.js';
 import { showsCluster } from '../state/model.js';
@@ -21,6 +22,7 @@ export function Trouble({ model, actions }) {
       h('span', null, ONE_SERVER, links(model.hidden)),
       dismiss(() => actions.set({ hiddenSeen: true }))),
     model.problem && !model.dialog && h('p', { class: 'trouble' }, h('span', null, model.problem), dismiss(() => actions.set({ problem: '' }))),
+    h(ExpiryNote, { model, actions }),
     model.reminder && reminderNote(model.reminder, actions),
     model.notice && h('p', { class: 'trouble note' }, h('span', null, model.notice), dismiss(() => actions.set({ notice: '' }))));
 }
