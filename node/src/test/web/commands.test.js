@@ -17,6 +17,8 @@ const JOINED = ['general', 'ops', 'dev'];
 function effectOf({ method, path, body }) {
   const [, room, part] = path.match(/^\/v1\/rooms\/(\w+)\/.*?(\w+)$/) ?? [];
   const isPut = method === 'PUT';
+  const [, group] = path.match(/^\/v1\/groups\/(\w+)\/paging$/) ?? [];
+  if (group) return `paging @${group} ${isPut ? `every ${body.every}${body.then ? ` then @${body.then}` : ''}` : 'off'}`;
   if (part === 'me') return `${isPut ? 'join' : 'leave'} #${room}`;
   if (part === 'star') return `${isPut ? 'star' : 'unstar'} #${room}`;
   return part === 'notifications' ? `level #${room} ${body.level}` : `${method} ${path}`;
@@ -26,6 +28,7 @@ function effectsOf(typed) {
   const rooms = [...JOINED, 'random'].map((name) => ({ name, topic: '' }));
   const unread = { cursor: 2, rooms: JOINED.map((room) => ({ room, joined: true })), dms: [] };
   let model = opened({ me: MEMBER, current: '#ops' }, snapshot({ rooms, unread }));
+  model = { ...model, data: { '/v1/accounts/me': { role: 'moderator' } } };
   const calls = [];
   function dispatch(message) {
     const [next, commands] = update(model, message);
@@ -34,8 +37,9 @@ function effectsOf(typed) {
   }
   const actions = actionsOf({ model: () => model, dispatch });
   const say = (text) => actions.send('#ops', text, 'ann');
+  const change = async (call) => calls.push(call) && {};
   const command = parse(typed);
-  const problem = 'text' in command ? say(command.text) : run(command, model, { ...actions, say });
+  const problem = 'text' in command ? say(command.text) : run(command, model, { ...actions, say, change });
   return [
     ...(problem ? ['refuse'] : []),
     ...(model.pane.chat === '#ops' ? [] : [`open ${model.pane.chat}`]),

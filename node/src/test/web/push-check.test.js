@@ -40,16 +40,22 @@ function device(t, answer) {
   return it;
 }
 
+/** The browser has yet to ask for permission, and gets this answer. */
+function asking(answer) {
+  const requestPermission = async () => (globalThis.Notification.permission = answer);
+  provide('Notification', { permission: 'default', requestPermission });
+}
+
 const OBSTACLES = [
   ['no HTTPS', () => provide('isSecureContext', false), /HTTPS/],
   ['an iPhone’s browser', () => (navigator.standalone = false), /Home Screen/],
   ['no Notification API', () => delete globalThis.Notification, /doesn’t support/],
   ['a denied permission', () => (globalThis.Notification.permission = 'denied'), /site settings/],
-  ['a reset permission', () => (globalThis.Notification.permission = 'default'), /Notify me on this device/],
-  ['another account’s choice', (it) => it.storage.set('dchat.push', '{"who":"x"}'), /Notify me on this device/],
+  ['a dismissed question', () => asking('default'), /needs your permission/],
+  ['a refused question', () => asking('denied'), /site settings/],
   ['no service worker', () => (navigator.serviceWorker.getRegistration = async () => {}), /certificate/],
   ['the policy', (it) => delete it.state.key, /administrator has turned off/],
-  ['a failed subscription', (it) => (it.pushManager.subscribe = () => Promise.reject(new Error())), /Brave/],
+  ['a failed subscription', (it) => (it.pushManager.subscribe = () => Promise.reject(new Error())), /firewall/],
   ['a browser’s error', (it) => (it.pushManager.getSubscription = () => Promise.reject(new Error('Oops'))), /Oops/],
 ];
 
@@ -63,6 +69,38 @@ for (const [name, arrange, expected] of OBSTACLES) {
     assert.ok(!it.calls.includes('test'));
   });
 }
+
+test('a newcomer’s first click asks for permission, subscribes and sends the test', async (t) => {
+  const it = device(t, sent('accepted'));
+  it.storage.clear();
+  asking('granted');
+  await it.run();
+  assert.deepEqual([it.calls, it.report.state], [['GET', 'PUT', 'test'], 'waiting']);
+  assert.equal(JSON.parse(it.storage.get('dchat.push')).who, MEMBER.name);
+});
+
+test('a subscription that hangs is reported, and the button works again', async (t) => {
+  const it = device(t, sent('accepted'));
+  await new Promise((asked) => {
+    it.pushManager.subscribe = () => new Promise(() => asked());
+    it.run();
+  });
+  t.mock.timers.runAll();
+  assert.equal(it.report.state, 'failed');
+  assert.match(it.report.text, /still waiting/);
+});
+
+test('a failed subscription no longer counts as sent, and only Brave gets advice for Brave', async (t) => {
+  const it = device(t, sent('accepted'));
+  it.storage.set('dchat.push', JSON.stringify({ who: MEMBER.name, sent: 'earlier' }));
+  it.pushManager.subscribe = () => Promise.reject(new Error());
+  await it.run();
+  assert.deepEqual(JSON.parse(it.storage.get('dchat.push')), { who: MEMBER.name });
+  assert.doesNotMatch(it.report.text, /Brave/);
+  navigator.brave = {};
+  await it.run();
+  assert.match(it.report.text, /Brave/);
+});
 
 const FAILURES = [
   [sent('off'), /turned off/],

@@ -158,3 +158,12 @@ test('a required setup that ends without recovery codes says so', async () => {
 
   assert.match(tab.model.notice, /recovery codes/);
 });
+
+test('signing in again replaces the present session, which a failure leaves alone', async () => {
+  const tab = page('', refused(401, 'bad-credentials'), SESSION, { status: 204 });
+  tab.model = { ...tab.model, me: { name: 'ann', token: 'old' } };
+  await tab.signIn({ name: 'ann', password: 'wrong' });
+  assert.deepEqual([tab.sent.length, tab.became], [1, []]);
+  await tab.signIn({ name: 'ann', password: 'right' });
+  assert.deepEqual([tab.sent[1].takeover, tab.became[0].me.token, tab.sent.length], [true, 'secret', 3]);
+});

@@ -278,3 +278,32 @@ test('each test notification alerts although a tab has the focus, is reported, a
     assert.deepEqual(phone.badges, []);
   }
 });
+
+test('a warning names the date, is silent in quiet hours, and a tap brings up the chat', async () => {
+  const phone = browser();
+  const send = phone.start();
+  const warn = (more) => send('push', { data: { json: () => ({ sessionEnds: '2027-03-17T12:00:00Z', ...more }) } });
+  await warn({ renewable: true });
+  await warn({ renewable: false, quiet: true });
+  assert.equal(phone.heard.length, 1);
+  assert.match(phone.heard[0], /^Open DChat.*1[78]/);
+  assert.deepEqual([...phone.shown.values()].map(({ title }) => title), ['Sign in to DChat again']);
+  await send('notificationclick', { notification: phone.shown.get('session') });
+  assert.deepEqual(phone.opened, ['/']);
+});
+
+test('a page has one lasting notification, which rings once for each round and opens the thread', async () => {
+  const phone = browser();
+  const send = phone.start();
+  const call = { chat: '#ops', text: 'disk full', page: 7 };
+  const round = { ...call, thread: 'm1', index: 9 };
+  await send('push', pushed('m1', call));
+  await send('message', { data: { news: news('r1', round) } });
+  await send('push', pushed('r1', round));
+  await send('push', pushed('plain', { chat: '#ops', index: 10 }));
+  await send('push', pushed('reply', { chat: '#ops', thread: 'm1', index: 11 }));
+  assert.deepEqual(phone.heard.filter((one) => one.startsWith('Page')), Array(2).fill('Page from ann in #ops: disk full'));
+  assert.deepEqual([...phone.shown.values()].map(({ requireInteraction }) => requireInteraction), [true, false, false]);
+  await send('notificationclick', { notification: phone.shown.get('page 7') });
+  assert.deepEqual(phone.opened, ['/#/message/9']);
+});

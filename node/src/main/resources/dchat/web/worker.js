@@ -94,7 +94,8 @@ function showExpiry({ sessionEnds, renewable, quiet }) {
 
 /** Browsers stop a worker that has nothing to do, so it can't remember what it has shown. */
 const SHOWN = 'shown';
-const MOST_SHOWN = 200;
+/** Enough for several rounds of 200 pages. */
+const MOST_SHOWN = 1000;
 
 /** Whether this browser hasn't shown a message yet. */
 async function isNew(key) {
@@ -134,27 +135,28 @@ async function raiseBadge({ chat, cause = 'thread', index }) {
 }
 
 /** A push has no `tab`. */
-async function show({ chat, user, reminder, text, id, index, thread, cause, revisedAt }, tab) {
+async function show({ chat, user, reminder, text, id, index, thread, cause, revisedAt, page: paged }, tab) {
   const pages = await clients.matchAll({ type: 'window' });
   // The focused tab gets the message too, and only it knows whether anybody has seen it.
   const focused = pages.filter((page) => page.focused);
-  if (tab && focused.length && !focused.some((page) => page.id === tab.id)) return;
+  if (tab && !paged && focused.length && !focused.some((page) => page.id === tab.id)) return;
   const fresh = await isNew(reminder ? `${reminder} ${id}` : `${chat} ${id}`);
   if (!tab && fresh && !reminder) await raiseBadge({ chat, cause, index }).catch(() => {});
   if (tab && !fresh) return;
   // Each thread and each reminder has a notification apart from its conversation's, because it is read apart.
-  const tag = reminder || thread ? `${chat} ${reminder ?? thread}` : chat;
+  const usualTag = reminder || thread ? `${chat} ${reminder ?? thread}` : chat;
+  const tag = paged ? `page ${paged}` : usualTag;
   const place = chat.startsWith('#') || chat.includes(',') ? ` in ${chat}` : '';
   // A repetition must not replace a newer message, so it shows the present notification again.
   const earlier = fresh && REPLACES ? [] : await newestFirst({ tag });
   const [shown] = fresh ? [] : earlier;
   const { title, body, data } = shown ?? {
-    title: (reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
-    body: bodyOf(text) ?? (reminder ? 'A saved message' : 'New message'),
-    data: { chat, line: { id, index }, thread, reminder, revisedAt, hasText: text !== undefined },
+    title: (paged ? `Page from ${user}` : reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
+    body: bodyOf(text) ?? (paged ? 'Open the chat to take it.' : reminder ? 'A saved message' : 'New message'),
+    data: { chat, line: { id, index }, thread, reminder, revisedAt, hasText: text !== undefined, ...(paged && { page: paged, thread: thread ?? id }) },
   };
   if (!REPLACES) for (const one of earlier) one.close();
-  await registration.showNotification(title, { body, tag, icon: ICON, data, ...(fresh ? { renotify: true } : { silent: true }) });
+  await registration.showNotification(title, { body, tag, icon: ICON, data, requireInteraction: Boolean(paged), ...(fresh ? { renotify: true } : { silent: true }) });
   // Only pages know when it has been read.
   for (const page of pages) page.postMessage({ shown: [{ ...data, tag }] });
 }
@@ -195,7 +197,7 @@ async function revise({ tag, line, text, revisedAt }) {
   if (!shown?.data?.hasText || shown.data.line.id !== line.id || revisionOf(shown) >= revisedAt) return;
   const data = { ...shown.data, revisedAt };
   if (!REPLACES) shown.close();
-  await registration.showNotification(shown.title, { body: bodyOf(text), tag, icon: ICON, data, silent: true });
+  await registration.showNotification(shown.title, { body: bodyOf(text), tag, icon: ICON, data, requireInteraction: Boolean(data.page), silent: true });
   for (const page of await clients.matchAll({ type: 'window' })) page.postMessage({ shown: [{ ...data, tag }] });
 }
 

@@ -102,6 +102,10 @@ export const api = {
   groups: () => get('/v1/groups'),
   setGroup: (name, members) => put(path`/v1/groups/${name}`, { members }),
   deleteGroup: (name) => remove(path`/v1/groups/${name}`),
+  setPaging: (name, paging) => put(path`/v1/groups/${name}/paging`, paging),
+  endPaging: (name) => remove(path`/v1/groups/${name}/paging`),
+  pages: () => get('/v1/pages?limit=500'),
+  takePages: (pages) => post('/v1/pages/take', { pages }),
 
   policy: () => get('/v1/policy'),
   restrictions: () => get('/v1/restrictions'),

@@ -60,6 +60,8 @@ function pageActions(world) {
     ...push,
     /** @param {Parameters<typeof checkPush>[2]} report @param {AbortSignal} signal */
     checkPush: (report, signal) => checkPush(world.nodes, model(), report, signal),
+    /** For what goes on after a response. */
+    model,
     ask,
     read,
     change,

@@ -16,6 +16,7 @@ import { isOpen, openThread } from '../state/panes.js';
 import { PAGE, inLines, pageReader } from '../state/pages.js';
 import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
+import { GROUPS } from '../paging/pages.js';
 import { api } from '../api/calls.js';
 import { longBackoff } from '../api/retry.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
@@ -27,6 +28,9 @@ const LONGEST_SPREAD = 10_000;
 
 /** An import changes many names. */
 const NAMES_PAUSE = 5000;
+
+/** Many alerts may fire at once. */
+const PAGES_PAUSE = 300;
 
 /**
  * @param {{
@@ -166,7 +170,10 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
       if (!model().data[PEOPLE]?.people) namesAt = now;
       else if (namesAt <= now) namesAt = Math.max(now + spread(), namesAt + NAMES_PAUSE);
       refresh(api.people(), namesAt - now);
+      if (model().data[GROUPS]) refresh(api.groups(), namesAt - now);
     },
+
+    pages: ({ own }) => refresh(api.pages(), PAGES_PAUSE + (own ? 0 : spread())),
 
     deliver: () => outbox.deliver(),
 

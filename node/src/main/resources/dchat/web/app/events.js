@@ -17,6 +17,7 @@ import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js'
 import { withArchived } from '../rooms/archiving.js';
 import { withEditedReply, withReply, withSummary } from '../threads/threads.js';
 import { PEOPLE } from '../accounts/directory.js';
+import { pagesAfter, reloadPages } from '../paging/pages.js';
 import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from '../state/conversation.js' */
 /** @import { StreamEvent } from '../api/stream.js' */
@@ -95,7 +96,7 @@ const HANDLERS = {
   dm_reaction_add: withLines,
   dm_reaction_delete: withLines,
   read: withChange,
-  preferences: (model, { index }) => [{ ...model, preferencesAt: index }, [RECOUNT]],
+  preferences: (model, { index }) => [{ ...model, preferencesAt: index }, [RECOUNT, ...reloadPages(model)]],
   reminder: (model, event) => [model, [{ do: 'remind', ...event }, RECOUNT]],
   typing(model, event) {
     const user = event.from ?? event.user;
@@ -187,7 +188,7 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   const people = model.data[PEOPLE] ? [{ do: 'people' }] : [];
   return withLocalSaved([
     withoutKnown(whole, lines),
-    [opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked, ...people],
+    [opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked, ...people, ...reloadPages(model)],
   ]);
 }
 
@@ -229,7 +230,8 @@ function cluster(model, { leader, term, node, nodes: members, publicNodes, clust
 /** A new message, from someone else or from the reader. @param {Model} model @param {any} message @returns {Result} */
 function arrived(model, message) {
   const [key, line] = [chatIn(model, message), asLine(message)];
-  return withReply(isInRoom(line) ? arrivedInRoom(model, key, line) : [withoutKnown(model, [line]), []], key, line);
+  const [next, commands] = withReply(isInRoom(line) ? arrivedInRoom(model, key, line) : [withoutKnown(model, [line]), []], key, line);
+  return [next, [...commands, ...pagesAfter(next, line)]];
 }
 
 /** @param {Model} model @param {Key} key @param {Line} line @returns {Result} */

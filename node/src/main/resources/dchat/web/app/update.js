@@ -18,6 +18,7 @@ import { QUOTES } from '../messages/quotes.js';
 import { withOpened } from '../threads/threads.js';
 import { homeOf, isLimited } from '../accounts/limited.js';
 import { PEOPLE } from '../accounts/directory.js';
+import { GROUPS, PAGES, reloadPages } from '../paging/pages.js';
 import { adminApi } from '../api/admin-calls.js';
 
 /**
@@ -107,7 +108,7 @@ const HANDLERS = {
 
   'message-found'(model, { index, message, reason }) {
     if (index !== model.linked) return model;
-    if (message) return update(model, { type: 'open', chat: keyIn(message, model.me?.name), line: message, panel: model.panelCovers ? null : model.panel });
+    if (message) return update(model, { type: 'open', chat: keyIn(message, model.me?.name), line: message, thread: message.thread ?? (message.page && message.id), panel: model.panelCovers ? null : model.panel });
     if (reason || model.me?.token) return { ...model, linked: 0, notice: reason || 'That message was deleted, or you can’t read its conversation.' };
     // The link is followed again after signing in.
     return { ...model, dialog: model.dialog ?? { kind: 'sign-in' }, notice: 'Sign in to read that message. It may also have been deleted.' };
@@ -182,7 +183,7 @@ const HANDLERS = {
   },
 
   /** While no node answers, a form stays on the screen with what was typed. */
-  loaded(model, { path, answer: { ok, data, passing, reason, isOlder } }) {
+  loaded(model, { path, answer: { ok, data, passing, reason, isOlder, applied } }) {
     const known = model.data[path];
     // Without the list of people, nobody would be marked as external.
     const lacksPeople = path === PEOPLE && !ok;
@@ -190,7 +191,9 @@ const HANDLERS = {
     // Health isn't part of the log, and matters most when nodes lag.
     const keeps = known && !known.problem && (passing || lacksPeople || (isOlder && path !== adminApi.health().path));
     const found = keeps ? { ...known, outdated: reason || 'The node is catching up.' } : ok ? data : { problem: reason };
-    const next = { ...model, data: { ...model.data, [path]: found } };
+    const next = { ...model, data: { ...model.data, [path]: path === PAGES && found === data ? { ...data, asOf: applied } : found } };
+    // A change of shift changes whose pages they are.
+    if (path === GROUPS && JSON.stringify(found.groups) !== JSON.stringify(known?.groups)) return [next, reloadPages(next)];
     return known?.people && !isLimited(model) && isLimited(next) ? { ...next, notice: 'Your account is now limited to the rooms in your list.' } : next;
   },
 

@@ -17,6 +17,7 @@ import { SearchPanel } from '../search/search-panel.js';
 import { SavedPanel } from '../messages/saved-panel.js';
 import { ClusterPage } from '../cluster/cluster.js';
 import { NotificationOffer } from '../notifications/offer.js';
+import { PagesPanel } from '../paging/views.js';
 import { Sidebar } from '../rooms/sidebar.js';
 import { DemoBar, DemoWelcome } from '../page/demo.js';
 import { JoinBar, Newcomer } from '../page/welcome.js';
@@ -31,6 +32,7 @@ import { conversationOf, isGroup, isNotes } from '../state/conversation.js';
 const PANELS = {
   activity: ['Activity', ActivityPanel],
   threads: ['Threads', ThreadsPanel],
+  pages: ['Pages', PagesPanel],
   people: ['People', PeoplePanel],
   search: ['Search', SearchPanel],
   pins: ['Pinned', PinsPanel],

@@ -10,23 +10,30 @@ export const EVERYBODY = ['here', 'channel', 'all', 'everyone'];
 const MANY = 20;
 const MAX_NAMES = 5;
 
-/** @typedef {{notified: number, unreachable?: string[], misnamed?: {typed: string, accounts: string[]}[]}} Audience */
+/** @typedef {{notified: number, pages?: string[], unreachable?: string[], misnamed?: {typed: string, accounts: string[]}[]}} Audience */
 
 /**
  * Returns what the sender has to confirm, or an empty string.
  *
  * @param {string} text
  * @param {Audience | null} audience null if no node has answered in time
+ * @param {string[] | null} [paging] the groups that are known to page, or null if this text can't page
  */
-export function questionFor(text, audience) {
-  if (!audience) {
-    const found = parts(text, { mentions: EVERYBODY })
-      .flatMap((part) => part.inside ?? part)
-      .find((part) => part.kind === 'mention' && part.text[0] === '@');
-    return found ? `${found.text} may notify many people.` : '';
-  }
-  return audience.notified > MANY ? `This notifies ${audience.notified} people.` : '';
+export function questionFor(text, audience, paging = null) {
+  const known = () => mentionsIn(text, paging ?? []).map((mention) => mention.slice(1).toLowerCase());
+  const paged = paging ? [...new Set(audience ? audience.pages : known())] : [];
+  const page = paged.length ? `This pages @${paged.join(' and @')} until somebody takes it.` : '';
+  const [everybody] = audience ? [] : mentionsIn(text, EVERYBODY);
+  const many = audience && audience.notified > MANY && `This notifies ${audience.notified} people.`;
+  return [page, many, everybody && `${everybody} may notify many people.`].filter(Boolean).join(' ');
 }
+
+/** @param {string} text @param {string[]} names */
+const mentionsIn = (text, names) =>
+  parts(text, { mentions: names.map((name) => name.toLowerCase()) })
+    .flatMap((part) => part.inside ?? part)
+    .filter((part) => part.kind === 'mention' && part.text[0] === '@')
+    .map((part) => part.text);
 
 /** Returns a note for the sender about mentions that notify nobody, or an empty string. @param {Audience} audience */
 export function hintFor({ unreachable = [], misnamed = [] }) {

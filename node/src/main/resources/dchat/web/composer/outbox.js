@@ -6,6 +6,8 @@ import { whoOf } from '../state/model.js';
 import { conversationOf } from '../state/conversation.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, send, sendOnce } from '../api/client.js';
+import { isLimited } from '../accounts/limited.js';
+import { pagingGroups } from '../paging/pages.js';
 import { hintFor, questionFor } from './audience.js';
 
 /** Another tab that wrote a line sends it, unless it has been closed or hangs. */
@@ -175,10 +177,11 @@ export class Outbox {
   }
 
   /** Returns what the sender has to confirm first, or an empty string. @param {Outgoing} line @param {string} token */
-  async question({ id, target = id, chat, text }, token) {
+  async question({ id, kind, target = id, chat, text }, token) {
     const answer = await send(this.nodes, api.audience(chat, text), { token, patience: AUDIENCE_PATIENCE, lane: 'message' });
     if (answer.ok && token === this.model().me?.token) this.dispatch({ type: 'hint', chat, id: target, text, hint: hintFor(answer.data) });
-    return questionFor(text, answer.ok ? answer.data : null);
+    const mayPage = !kind && conversationOf(chat).kind === 'room' && (answer.ok || !isLimited(this.model()));
+    return questionFor(text, answer.ok ? answer.data : null, mayPage ? pagingGroups(this.model()).map(({ name }) => name) : null);
   }
 
   /** @param {Outgoing} line */

@@ -14,6 +14,7 @@ import { remind } from '../reminders/remind.js';
 import { LEADING_TIME, endFrom, questionAbout } from '../reminders/times.js';
 import { presentKey } from '../rooms/renaming.js';
 import { isLimited } from '../accounts/limited.js';
+import { groupPaging, takeCommand } from '../paging/commands.js';
 import { demoCommands } from '../page/demo.js';
 
 /**
@@ -88,6 +89,7 @@ function group(typed, model, actions) {
   if (!model.me?.token) return 'Groups need an account.';
   if (!name) return actions.dialog({ kind: 'groups' });
   if (!isModerator(model)) return 'Only moderators can change groups. /group lists them.';
+  if (/^paging\s/i.test(typed)) return groupPaging(typed.replace(/^\S+\s+/, ''), actions);
   return isName(name) ? actions.dialog({ kind: 'edit-group', name }) : 'Write /group NAME, and then choose its members.';
 }
 
@@ -144,7 +146,9 @@ export const COMMANDS = [
   { names: ['follow'], does: 'in a thread: get notified of its replies', run: following(true) },
   { names: ['unfollow'], does: 'in a thread: leave it', run: following(false) },
   { names: ['status', 'away'], what: '[3d] [TEXT]', does: 'set or clear your status, such as “on holiday”, and when it expires', run: status },
-  { names: ['group', 'groups'], what: '[NAME]', does: 'list groups such as @oncall; for moderators, with a name: create or change one', run: group },
+  { names: ['group', 'groups'], what: '[NAME]', does: 'list groups such as @oncall; for moderators, with a name: create or change one. /group paging NAME [every 5m] [then GROUP] makes its mentions repeat until somebody takes them, and /group paging NAME off ends that', run: group },
+  { names: ['take'], what: '[all]', does: 'take the page of this thread or room, or all pages for your groups', run: takeCommand },
+  { names: ['pages'], does: 'list the pages that nobody has taken', run: showing('pages') },
   { names: ['who', 'users', 'names'], does: 'show who is here', run: showing('people') },
   { names: ['members'], does: 'list the members of this room', run: (_, model, actions, chat) =>
     chat.kind !== 'room' ? 'Only rooms have members.' : model.me?.token ? actions.dialog({ kind: 'members', room: chat.name }) : 'This needs an account.' },

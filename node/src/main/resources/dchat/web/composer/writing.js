@@ -350,10 +350,10 @@ export const WRITING = {
     return [texts.reduce((next, text) => withLine(next, text.id, { skipsUploads: true, foreign: false }), model), [{ do: 'deliver' }, { do: 'focus', pane }]];
   },
 
-  /** Replaces the long part of a refused text by a file. */
+  /** Replaces the long part of a refused text by a file. The rest may mention others, so the question comes again. */
   'as-file'(model, { id, text, file }) {
     const { files = [] } = model.outbox.find((line) => line.id === id) ?? {};
-    return [withLine(model, id, { text, files: [...files, file], state: 'waiting', reason: '', tooLong: false }), [{ do: 'deliver' }]];
+    return [withLine(model, id, { text, files: [...files, file], state: 'waiting', reason: '', tooLong: false, confirmed: false }), [{ do: 'deliver' }]];
   },
 
   /** Takes a line back into the input where it was written, above the present draft. */

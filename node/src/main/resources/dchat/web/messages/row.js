@@ -15,6 +15,7 @@ import { h } from '../preact.js';
 import { linkedMessages, ownText } from './linked.js';
 import { SAVED, isSaved } from './saved.js';
 import { dayOf, mentions, momentOf, oneLine, timeOf } from './text.js';
+import { pageOf } from '../paging/pages.js';
 import { openThread } from '../state/panes.js';
 import { summaryButton, threadNote } from '../threads/summary.js';
 import { alertState, hasNew, summaryOf } from '../threads/threads.js';
@@ -37,6 +38,7 @@ export const inputsOf = (line, model) => [
   hasNew(model, line),
   model.hints.get(line.id),
   alertState(model, line),
+  pageOf(model, line),
   line.text.includes('#/message/') && model.quotes,
   line.id === openThread(model)?.id,
   isBeingEdited(line, model),

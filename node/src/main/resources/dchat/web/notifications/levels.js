@@ -6,6 +6,7 @@
  */
 
 import { shownName } from '../accounts/directory.js';
+import { callIn } from '../paging/pages.js';
 import { endFrom } from '../reminders/times.js';
 import { levelOf } from '../state/model.js';
 
@@ -52,11 +53,12 @@ export function isQuiet({ quietHours: quiet, now }, chat) {
  * @param {Model} model @param {Chat} chat @param {Line} line @param {boolean} calls whether it is meant for the reader
  * @returns {import('../app/update.js').Command[]}
  */
-export function notification(model, chat, { user, member, text, id, index, thread, cause }, calls) {
+export function notification(model, chat, line, calls) {
+  const call = callIn(model, line);
+  const { user, member, text, id, index, thread, cause } = { ...line, ...call };
   const level = levelOf(model, chat);
-  if (isPaused(model) || level === 'nothing' || !(calls || cause || (level === 'all' && chat.joined !== false)))
-    return [];
-  if (isQuiet(model, chat)) return [];
+  const isWanted = level !== 'nothing' && (calls || cause || (level === 'all' && chat.joined !== false));
+  if (!call && (line.round || line.pageNotice || !isWanted || isPaused(model) || isQuiet(model, chat))) return [];
   return [
     {
       do: 'notify',
@@ -66,6 +68,7 @@ export function notification(model, chat, { user, member, text, id, index, threa
       id,
       index,
       ...(thread && { thread }),
+      ...(call && { page: call.page }),
     },
   ];
 }

@@ -4,6 +4,7 @@
 import { titleOf } from '../accounts/directory.js';
 import { momentOf } from '../messages/text.js';
 import { choice, form } from '../page/forms.js';
+import { OnCallNote } from '../paging/views.js';
 import { h } from '../preact.js';
 import { chatOf, levelOf } from '../state/model.js';
 import { LEVELS, isPaused, pauseEnd } from './levels.js';
@@ -67,6 +68,7 @@ function Pause({ model, actions }) {
       ),
     choice('How long?', 'duration', PAUSES, '1h'),
     h('p', { class: 'faint' }, 'Nothing notifies you on any device. Badges and Activity still update.'),
+    h(OnCallNote, { model }),
   );
 }
 
@@ -85,6 +87,7 @@ export const NOTIFICATION_DIALOGS = {
 /** Lets the reader turn notifications on and off, and pause them. @param {{model: import('../state/model.js').Model, actions: Actions}} props */
 export const NotificationChoice = ({ model, actions }) => [
   h(DeviceChoice, { model, actions }),
+  h(OnCallNote, { model }),
   model.me?.token && h(PushCheck, { key: model.dialog?.switchedAt, model, actions }),
   h(SoundChoice, null),
   model.personal &&

@@ -6,6 +6,7 @@ import { isSilent } from './push.js';
 import { playSound, wantsSound } from './sound.js';
 import { isObsolete, revisionOf, tellWorker, track } from './shown.js';
 import { noteInput } from '../page/attention.js';
+import { isOver } from '../paging/pages.js';
 import { conversationOf, isGroup } from '../state/conversation.js';
 import { isLooking } from '../state/model.js';
 import { isOpen, openThread } from '../state/panes.js';
@@ -18,14 +19,17 @@ const TOGETHER = 400;
 const GRACE = 3000;
 
 /**
- * @typedef {{chat: Key, user: string, text: string, id: string, index: number, thread?: string, reminder?: number, revisedAt?: number}} News
+ * @typedef {{chat: Key, user: string, text: string, id: string, index: number, thread?: string, reminder?: number, page?: number, revisedAt?: number}} News
  * @typedef {(chat: Key, line: {id: string, index: number, thread?: string}) => void} Open
  */
 
 const mayShow = () => 'Notification' in window && Notification.permission === 'granted' && !isSilent();
 
 /** A notification replaces the one with the same tag. @param {News} news */
-const tagOf = ({ chat, thread, reminder }) => (reminder || thread ? `${chat} ${reminder ?? thread}` : chat);
+function tagOf({ chat, thread, reminder, page }) {
+  if (page) return `page ${page}`;
+  return reminder || thread ? `${chat} ${reminder ?? thread}` : chat;
+}
 
 /** Returns a function that notifies of the latest message in a conversation or a thread. @param {() => import('../state/model.js').Model} model @param {Open} open */
 export function notifier(model, open) {
@@ -66,6 +70,8 @@ export function notifier(model, open) {
 /** A message on the screen stays unread below skipped ones. A reminder has a banner. @param {import('../state/model.js').Model} model @param {News} news */
 function isSeen(model, news) {
   const { chat, index, thread, reminder } = news;
+  // Reading doesn't answer a page.
+  if (news.page) return isOver(model, news.page, index);
   if (reminder) return isLooking(model);
   const pane = thread ? openThread(model) : isOpen(model, chat) ? model.pane : null;
   const isShown = pane?.screen && (!thread || pane.id === thread) && pane.screen.from <= index && index <= pane.screen.to;
@@ -73,19 +79,19 @@ function isSeen(model, news) {
 }
 
 /** Whether somebody at the page would see a message, at least after the next paint. @type {typeof isSeen} */
-function isOnScreen(model, { chat, index, thread, reminder }) {
+function isOnScreen(model, { chat, index, thread, reminder, page }) {
   const pane = thread ? openThread(model) : model.pane;
-  if (reminder || document.hidden || !pane || !isOpen(model, chat) || (thread && pane.id !== thread)) return false;
+  if (reminder || page || document.hidden || !pane || !isOpen(model, chat) || (thread && pane.id !== thread)) return false;
   return isLooking({ ...model, visible: true }, thread) && index >= Number(pane.top) && (pane.atEnd || index <= Number(pane.bottom));
 }
 
 /** @param {News} news @param {Open} open */
 function showAlone(news, open) {
   const { chat, text, id, index, thread } = news;
-  const user = (news.reminder ? 'Reminder: ' : '') + news.user;
+  const user = (news.reminder ? 'Reminder: ' : '') + (news.page ? 'Page from ' : '') + news.user;
   try {
-    const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: withForwardLabel(text).slice(0, 200), tag: tagOf(news) });
-    track({ tag: note.tag, chat, line: { id, index }, thread, reminder: news.reminder, revisedAt: news.revisedAt }, note);
+    const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: withForwardLabel(text).slice(0, 200), tag: tagOf(news), ...(news.page && { renotify: true, requireInteraction: true }) });
+    track({ tag: note.tag, chat, line: { id, index }, thread, reminder: news.reminder, page: news.page, revisedAt: news.revisedAt }, note);
     note.onclick = function () {
       window.focus();
       open(chat, { id, index, thread });

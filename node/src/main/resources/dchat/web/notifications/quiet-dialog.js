@@ -9,6 +9,7 @@
 import { api } from '../api/calls.js';
 import { quietApi } from '../api/quiet-calls.js';
 import { Quietly, field, form } from '../page/forms.js';
+import { OnCallNote } from '../paging/views.js';
 import { Component, h } from '../preact.js';
 import { presentKey } from '../rooms/renaming.js';
 import { roomKey } from '../state/conversation.js';
@@ -122,6 +123,7 @@ export class QuietDialog extends Component {
             set: (next) => this.setState({ windows: next, hours: next ? quietText(next) : '' }),
           }),
       h('p', { class: 'faint' }, 'During quiet hours, only your reminders and the rooms below notify you.'),
+      h(OnCallNote, { model }),
       field('Time zone', { ...plain, name: 'zone', value: zone, list: 'zones' }),
       suggestions('zones', [...new Set([deviceZone(), ...Intl.supportedValuesOf('timeZone')])]),
       h(

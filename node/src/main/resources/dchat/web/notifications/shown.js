@@ -4,9 +4,10 @@
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Model } from '../state/model.js'
- * @typedef {{tag: string, chat?: Key, line?: {id: string, index: number}, thread?: string, reminder?: number, revisedAt?: number}} Shown
+ * @typedef {{tag: string, chat?: Key, line?: {id: string, index: number}, thread?: string, reminder?: number, page?: number, revisedAt?: number}} Shown
  */
 
+import { isOver } from '../paging/pages.js';
 import { presentKey } from '../rooms/renaming.js';
 import { chatIn, isRevision } from '../state/lines.js';
 import { chatOf } from '../state/model.js';
@@ -57,10 +58,11 @@ export function reviseNotifications(model) {
 }
 
 /** Returns whether a notification has served its purpose. A push may be ahead of what this page knows. @param {Model} model @param {Shown} one */
-export function isObsolete(model, { chat: key, line, thread, reminder }) {
+export function isObsolete(model, { chat: key, line, thread, reminder, page }) {
   if (!model.me) return true;
   if (!model.started) return false;
   if (!key || !line) return model.visible;
+  if (page) return isOver(model, page, line.index);
   // Nodes count unread reminders together with threads.
   if (reminder) return reminder <= model.countedAt && !model.threadActivity;
   const chat = chatOf(model, presentKey(model, key));

@@ -36,9 +36,10 @@ export function watchSound() {
 }
 
 /** @param {import('../state/model.js').Model} model @param {import('./notify.js').News} news */
-export async function playSound(model, { chat, index, reminder }) {
+export async function playSound(model, { chat, index, reminder, page }) {
+  if (!page && isQuiet(model, chatOf(model, chat))) return;
   // Only the focused tab knows whether the reader has seen the message.
-  if (!wantsSound() || isQuiet(model, chatOf(model, chat)) || recall('sound-tab', TAB) !== TAB) return;
+  if (!wantsSound() || recall('sound-tab', TAB) !== TAB) return;
   await withAudio((context) => {
     const playOnce = (/** @type {unknown} */ lock) => lock && isNew(reminder ?? index) && chime(context);
     return navigator.locks?.request('dchat.sound', { ifAvailable: true }, playOnce) ?? playOnce(true);

@@ -23,6 +23,7 @@
  */
 
 import { PEOPLE, guestsWrite } from '../accounts/directory.js';
+import { GROUPS, pagingGroups } from '../paging/pages.js';
 import { isInRoom, replayed } from '../state/lines.js';
 import { conversations, isOther, numberOf } from '../state/model.js';
 import { inLines } from '../state/pages.js';
@@ -117,8 +118,8 @@ export const partsOf = ({ chats, at, times }) =>
 
 /** @param {Model} model @param {Line} line @returns {Line} */
 function withLatestSummary(model, line) {
-  const { replies, lastReply, lastReplyAt, repliedBy, state, threadVersion } = summaryOf(model, line.root ?? line);
-  const summary = { replies, lastReply, lastReplyAt, repliedBy, state, threadVersion };
+  const { replies, lastReply, lastReplyAt, repliedBy, state, page, threadVersion } = summaryOf(model, line.root ?? line);
+  const summary = { replies, lastReply, lastReplyAt, repliedBy, state, page, threadVersion };
   if (line.root) return { ...line, root: { ...line.root, ...summary } };
   return threadVersion ? { ...line, ...summary, following: isFollowing(model, line) } : line;
 }
@@ -141,7 +142,9 @@ export function copyOf(model, parts, at) {
   const people = model.data[PEOPLE]?.people?.filter(
     (/** @type {{name: string, limited?: boolean}} */ { name, limited }) => limited || names.has(name),
   );
-  const data = people ? { [PEOPLE]: { people } } : {};
+  // A message that is written offline must not page without the question.
+  const groups = pagingGroups(model).map(({ name, paging }) => ({ name, paging, members: [] }));
+  const data = { ...(people && { [PEOPLE]: { people } }), ...(groups.length && { [GROUPS]: { groups } }) };
   // This tells webhooks from guests.
   const membersOnly = !guestsWrite(model);
   const { personal, unreadThreads, threadActivity } = model;

@@ -5,6 +5,7 @@ import { h } from '../preact.js';
 import { ExpiryNote } from '../accounts/expiry.js';
 import { copy } from './input.js';
 import { OfflineNote } from '../offline/note.js';
+import { PageBar } from '../paging/views.js';
 import { showsCluster } from '../state/model.js';
 import { PROXY_LOGIN } from '../api/nodes.js';
 
@@ -17,6 +18,7 @@ export const PATIENCE = 3000;
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function Trouble({ model, actions }) {
   return h('div', { role: 'status', class: 'troubles' },
+    h(PageBar, { model, actions }),
     model.proxyLogin ? h('p', { class: 'trouble' }, PROXY_LOGIN) : h(model.fallback ? OfflineNote : Outage, { model }),
     model.hidden.length > 0 && !model.hiddenSeen && model.link.phase !== 'offline' && h('p', { class: 'trouble note' },
       h('span', null, ONE_SERVER, links(model.hidden)),

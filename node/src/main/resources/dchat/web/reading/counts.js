@@ -202,7 +202,7 @@ export function withChange(model, data, event) {
   if (data.back) return [withMarkerBack(next, key, data.marker), [RECOUNT]];
   if (!data.cause || data.cause === 'thread') return [next, commands];
   // Only the node knows whether the message has reached the reader before this edit.
-  const edit = { ...data, id: data.message, user: data.from ?? data.user, member: true };
+  const edit = { ...data, id: data.message, user: data.from ?? data.user, member: true, paged: false };
   return [withChat(next, key, { edit }), [{ do: 'unread' }]];
 }
 

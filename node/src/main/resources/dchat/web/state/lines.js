@@ -5,6 +5,7 @@
  * @import { StreamEvent } from '../api/stream.js'
  * @import { Key } from './conversation.js'
  * @import { Line, Model } from './model.js'
+ * @import { Summary } from '../threads/threads.js'
  */
 
 import { mentions } from '../messages/text.js';
@@ -14,7 +15,7 @@ import { eventsAfter } from './journal.js';
 
 /** What remains of a deleted message. */
 const IN_STUB = /^(index|id|user|at|room|member|replyTo|quote|thread|alsoInRoom|root|following|state)$/;
-const IN_SUMMARY = /^(replies|lastReply|lastReplyAt|repliedBy|threadVersion|newReplies)$/;
+const IN_SUMMARY = /^(replies|lastReply|lastReplyAt|repliedBy|threadVersion|newReplies|page)$/;
 
 /** @param {Model} model @param {any} event */
 export const chatIn = (model, event) => presentKey(model, keyIn(event, model.me?.name));
@@ -32,6 +33,12 @@ export const reaches = (model, line) =>
     (line.cause && line.cause !== 'thread') ||
     (!model.personal && line.room && model.me && mentions(line.text, model.me.name)),
   );
+
+/** A page may arrive after a newer event, so the higher version wins. @param {Model} model @param {Summary & {index: number}} root @returns {Summary} */
+export function summaryOf(model, root) {
+  const known = model.threads.get(root.index)?.summary;
+  return known && (known.threadVersion ?? 0) > (root.threadVersion ?? 0) ? known : root;
+}
 
 /** Gives a direct message the fields of those in rooms. @param {any} message @returns {Line} */
 export const asLine = (message) => (message.from ? { ...message, user: message.from, member: true } : message);

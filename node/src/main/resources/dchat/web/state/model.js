@@ -21,6 +21,9 @@
  * @prop {boolean} [imported]
  * @prop {string[]} [mentions]   the names in the text that the node has resolved, in lower case
  * @prop {string} [cause]        why it reaches the reader
+ * @prop {boolean} [paged]       it calls the reader for a page
+ * @prop {boolean} [round]       it repeats a page
+ * @prop {boolean} [pageNotice]  it reports what has become of a page
  * @prop {string} [thread]       id of the root, if this is a reply in a thread
  * @prop {boolean} [alsoInRoom]
  * @prop {{index: number, user: string, text?: string} & import('../threads/threads.js').Summary} [root]

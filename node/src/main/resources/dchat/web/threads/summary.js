@@ -9,6 +9,8 @@
 import { shownName } from '../accounts/directory.js';
 import { faceOf } from '../accounts/faces.js';
 import { dayWords, momentOf, oneLine, timeOf } from '../messages/text.js';
+import { pageOf } from '../paging/pages.js';
+import { pageTag, takeButton } from '../paging/views.js';
 import { h } from '../preact.js';
 import { chatOfDraft, openThread, threadOfDraft } from '../state/panes.js';
 import { alertState, hasNew, summaryOf } from './threads.js';
@@ -24,12 +26,14 @@ export const stateTag = (state) =>
 export function summaryParts(root, model, actions) {
   const { replies = 0, repliedBy = [], lastReplyAt: at } = summaryOf(model, root);
   const state = root.thread ? undefined : alertState(model, root);
-  if (!replies && !state) return null;
+  const page = root.thread ? undefined : pageOf(model, root);
+  if (!replies && !state && !page) return null;
   const names = repliedBy.map((name) => shownName(model, name)).join(', ');
   const faces = repliedBy.map((name) => faceOf(model, name.replace(/^~/, ''), !name.startsWith('~'), actions));
   const day = at && dayWords(at, model.now);
   return [
     stateTag(state),
+    pageTag(model, page),
     names && h('span', { class: 'faces', title: names }, faces),
     h('span', { class: 'number' }, replies ? repliesWords(replies) : 'Reply in thread'),
     names && h('span', { class: 'unseen' }, ` by ${names}, the last one: `),
@@ -41,7 +45,10 @@ export function summaryParts(root, model, actions) {
 /** @param {Line} root @param {Model} model @param {Actions} actions */
 export function summaryButton(root, model, actions) {
   const parts = !actions.thread && summaryParts(root, model, actions);
-  return parts && h('button', { class: 'replies', onClick: () => actions.openThread(root.id) }, parts);
+  if (!parts) return null;
+  const button = h('button', { class: 'replies', onClick: () => actions.openThread(root.id) }, parts);
+  const page = pageOf(model, root);
+  return page ? h('div', { class: 'with-page' }, button, takeButton({ model, actions }, page)) : button;
 }
 
 /** Stands above a reply that is in the room, too. @param {Line} line @param {Model} model @param {Actions} actions */
@@ -53,6 +60,7 @@ export function threadNote(line, model, actions) {
     'button',
     { class: 'in-thread', onClick: () => line.thread && actions.openThread(line.thread, line) },
     stateTag(alertState(model, line)),
+    pageTag(model, pageOf(model, line)),
     'Replied in a thread: ',
     h('bdi', null, text === undefined ? h('em', null, 'deleted') : oneLine(text)),
   );

@@ -15,6 +15,7 @@ import { oneLine } from '../messages/text.js';
 import { Timeline } from '../messages/timeline.js';
 import { focusInput, offerFocus } from '../page/focus.js';
 import { Trouble } from '../page/trouble.js';
+import { ThreadPage } from '../paging/views.js';
 import { Component, h } from '../preact.js';
 import { MAIN, threadPane } from '../state/panes.js';
 import { IN_THREAD, viewOf } from './replies.js';
@@ -81,6 +82,7 @@ export class ThreadPane extends Component {
       },
       h(Header, props),
       thread.covers && h(Trouble, props),
+      h(ThreadPage, { model, actions, root: thread.root }),
       h(Problem, props),
       h(Timeline, { ...props, belowRoot: replies ? repliesWords(replies) : 'No replies yet' }),
       h(Composer, props, h(AlsoInRoom, props)),

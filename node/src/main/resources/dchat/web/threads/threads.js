@@ -9,6 +9,7 @@
  * @prop {string} [lastReplyAt]
  * @prop {string[]} [repliedBy]
  * @prop {string} [state]         of an alert: "firing" or "resolved"
+ * @prop {import('../paging/pages.js').Page} [page]
  * @prop {number} [threadVersion]
  *
  * @typedef {object} Known        what may be newer than a loaded root
@@ -30,7 +31,7 @@ import { notification } from '../notifications/levels.js';
 import { MAX_UNREAD, setsIn, unreadAfter } from '../reading/unread.js';
 import { MOST_LINES, chatOf } from '../state/model.js';
 import { linesIn, newThread, openThread, withPane, withThread } from '../state/panes.js';
-import { counts, reaches } from '../state/lines.js';
+import { counts, reaches, summaryOf } from '../state/lines.js';
 
 /** Nodes list at most so many unread threads. */
 const MAX_LISTED = 100;
@@ -41,11 +42,7 @@ export const withKnown = (model, root, change) => ({
   threads: new Map(model.threads).set(root, { ...model.threads.get(root), ...change }),
 });
 
-/** A page may arrive after a newer event, so the higher version wins. @param {Model} model @param {Summary & {index: number}} root @returns {Summary} */
-export function summaryOf(model, root) {
-  const known = model.threads.get(root.index)?.summary;
-  return known && (known.threadVersion ?? 0) > (root.threadVersion ?? 0) ? known : root;
-}
+export { summaryOf };
 
 /**
  * Returns the present state of the alert that a message begins or replies to. Once its root is deleted, the alert goes

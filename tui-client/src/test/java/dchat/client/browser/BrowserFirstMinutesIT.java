@@ -107,14 +107,10 @@ class BrowserFirstMinutesIT {
   private void sendTests(WebBrowser browser, FakePushService service, Page page) {
     Locator button = page.locator("dialog").getByText("Send a test notification");
     Locator result = page.locator("dialog .push-test");
-    button.click();
-    assertThat(result).containsText("Notifications are off on this device");
-
-    turnOnNotifications(page);
-    page.unrouteAll();
     service.refuseNext("Bad &amp; <b token");
     button.click();
     assertThat(result).containsText("HTTP 403: Bad &amp; <b token");
+    assertThat(page.locator("dialog")).containsText("This device notifies you");
     picture("test", "1-refused", page);
     page.setViewportSize(390, 844);
     picture("test", "2-refused-on-a-phone", page);

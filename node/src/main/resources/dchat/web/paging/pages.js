@@ -1,0 +1,77 @@
+// @ts-check
+/**
+ * Which groups page, and which pages wait for somebody to take them. Pure.
+ *
+ * @typedef {{id: number, state: string, takenBy?: string}} Page   state: "waiting", "taken" or "unanswered"
+ * @typedef {Page & {mine: boolean, message: Line}} Listed         mine: it calls one of the reader's groups
+ * @typedef {{name: string, members: string[], paging?: {every: number, then?: string}}} Group
+ * @import { Line, Model } from '../state/model.js'
+ * @import { Command } from '../app/update.js'
+ */
+
+import { api } from '../api/calls.js';
+import { chatIn, summaryOf } from '../state/lines.js';
+
+export const GROUPS = api.groups().path;
+export const PAGES = api.pages().path;
+
+/** @param {Model} model @returns {Group[]} */
+const groupsOf = (model) => model.data[GROUPS]?.groups ?? [];
+
+/** @param {Model} model */
+export const pagingGroups = (model) => groupsOf(model).filter(({ paging }) => paging);
+
+/** Returns the groups whose pages reach the reader, at once or from the third round. @param {Model} model */
+export function callingGroups(model) {
+  const own = groupsOf(model).filter(({ members }) => members.includes(model.me?.name ?? ''));
+  return pagingGroups(model).filter((group) => own.some((one) => one === group || one.name === group.paging?.then));
+}
+
+/** @param {Page} [page] */
+export const isTakeable = (page) => page?.state === 'waiting' || page?.state === 'unanswered';
+
+/** Returns the present page of the thread that a message begins or replies to. @param {Model} model @param {Line} line */
+export const pageOf = (model, line) => summaryOf(model, line.root ?? line).page;
+
+/** @param {Model} model @returns {Listed[]} */
+const listed = (model) => model.data[PAGES]?.pages ?? [];
+
+/** Returns the node's list without the pages that have ended since. @param {Model} model */
+export const openPages = (model) =>
+  listed(model).filter(({ id, message }) => {
+    const page = pageOf(model, message);
+    const chat = model.chats[chatIn(model, message)];
+    return page?.id === id && isTakeable(page) && !chat?.gone && !chat?.archived;
+  });
+
+/** Returns whether a page is known to have ended. A push may be ahead of the list. @param {Model} model @param {number} id @param {number} calledAt the index of its last call */
+export function isOver(model, id, calledAt) {
+  if (openPages(model).some((page) => page.id === id)) return false;
+  const { asOf = 0, more = false } = model.data[PAGES] ?? {};
+  // After an outage, a call and its answer arrive together, long before the list.
+  const message = model.journal.events.findLast(({ data }) => (data.root ?? data).page?.id === id)?.data;
+  const now = message && pageOf(model, message);
+  if (message && (now?.id !== id || !isTakeable(now))) return true;
+  return listed(model).some((page) => page.id === id) || (asOf >= calledAt && !more);
+}
+
+/** A chat without paging causes no requests. @param {Model} model @returns {Command[]} */
+export const reloadPages = (model) => (pagingGroups(model).length || listed(model).length ? [{ do: 'pages' }] : []);
+
+/** Reads the list again if a new message has a page that it lacks. @param {Model} model @param {Line} line @returns {Command[]} */
+export function pagesAfter(model, line) {
+  const page = pageOf(model, line);
+  const known = listed(model).find(({ id }) => id === page?.id);
+  const isNews = known?.state !== page?.state || (line.paged && !known?.mine);
+  return model.me?.token && isTakeable(page) && isNews ? [{ do: 'pages', own: line.paged }] : [];
+}
+
+/** Returns what a notification shows for a message that calls the reader, or null. @param {Model} model @param {Line} line */
+export function callIn(model, line) {
+  const page = pageOf(model, line);
+  if (!line.paged || page?.state !== 'waiting') return null;
+  // A round's own text names nothing.
+  const source = line.round ? (listed(model).find(({ id }) => id === page.id)?.message ?? line.root) : line;
+  const { user, member, text } = /** @type {Line} */ (source);
+  return { page: page.id, user, member, text };
+}

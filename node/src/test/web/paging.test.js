@@ -1,0 +1,167 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { ExpiryNote } from './accounts/expiry.js';
+import { update } from './app/update.js';
+import { questionFor } from './composer/audience.js';
+import { Outbox } from './composer/outbox.js';
+import { run } from './composer/slash.js';
+import { parse } from './composer/writing.js';
+import { isObsolete } from './notifications/shown.js';
+import { copyOf } from './offline/copy.js';
+import { takenWords } from './paging/commands.js';
+import { GROUPS, PAGES, openPages } from './paging/pages.js';
+import { OnCallNote, PageBar } from './paging/views.js';
+import { MEMBER, after, line, opened, receive, snapshot, wordsIn } from './sample.js';
+import { withChat } from './state/model.js';
+
+const ONCALL = { name: 'oncall', members: ['ann'], paging: { every: 300, then: 'backup' } };
+const loaded = (path, data, applied) => ({ type: 'loaded', path, answer: { ok: true, data, applied } });
+const member = (groups = [ONCALL]) => after(opened({ me: MEMBER }), loaded(GROUPS, { groups }));
+const called = { cause: 'group', paged: true };
+
+const paging = (index, more) =>
+  line(index, { text: '@oncall disk full', page: { id: index, state: 'waiting' }, threadVersion: index, ...more });
+/** A reply by the cluster in the thread of message 5, whose page is in this state afterwards. */
+function reply(index, state, more) {
+  const root = { index: 5, user: 'bob', text: '@oncall disk full', threadVersion: index };
+  if (state) root.page = { id: 5, state };
+  return ['chat', line(index, { user: 'dchat', member: true, text: 'No answer.', thread: 'm5', root, ...more })];
+}
+const listing = (model, pages, applied = 9) => after(model, loaded(PAGES, { pages, more: false }, applied));
+const entry = (id, room, mine) => ({ id, state: 'waiting', mine, message: paging(id, { room }) });
+const done = (what, model, ...events) => receive(model, ...events)[1].filter((command) => command.do === what);
+
+const SILENCED = {
+  'the level "nothing"': (model) => withChat(model, '#general', { level: 'nothing' }),
+  'a pause': (model) => ({ ...model, pausedUntil: '2999-01-01T00:00:00Z' }),
+  'quiet hours': (model) => ({
+    ...model,
+    quietHours: { hours: 'always', timeZone: 'UTC', rooms: [], periods: [{ from: 0, to: 7 * 24 * 60 }] },
+  }),
+};
+
+for (const [name, silence] of Object.entries(SILENCED)) {
+  test(`a page and its rounds pass ${name}, and other mentions don't`, () => {
+    const events = [
+      ['chat', paging(5, called)],
+      reply(6, 'waiting', { round: true, ...called }),
+      reply(7, 'waiting', { user: 'bob', cause: 'mention' }),
+    ];
+    const shown = done('notify', silence(member()), ...events).map(({ id, page, text }) => [id, page, text]);
+    assert.deepEqual(shown, [
+      ['m5', 5, '@oncall disk full'],
+      ['m6', 5, '@oncall disk full'],
+    ]);
+  });
+}
+
+test('rounds and notices notify nobody who isn’t called, even at the level "all"', () => {
+  const model = withChat(member(), '#general', { level: 'all' });
+  const notice = reply(7, 'unanswered', { pageNotice: true, alsoInRoom: true });
+  assert.deepEqual(done('notify', model, reply(6, 'waiting', { round: true }), notice), []);
+});
+
+test('a round that is read after the answer doesn’t notify', () => {
+  for (const state of ['taken', undefined])
+    assert.deepEqual(done('notify', member(), reply(6, state, { round: true, ...called })), []);
+});
+
+test('an edit of the message that paged doesn’t pass a pause', () => {
+  const edit = { ...paging(5, called), index: 6, message: 'm5' };
+  const [model] = receive(SILENCED['a pause'](member()), ['message_edit', edit]);
+  const rooms = [{ room: 'general', joined: true, mentions: 1, unread: 1 }];
+  const counts = { type: 'unread', cursor: 6, rooms, dms: [], pausedUntil: model.pausedUntil };
+  assert.deepEqual(update(model, counts)[1], []);
+});
+
+test('a page’s notification outlasts reading and an older list, and goes with the page', () => {
+  const shown = { tag: 'page 5', chat: '#general', line: { id: 'm6', index: 6 }, thread: 'm5', page: 5 };
+  const [waiting] = receive(member(), reply(6, 'waiting', { round: true, ...called }));
+  assert.equal(isObsolete({ ...waiting, countedAt: 6 }, shown), false);
+  assert.equal(isObsolete(listing(waiting, [], 4), shown), false);
+  assert.equal(isObsolete(receive(waiting, reply(7, 'unanswered'))[0], shown), false);
+  assert.equal(isObsolete(listing(member(), [], 7), shown), true);
+  for (const state of ['taken', undefined]) assert.equal(isObsolete(receive(waiting, reply(7, state))[0], shown), true);
+});
+
+test('a list that arrives after the answer doesn’t bring the page back', () => {
+  const [model] = receive(member(), reply(6, 'taken'));
+  assert.deepEqual(openPages(listing(model, [entry(5, 'general', true)])), []);
+});
+
+test('the list is requested for news, and never in a chat without paging', () => {
+  const others = [['preferences', { index: 3 }], ['chat', line(4)], snapshot()];
+  assert.equal(done('pages', member([]), ...others).length, 0);
+  assert.equal(done('pages', member(), ...others).length, 2);
+  assert.equal(done('pages', member([]), ['chat', paging(5)]).length, 1);
+  const known = listing(member(), [entry(5, 'general', false)]);
+  assert.equal(done('pages', known, reply(6, 'waiting', { round: true })).length, 0);
+  assert.equal(done('pages', known, reply(6, 'waiting', { round: true, ...called })).length, 1);
+  assert.deepEqual(update(known, loaded(GROUPS, { groups: [{ ...ONCALL, members: [] }] }))[1], [{ do: 'pages' }]);
+});
+
+test('the bar shows only the pages of the reader’s groups', () => {
+  const bar = (...pages) => wordsIn(PageBar({ model: listing(member(), pages), actions: {} }));
+  assert.equal(bar(entry(5, 'general', false)), '');
+  assert.match(bar(entry(5, 'ops', true), entry(6, 'ops', false)), /#ops.*disk full.*on it/);
+  assert.match(bar(entry(5, 'ops', true), entry(6, 'ops', true)), /2 pages/);
+});
+
+/** Returns the ids that a command in #general takes, or the panel that it opens. */
+async function taken(typed, ...pages) {
+  const model = listing(member(), pages);
+  let result;
+  const change = async ({ body }) => (result = body.pages);
+  run(parse(typed), model, { model: () => model, read() {}, change, set: ({ panel }) => (result = panel) });
+  await new Promise(setImmediate);
+  return result;
+}
+
+test('/take guesses no page, and /take all leaves those of other teams', async () => {
+  const [here, own, other] = [entry(5, 'general', false), entry(6, 'ops', true), entry(7, 'ops', false)];
+  assert.deepEqual(await taken('/take', here, own, other), [5]);
+  assert.deepEqual(await taken('/take', own, other), [6]);
+  assert.equal(await taken('/take', other), undefined);
+  assert.equal(await taken('/take', own, entry(8, 'ops', true)), 'pages');
+  assert.deepEqual(await taken('/take all', here, own, other, entry(8, 'general', true)), [6, 8]);
+});
+
+test('the answer names who was faster', () => {
+  const [bob, ann] = ['bob', 'ann'].map((takenBy) => ({ state: 'taken', takenBy }));
+  assert.match(takenWords(member(), 1, [bob]), /^bob has already/);
+  assert.match(takenWords(member(), 1, [{ state: 'waiting' }]), /can’t/);
+  assert.match(takenWords(member(), 3, [bob, ann]), /1 of 3/);
+});
+
+test('people in a paging group or its second group learn that pages get through', () => {
+  const note = (...groups) => wordsIn(OnCallNote({ model: member(groups) }));
+  const others = { ...ONCALL, members: ['bob'] };
+  assert.match(note(ONCALL), /@oncall/);
+  assert.match(note(others, { name: 'backup', members: ['ann'] }), /@oncall/);
+  assert.equal(note(others, { name: 'lunch', members: ['ann'] }), '');
+});
+
+test('the question names the groups that the node lists, and a large audience too', () => {
+  const question = questionFor('@oncall @here', { notified: 30, pages: ['oncall'] }, []);
+  assert.equal(question, 'This pages @oncall until somebody takes it. This notifies 30 people.');
+  assert.equal(questionFor('@oncall', { notified: 1 }, ['oncall']), '');
+});
+
+test('without a node, the offline copy decides the question, but not for edits, code or direct messages', async () => {
+  const model = { ...opened({ me: MEMBER }), data: copyOf(member(), new Map(), 0).rest.data };
+  const nodes = { ask: async () => ({ status: 0, data: null }) };
+  const outbox = new Outbox(nodes, () => model, assert.fail);
+  const ask = (more) => outbox.question({ id: 'x', chat: '#ops', text: 'Help, @OnCall!', ...more }, 't');
+  assert.equal(await ask(), 'This pages @oncall until somebody takes it.');
+  for (const more of [{ kind: 'edit' }, { chat: '@bob' }, { text: '`@oncall`' }]) assert.equal(await ask(more), '');
+});
+
+test('the offer to sign in again appears at the node’s time, until it is dismissed', () => {
+  const session = { warnAt: '2027-03-14T12:00:00Z', expiresAt: '2027-03-17T12:00:00Z' };
+  const model = after(member(), loaded('/v1/accounts/me', { session }));
+  const note = (more) => wordsIn(ExpiryNote({ model: { ...model, ...more }, actions: {} }));
+  const now = Date.parse(session.warnAt);
+  assert.match(note({ now }), /Sign in again/);
+  for (const more of [{ now: now - 1 }, { now, dismissedExpiry: session.expiresAt }, { now, data: {} }])
+    assert.equal(note(more), '');
+});
