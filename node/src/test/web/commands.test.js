@@ -18,7 +18,8 @@ function effectOf({ method, path, body }) {
   const [, room, part] = path.match(/^\/v1\/rooms\/(\w+)\/.*?(\w+)$/) ?? [];
   const isPut = method === 'PUT';
   const [, group] = path.match(/^\/v1\/groups\/(\w+)\/paging$/) ?? [];
-  if (group) return `paging @${group} ${isPut ? `every ${body.every}${body.then ? ` then @${body.then}` : ''}` : 'off'}`;
+  if (group)
+    return `paging @${group} ${isPut ? `every ${body.every}${body.then ? ` then @${body.then}` : ''}` : 'off'}`;
   if (part === 'me') return `${isPut ? 'join' : 'leave'} #${room}`;
   if (part === 'star') return `${isPut ? 'star' : 'unstar'} #${room}`;
   return part === 'notifications' ? `level #${room} ${body.level}` : `${method} ${path}`;

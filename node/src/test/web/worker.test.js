@@ -48,7 +48,7 @@ function browser({ safari = false } = {}) {
     /** Starts a worker. Returns how to send it an event, and waits until it is done. */
     start() {
       const listeners = {};
-      runInNewContext(SOURCE, { addEventListener: (type, listener) => (listeners[type] = listener), caches, registration, clients, navigator, Response, URL, Notification, Date: clock });
+      runInNewContext(SOURCE, { addEventListener: (type, listener) => (listeners[type] = listener), caches, registration, clients, navigator, Response, URL, Notification, Date: class extends Date { static now = clock.now; } });
       return async (type, event) => {
         const work = [];
         listeners[type]({ waitUntil: (promise) => work.push(promise), ...event });

@@ -21,7 +21,11 @@ export function ExpiryNote({ model, actions }) {
   return h(
     'p',
     { class: 'trouble note expiry' },
-    h('span', null, `Your session expires ${dayIn(expiresAt, model.now)}, ${timeOf(expiresAt)}. Notifications stop then.`),
+    h(
+      'span',
+      null,
+      `Your session expires ${dayIn(expiresAt, model.now)}, ${timeOf(expiresAt)}. Notifications stop then.`,
+    ),
     h('button', { class: 'main', onClick: () => actions.dialog({ kind: 'sign-in-again' }) }, 'Sign in again'),
     h('button', { class: 'quiet', 'aria-label': 'Dismiss', onClick: dismiss }, '×'),
   );

@@ -106,7 +106,9 @@ function GroupPaging({ model, actions, name, problem, busy }) {
   /** @type {Group[]} */ const groups = model.data[api.groups().path]?.groups ?? [];
   const { paging } = groups.find((one) => one.name === name) ?? {};
   const { every = DEFAULT_INTERVAL, then = '' } = paging ?? {};
-  const intervals = [...new Set([...INTERVALS, every])].sort((a, b) => a - b).map((one) => [`${one}`, intervalWords(one)]);
+  const intervals = [...new Set([...INTERVALS, every])]
+    .sort((a, b) => a - b)
+    .map((one) => [`${one}`, intervalWords(one)]);
   const others = groups.filter((one) => one.name !== name).map((one) => [one.name, `@${one.name}`]);
   const submit = (/** @type {{every: string, then: string}} */ given) =>
     actions.submit(api.setPaging(name, { every: Number(given.every), then: given.then || undefined }), api.groups());

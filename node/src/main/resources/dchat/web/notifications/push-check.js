@@ -38,7 +38,10 @@ async function localProblem(report) {
   if (needsHomeScreen()) return HOME_SCREEN;
   if (!('Notification' in window)) return 'This browser doesn’t support notifications. Try another one.';
   if (Notification.permission === 'default') {
-    report({ state: 'asking', text: 'Allow notifications when the browser asks. Its question may be in the address bar.' });
+    report({
+      state: 'asking',
+      text: 'Allow notifications when the browser asks. Its question may be in the address bar.',
+    });
     // Safari asks only during a click, so nothing is awaited before this.
     await Notification.requestPermission();
   }
@@ -98,7 +101,10 @@ export async function checkPush(nodes, model, onReport, signal) {
   const onMessage = (/** @type {MessageEvent} */ { data }) => data.tested && arrived.add(data.tested) && update();
   navigator.serviceWorker?.addEventListener('message', onMessage, { signal });
   /** @type {Report} */
-  const sent = await sendTest(nodes, model, report, signal).catch((error) => ({ state: 'failed', text: `The test failed. ${error}` }));
+  const sent = await sendTest(nodes, model, report, signal).catch((error) => ({
+    state: 'failed',
+    text: `The test failed. ${error}`,
+  }));
   report(sent);
   if (sent.state !== 'waiting') return;
   const hasArrived = () => arrived.has(sent.result?.id);

@@ -118,7 +118,10 @@ export const partsOf = ({ chats, at, times }) =>
 
 /** @param {Model} model @param {Line} line @returns {Line} */
 function withLatestSummary(model, line) {
-  const { replies, lastReply, lastReplyAt, repliedBy, state, page, threadVersion } = summaryOf(model, line.root ?? line);
+  const { replies, lastReply, lastReplyAt, repliedBy, state, page, threadVersion } = summaryOf(
+    model,
+    line.root ?? line,
+  );
   const summary = { replies, lastReply, lastReplyAt, repliedBy, state, page, threadVersion };
   if (line.root) return { ...line, root: { ...line.root, ...summary } };
   return threadVersion ? { ...line, ...summary, following: isFollowing(model, line) } : line;

@@ -92,7 +92,12 @@ export function PagesPanel({ model, actions }) {
   if (!model.me?.token) return h('div', { class: 'faint' }, 'Sign in to see pages.');
   const own = openPages(model).filter(({ mine }) => mine);
   const others = openPages(model).filter(({ mine }) => !mine);
-  const list = (/** @type {Listed[]} */ pages) => h('ol', null, pages.map((page) => row({ model, actions }, page)));
+  const list = (/** @type {Listed[]} */ pages) =>
+    h(
+      'ol',
+      null,
+      pages.map((page) => row({ model, actions }, page)),
+    );
   const takeAll = h('button', { class: 'take', onClick: () => take(model, actions, own) }, `Take all ${own.length}`);
   const sections = (/** @type {{more: boolean}} */ { more }) => [
     h('h3', null, 'For your groups', own.length > 1 && takeAll),
@@ -100,12 +105,20 @@ export function PagesPanel({ model, actions }) {
     others.length > 0 && [h('h3', null, 'For other groups'), list(others)],
     more && h('p', { class: 'faint' }, 'Older pages appear when these are taken.'),
   ];
-  return h('div', { class: 'activity-list page-list' }, h(Remote, { model, actions, call: api.pages(), show: sections }));
+  return h(
+    'div',
+    { class: 'activity-list page-list' },
+    h(Remote, { model, actions, call: api.pages(), show: sections }),
+  );
 }
 
 /** For the notification settings of people who are on call. @param {{model: Model}} props */
 export function OnCallNote({ model }) {
   const names = callingGroups(model).map(({ name }) => `@${name}`);
   if (!names.length) return null;
-  return h('p', { class: 'on-call' }, `Pages for ${names.join(', ')} notify you at every level, and during pauses and quiet hours.`);
+  return h(
+    'p',
+    { class: 'on-call' },
+    `Pages for ${names.join(', ')} notify you at every level, and during pauses and quiet hours.`,
+  );
 }
