@@ -133,6 +133,11 @@ test('the answer names who was faster', () => {
   assert.match(takenWords(member(), 3, [bob, ann]), /1 of 3/);
 });
 
+test('a new call removes the confirmation of an earlier page', () => {
+  const notice = takenWords(member(), 1, [{ state: 'taken', takenBy: 'ann' }]);
+  assert.equal(receive({ ...member(), notice }, ['chat', paging(5, called)])[0].notice, '');
+});
+
 test('people in a paging group or its second group learn that pages get through', () => {
   const note = (...groups) => wordsIn(OnCallNote({ model: member(groups) }));
   const others = { ...ONCALL, members: ['bob'] };

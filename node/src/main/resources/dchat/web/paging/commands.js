@@ -13,7 +13,7 @@ import { api } from '../api/calls.js';
 import { count } from '../rooms/questions.js';
 import { chatIn } from '../state/lines.js';
 import { openThread, targetOf } from '../state/panes.js';
-import { isTakeable, openPages, pageOf, reloadPages } from './pages.js';
+import { TAKEN, isTakeable, openPages, pageOf, reloadPages } from './pages.js';
 
 /** @type {Record<string, number>} */ const SECONDS = { s: 1, m: 60, h: 3600 };
 export const DEFAULT_INTERVAL = 300;
@@ -32,9 +32,9 @@ export function intervalWords(seconds) {
 /** Returns what a request to take some pages has achieved. @param {Model} model @param {number} asked @param {Page[]} pages */
 export function takenWords(model, asked, pages) {
   const own = pages.filter(({ takenBy }) => takenBy === model.me?.name).length;
-  if (asked > 1) return `You have taken ${own < asked ? `${own} of ` : ''}${asked} pages.`;
+  if (asked > 1) return `${TAKEN} ${own < asked ? `${own} of ` : ''}${asked} pages.`;
   const [page] = pages;
-  if (own) return 'You have taken the page.';
+  if (own) return `${TAKEN} the page.`;
   if (!page) return 'This page is already over.';
   if (isTakeable(page)) return 'You can’t take this page.';
   return `${page.takenBy ? shownName(model, page.takenBy) : 'Somebody'} has already taken this page.`;

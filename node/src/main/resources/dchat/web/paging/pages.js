@@ -15,6 +15,8 @@ import { chatIn, summaryOf } from '../state/lines.js';
 export const GROUPS = api.groups().path;
 export const PAGES = api.pages().path;
 
+export const TAKEN = 'You have taken';
+
 /** @param {Model} model @returns {Group[]} */
 const groupsOf = (model) => model.data[GROUPS]?.groups ?? [];
 
@@ -57,6 +59,10 @@ export function isOver(model, id, calledAt) {
 
 /** A chat without paging causes no requests. @param {Model} model @returns {Command[]} */
 export const reloadPages = (model) => (pagingGroups(model).length || listed(model).length ? [{ do: 'pages' }] : []);
+
+/** An earlier confirmation must not seem to be about a new call. @param {Model} model @param {Line} line @returns {Model} */
+export const withoutTakenNotice = (model, line) =>
+  line.paged && model.notice.startsWith(TAKEN) ? { ...model, notice: '' } : model;
 
 /** Reads the list again if a new message has a page that it lacks. @param {Model} model @param {Line} line @returns {Command[]} */
 export function pagesAfter(model, line) {
