@@ -30,7 +30,9 @@ export const ProviderButton = ({ model, actions, wish, busy }) =>
       { type: 'button', class: 'main', disabled: busy, onClick: () => actions.visitProvider(wish) },
       continueWith(model),
     ),
-    providerOf(model).passwords !== 'owners' && usesPassword(model) && h('p', { class: 'faint' }, 'Or with a password:'),
+    providerOf(model).passwords !== 'owners' &&
+      usesPassword(model) &&
+      h('p', { class: 'faint' }, 'Or with a password:'),
   ]);
 
 /** The account's link, or a button to make one. @param {Props} props */

@@ -38,23 +38,29 @@ export const pageOf = (model, line) => summaryOf(model, line.root ?? line).page;
 /** @param {Model} model @returns {Listed[]} */
 const listed = (model) => model.data[PAGES]?.pages ?? [];
 
-/** Returns the node's list without the pages that have ended since. @param {Model} model */
-export const openPages = (model) =>
-  listed(model).filter(({ id, message }) => {
-    const page = pageOf(model, message);
-    const chat = model.chats[chatIn(model, message)];
-    return page?.id === id && isTakeable(page) && !chat?.gone && !chat?.archived;
-  });
+/** Returns whether events have left a page open. @param {Model} model @param {{id: number, message: Line}} entry */
+function isStillOpen(model, { id, message }) {
+  const page = pageOf(model, message);
+  const chat = model.chats[chatIn(model, message)];
+  return page?.id === id && isTakeable(page) && !chat?.gone && !chat?.archived;
+}
 
-/** Returns whether a page is known to have ended. A push may be ahead of the list. @param {Model} model @param {number} id @param {number} calledAt the index of its last call */
+/** Returns the node's list without the pages that have ended since. @param {Model} model */
+export const openPages = (model) => listed(model).filter((entry) => isStillOpen(model, entry));
+
+/**
+ * Returns whether a page is known to have ended. A push may be ahead of the list.
+ *
+ * @param {Model} model @param {number} id @param {number} calledAt the index of its last call
+ */
 export function isOver(model, id, calledAt) {
-  if (openPages(model).some((page) => page.id === id)) return false;
+  const entry = listed(model).find((page) => page.id === id);
+  if (entry) return !isStillOpen(model, entry);
   const { asOf = 0, more = false } = model.data[PAGES] ?? {};
+  if (asOf >= calledAt && !more) return true;
   // After an outage, a call and its answer arrive together, long before the list.
   const message = model.journal.events.findLast(({ data }) => (data.root ?? data).page?.id === id)?.data;
-  const now = message && pageOf(model, message);
-  if (message && (now?.id !== id || !isTakeable(now))) return true;
-  return listed(model).some((page) => page.id === id) || (asOf >= calledAt && !more);
+  return Boolean(message) && !isStillOpen(model, { id, message });
 }
 
 /** A chat without paging causes no requests. @param {Model} model @returns {Command[]} */
