@@ -89,7 +89,7 @@ final class PagingCheck implements Check {
         kind() + "/unreachable/" + group,
         "Nobody in @%s has a device that gets notifications, so a page reaches them only while the chat is open."
             .formatted(group),
-        "Ask the people on call to turn notifications on. `dchat group` shows who has no device.",
+        "Ask the people on call to turn notifications on. `dchat group list` shows who has no device.",
         true);
   }
 
