@@ -21,6 +21,11 @@ public final class AccountText {
 
   private AccountText() {}
 
+  /** Says when a session ends. */
+  public static String expires(AccountCalls.Expiry expiry) {
+    return "your session expires on " + Formats.time(expiry.expiresAt());
+  }
+
   public static List<String> list(AccountList page) {
     List<String> lines =
         page.accounts()

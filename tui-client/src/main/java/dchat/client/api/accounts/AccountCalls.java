@@ -18,6 +18,7 @@ public final class AccountCalls {
 
   /**
    * @param lastUsed empty if the account has no session
+   * @param session only for the sender's own account
    */
   public record Account(
       String name,
@@ -29,7 +30,11 @@ public final class AccountCalls {
       Optional<Instant> lastUsed,
       List<ModerationCalls.Active> restrictions,
       boolean twoFactor,
-      boolean limited) {}
+      boolean limited,
+      Optional<Expiry> session) {}
+
+  /** When a session ends even though it is used, and from when clients warn of that. */
+  public record Expiry(Instant expiresAt, Instant warnAt) {}
 
   /**
    * @param accounts empty if the sender may only see names

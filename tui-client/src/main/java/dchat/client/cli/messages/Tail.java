@@ -237,9 +237,11 @@ public final class Tail implements Callable<Integer> {
       return ExitCode.OK;
     }
     Optional<Process> watch = PipeWatch.start(readerGone::countDown);
+    Thread warning = Thread.startVirtualThread(new ExpiryWarning(spec, client));
     try (EventStream stream = client.events(after, printer, event -> onStream(event, printer))) {
       readerGone.await();
     } finally {
+      warning.interrupt();
       watch.ifPresent(Process::destroy);
     }
     return refused ? ExitCode.REJECTED : ExitCode.OK;

@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.accounts.AccountCalls.Expiry;
 import dchat.client.api.common.Session;
 import java.time.Instant;
 import java.util.Optional;
@@ -16,8 +17,19 @@ public sealed interface Identity {
    * Signed in.
    *
    * @param since when this client started using the session
+   * @param expiry empty until a node has reported it
+   * @param isWarned whether the reader has been warned of the expiry
    */
-  record Member(Session session, Instant since) implements Identity {}
+  record Member(Session session, Instant since, Optional<Expiry> expiry, boolean isWarned)
+      implements Identity {
+    public Member(Session session, Instant since) {
+      this(session, since, Optional.empty(), false);
+    }
+
+    public Member expiry(Optional<Expiry> next, boolean warned) {
+      return new Member(session, since, next, warned);
+    }
+  }
 
   /**
    * Nothing is sent until the reader signs in or chooses another name. Messages wait.
@@ -74,9 +86,12 @@ public sealed interface Identity {
   }
 
   default Optional<Session> signedIn() {
-    return this instanceof Member(Session session, Instant since)
-        ? Optional.of(session)
-        : Optional.empty();
+    return this instanceof Member member ? Optional.of(member.session()) : Optional.empty();
+  }
+
+  /** Returns whether the reader is signed in, but should sign in again. */
+  default boolean expiresSoon() {
+    return this instanceof Member member && member.isWarned();
   }
 
   default Optional<Why> locked() {

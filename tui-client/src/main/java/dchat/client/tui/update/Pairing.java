@@ -18,7 +18,7 @@ final class Pairing {
   static Step pair(Model model, String code) {
     boolean signedIn = model.identity().signedIn().isPresent();
     if (code.isEmpty()) {
-      return signedIn
+      return signedIn && !model.identity().expiresSoon()
           ? Step.of(
               model.error("you are signed in; /pair CODE signs in the device that shows CODE"))
           : Step.of(model, new Cmd.ShowCode());

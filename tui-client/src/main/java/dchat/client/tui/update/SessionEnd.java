@@ -1,8 +1,9 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.common.Session;
+import dchat.client.api.accounts.AccountCalls.Expiry;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.QuietHours;
+import dchat.client.text.AccountText;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
@@ -20,6 +21,29 @@ final class SessionEnd {
   static final Duration BAN_PAUSE = Duration.ofMinutes(1);
 
   private SessionEnd() {}
+
+  /** Records when the session of {@code asking} expires, unless another one has replaced it. */
+  static Model onExpiry(Model asking, Model model, Optional<Expiry> expiry) {
+    return model.identity() instanceof Identity.Member member
+            && expiry.isPresent()
+            && model.identity().signedIn().equals(asking.identity().signedIn())
+        ? warnWhenDue(model.identity(member.expiry(expiry, member.isWarned())))
+        : model;
+  }
+
+  /** Warns once for each session. */
+  static Model warnWhenDue(Model model) {
+    if (!(model.identity() instanceof Identity.Member member) || member.isWarned()) {
+      return model;
+    }
+    String advice = "; to stay signed in, use /login, or /pair if you have no password";
+    return member
+        .expiry()
+        .filter(expiry -> !expiry.warnAt().isAfter(model.now()))
+        .map(expiry -> model.warning(AccountText.expires(expiry) + advice))
+        .map(warned -> warned.identity(member.expiry(member.expiry(), true)))
+        .orElse(model);
+  }
 
   /** Handles the end of the stream because the session has ended, or because one is required. */
   static Step onSessionOver(Model model, StreamEvent.SessionOver over) {
@@ -98,7 +122,6 @@ final class SessionEnd {
 
   /** Returns whether {@code then} was before the current session. */
   static boolean isOutdated(Model model, Instant then) {
-    return model.identity() instanceof Identity.Member(Session session, Instant since)
-        && then.isBefore(since);
+    return model.identity() instanceof Identity.Member member && then.isBefore(member.since());
   }
 }

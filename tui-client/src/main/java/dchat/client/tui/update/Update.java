@@ -1,6 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.accounts.AccountCalls.Account;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.common.Outcome;
@@ -170,7 +171,7 @@ public final class Update {
   }
 
   private Step onTick(Model model, Instant now) {
-    Model later = model.now(now);
+    Model later = SessionEnd.warnWhenDue(model.now(now));
     for (Pane pane : model.chat().panes().all()) {
       later = later.change(pane.place(), state -> state.loaded(Lines::wantingAgain));
     }
@@ -265,7 +266,7 @@ public final class Update {
     return isCompleteReplay && !wasOffline ? step : step.then(People::read);
   }
 
-  /** Owners see more in the status line. */
+  /** Owners see more in the status line. The answer also says when the session expires. */
   private static Step readRole(Model model) {
     Model asking = model.ui(model.ui().role(new Ui.Role(model.ui().role().isOwner(), false)));
     return model.identity() instanceof Identity.Member
@@ -274,7 +275,10 @@ public final class Update {
             Cmd.Query.of(
                 model,
                 AccountCalls.me(),
-                (m, me) -> onRole(m, me.map(account -> "owner".equals(account.role())))))
+                (m, me) ->
+                    onRole(
+                        SessionEnd.onExpiry(model, m, me.answer().flatMap(Account::session)),
+                        me.map(account -> "owner".equals(account.role())))))
         : Step.of(asking);
   }
 

@@ -224,7 +224,8 @@ public final class View {
         Stream.of(
                 StatusLine.words(model, layout.isNarrow()),
                 StatusLine.outbox(model.outbox(), layout.isNarrow()),
-                pause)
+                pause,
+                model.identity().expiresSoon() ? "SESSION EXPIRES (/login)" : "")
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("  "));
     int at =
