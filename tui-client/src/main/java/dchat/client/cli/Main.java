@@ -19,6 +19,7 @@ import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.messages.ActivityCommand;
 import dchat.client.cli.messages.FilesCommand;
+import dchat.client.cli.messages.PageCommand;
 import dchat.client.cli.messages.PinCommand;
 import dchat.client.cli.messages.RoomCommand;
 import dchat.client.cli.messages.SaveCommand;
@@ -85,6 +86,7 @@ public final class Main implements Runnable {
           Tail.class,
           SearchCommand.class,
           ActivityCommand.class,
+          PageCommand.class,
           SaveCommand.class,
           PinCommand.class,
           FilesCommand.class,

@@ -4,6 +4,7 @@ import dchat.client.api.common.ClusterStatus;
 import dchat.client.api.common.Survey;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.threads.ThreadRoot;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
 import java.time.ZoneId;
@@ -38,7 +39,13 @@ public final class PlainFormat {
         + user
         + (event.standing() == ChatEvent.Standing.GONE ? " (gone)" : "")
         + ": "
-        + (event.isTakenBack() ? "(deleted)" : Sanitizer.line(text(event)));
+        + (event.isTakenBack() ? "(deleted)" : Sanitizer.line(text(event)))
+        + event.repeated().map(PlainFormat::about).orElse("");
+  }
+
+  private static String about(ThreadRoot root) {
+    String page = root.summary().page().map(one -> "page " + one.id() + ", ").orElse("");
+    return Sanitizer.line(" (" + page + root.user() + ": " + root.text() + ")");
   }
 
   /**

@@ -4,6 +4,7 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Reply;
+import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageLink;
@@ -70,6 +71,8 @@ public final class PlainChat {
 
   /** How long to wait for each message to be committed after the end of the input. */
   private static final long LAST_LINES_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private static final char BELL = 7;
 
   private static final int ALL_COMMITTED = 0;
   private static final int WRONG_USE = 2;
@@ -395,6 +398,7 @@ public final class PlainChat {
     for (Cmd command : step.commands()) {
       switch (command) {
         case Cmd.Quit q -> over = true;
+        case Cmd.Bell b when !isPipe() && pagesReader(msg) -> out.print(BELL);
         case Cmd.Save s -> ask(s, effects);
         case Cmd.CopyLink c -> ask(c, effects);
         // Quotes aren't printed, so a script mustn't wait for them.
@@ -408,6 +412,10 @@ public final class PlainChat {
         default -> effects.run(command);
       }
     }
+  }
+
+  private static boolean pagesReader(Msg msg) {
+    return msg instanceof Msg.Streamed(StreamEvent.Happened(var event)) && event.pagesReader();
   }
 
   private static boolean isAwaited(Request<?> request) {

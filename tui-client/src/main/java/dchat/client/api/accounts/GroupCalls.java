@@ -7,11 +7,29 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
 import dchat.client.api.common.Reply;
 import java.util.List;
+import java.util.Optional;
 
 /** Calls about groups, such as {@code @oncall}. Only moderators may change them. */
 public final class GroupCalls {
-  /** A group, with its name in lower case and the names of its members' accounts. */
-  public record Group(String name, List<String> members) {}
+  /**
+   * A group, with its name in lower case and the names of its members' accounts.
+   *
+   * @param withoutPush members without a device that gets push notifications; only for moderators
+   */
+  public record Group(
+      String name, List<String> members, Optional<Paging> paging, List<String> withoutPush) {
+    public Group(String name, List<String> members) {
+      this(name, members, Optional.empty(), List.of());
+    }
+  }
+
+  /**
+   * How a mention of a group repeats.
+   *
+   * @param every the seconds between rounds
+   * @param then the group that is also called from the third round on
+   */
+  public record Paging(long every, Optional<String> then) {}
 
   /** The answer of {@link #list}, sorted by name. */
   public record Groups(List<Group> groups) {}
@@ -41,6 +59,17 @@ public final class GroupCalls {
   /** Deletes a group. */
   public static Call<Reply> delete(String group) {
     return Call.of("DELETE", path(group));
+  }
+
+  /** Turns paging on, or replaces its whole setting. */
+  public static Call<Reply> startPaging(String group, Paging paging) {
+    ObjectNode body = object().put("every", paging.every());
+    paging.then().ifPresent(second -> body.put("then", second));
+    return Call.of("PUT", path(group) + "/paging", body);
+  }
+
+  public static Call<Reply> stopPaging(String group) {
+    return Call.of("DELETE", path(group) + "/paging");
   }
 
   private static String path(String group) {

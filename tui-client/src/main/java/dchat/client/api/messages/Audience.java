@@ -9,15 +9,17 @@ import java.util.Optional;
  * @param unreachable the people it names who can't read the conversation
  * @param misnamed display names after an {@code @}, which are no mentions
  * @param mentions the names in it that exist, unless the node is too old to report them
+ * @param pages the groups that it would page as a new message
  */
 public record Audience(
     int notified,
     List<String> unreachable,
     Optional<List<Misnamed>> misnamed,
-    Optional<List<String>> mentions) {
+    Optional<List<String>> mentions,
+    List<String> pages) {
   /** Lets a message go without a question. */
   public static final Audience NOBODY =
-      new Audience(0, List.of(), Optional.empty(), Optional.of(List.of()));
+      new Audience(0, List.of(), Optional.empty(), Optional.of(List.of()), List.of());
 
   public Audience {
     unreachable = List.copyOf(unreachable);

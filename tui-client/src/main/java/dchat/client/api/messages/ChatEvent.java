@@ -1,6 +1,7 @@
 package dchat.client.api.messages;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.threads.PageStatus;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.ThreadSummary;
 import java.time.Instant;
@@ -181,6 +182,22 @@ public record ChatEvent(
   /** Returns whether this is a reply that stays out of its conversation's messages. */
   public boolean isOnlyInThread() {
     return type == Type.CHAT && root().isPresent() && !details.is(MessageDetails.ALSO_IN_ROOM);
+  }
+
+  /** Returns whether this message or round pages the reader, and that page is still waiting. */
+  public boolean pagesReader() {
+    return type == Type.CHAT
+        && details.is(MessageDetails.PAGED)
+        && details
+            .threading()
+            .page()
+            .filter(page -> page.state() == PageStatus.State.WAITING && page.id() <= index)
+            .isPresent();
+  }
+
+  /** Returns the root of the thread if this is a round, whose own text says nothing about it. */
+  public Optional<ThreadRoot> repeated() {
+    return root().filter(root -> details.is(MessageDetails.ROUND) && !root.text().isEmpty());
   }
 
   /** Returns whether this is a deleted message. */

@@ -3,6 +3,7 @@ package dchat.client.api.messages;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.threads.PageStatus;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.ThreadSummary;
 import dchat.client.api.threads.Threading;
@@ -148,6 +149,7 @@ public final class EventJson {
             Json.optionalInstant(root, "lastReplyAt"),
             Json.texts(root.path("repliedBy")),
             state(Json.raw(root, "state")),
+            PageStatus.of(root.path("page")),
             root.path("threadVersion").asLong()));
   }
 

@@ -42,6 +42,15 @@ public record MessageDetails(
   /** This root has replies that the reader hasn't seen. Live events never have this flag. */
   public static final String NEW_REPLIES = "newReplies";
 
+  /** The cluster has posted this reply to repeat a page. */
+  public static final String ROUND = "round";
+
+  /** The cluster has posted this reply to say what became of a page. */
+  public static final String PAGE_NOTICE = "pageNotice";
+
+  /** This message or round pages the reader. */
+  public static final String PAGED = "paged";
+
   public MessageDetails {
     flags = Map.copyOf(flags);
     files = List.copyOf(files);

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param lastReply the log index of the newest reply, or 0 if there is none
  * @param repliedBy up to five names, the latest first
  * @param state empty unless the root is an alert
+ * @param page present while a page waits, and after it was taken or went unanswered
  * @param version higher for a later summary of the same thread
  */
 public record ThreadSummary(
@@ -19,10 +20,11 @@ public record ThreadSummary(
     Optional<Instant> lastReplyAt,
     List<String> repliedBy,
     Optional<State> state,
+    Optional<PageStatus> page,
     long version) {
   /** The summary of a message without a thread. */
   public static final ThreadSummary NONE =
-      new ThreadSummary(0, 0, Optional.empty(), List.of(), Optional.empty(), 0);
+      new ThreadSummary(0, 0, Optional.empty(), List.of(), Optional.empty(), Optional.empty(), 0);
 
   /** The present state of an alert. */
   public enum State {

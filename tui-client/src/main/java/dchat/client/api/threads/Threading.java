@@ -11,6 +11,11 @@ import java.util.Optional;
 public record Threading(Optional<ThreadRoot> root, Optional<ThreadSummary> summary) {
   public static final Threading NONE = new Threading(Optional.empty(), Optional.empty());
 
+  /** Returns the page of the thread, for a reply as for a root. */
+  public Optional<PageStatus> page() {
+    return root.map(ThreadRoot::summary).or(() -> summary).flatMap(ThreadSummary::page);
+  }
+
   /** Returns the place of a reply. */
   public static Threading replyTo(ThreadRoot root) {
     return new Threading(Optional.of(root), Optional.empty());

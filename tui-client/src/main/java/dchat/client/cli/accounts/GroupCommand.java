@@ -4,8 +4,10 @@ import dchat.client.api.accounts.GroupCalls;
 import dchat.client.api.accounts.GroupCalls.Group;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.text.Formats;
+import dchat.client.text.GroupText;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -29,6 +31,7 @@ import picocli.CommandLine.Spec;
       GroupCommand.Replace.class,
       GroupCommand.Add.class,
       GroupCommand.Remove.class,
+      GroupCommand.Page.class,
       GroupCommand.Delete.class
     })
 public final class GroupCommand implements Runnable {
@@ -40,7 +43,7 @@ public final class GroupCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "add a command: list, set, add, remove or delete");
+        spec.commandLine(), "add a command: list, set, add, remove, paging or delete");
   }
 
   private static String bare(String name) {
@@ -74,7 +77,11 @@ public final class GroupCommand implements Runnable {
   /** {@code dchat group list}. */
   @Command(
       name = "list",
-      description = "List the groups with their members.",
+      description = {
+        "List the groups with their members.",
+        "Standard error shows which groups page and, to moderators, who has no device that gets"
+            + " push notifications. With -o json, these are the fields paging and withoutPush."
+      },
       footer = {"", "Example:", "  dchat group list"})
   static final class All implements Callable<Integer> {
     private static final String NONE = "there are no groups; 'dchat group set' creates one";
@@ -84,7 +91,11 @@ public final class GroupCommand implements Runnable {
     @Override
     public Integer call() {
       return api.run(
-          GroupCalls.list(), all -> Formats.list(all.groups(), GroupCommand::line, NONE));
+          GroupCalls.list(),
+          all -> Formats.list(all.groups(), GroupCommand::line, NONE),
+          all ->
+              api.remark(
+                  all.groups().stream().flatMap(one -> GroupText.notes(one).stream()).toList()));
     }
   }
 
@@ -162,6 +173,61 @@ public final class GroupCommand implements Runnable {
       return api.run(
           GroupCalls.remove(bare(group), members),
           "removed from " + mention(group) + ": " + String.join(", ", members));
+    }
+  }
+
+  /** {@code dchat group paging}. */
+  @Command(
+      name = "paging",
+      description = {
+        "Make mentions of a group repeat until somebody takes the page.",
+        "Pages notify at every notification level, and during pauses and quiet hours.",
+        "Replaces the whole setting: repeat the options that you want to keep."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  dchat group paging oncall --every 10m --then backup",
+        "  dchat group paging oncall --off"
+      })
+  static final class Page implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "GROUP", description = GROUP)
+    private String group;
+
+    @Option(
+        names = "--every",
+        paramLabel = "INTERVAL",
+        description =
+            "The time between rounds, from 10s to 24h. Default: " + GroupText.DEFAULT_INTERVAL + ".")
+    private Optional<String> every = Optional.empty();
+
+    @Option(
+        names = "--then",
+        paramLabel = "GROUP",
+        description = "Also call this group, from the third round on.")
+    private Optional<String> then = Optional.empty();
+
+    @Option(names = "--off", description = "Turn paging off, which ends the group's open pages.")
+    private boolean off;
+
+    @Override
+    public Integer call() {
+      String name = bare(group);
+      if (off && (every.isPresent() || then.isPresent())) {
+        throw new ParameterException(spec.commandLine(), "--off takes neither --every nor --then");
+      }
+      if (off) {
+        return api.run(GroupCalls.stopPaging(name), GroupText.stopped(name));
+      }
+      Optional<Long> seconds = GroupText.interval(every.orElse(GroupText.DEFAULT_INTERVAL));
+      if (seconds.isEmpty()) {
+        throw new ParameterException(spec.commandLine(), "--every needs " + GroupText.INTERVALS);
+      }
+      var paging = new GroupCalls.Paging(seconds.get(), then.map(GroupCommand::bare));
+      return api.run(GroupCalls.startPaging(name, paging), done -> GroupText.started(name, paging));
     }
   }
 

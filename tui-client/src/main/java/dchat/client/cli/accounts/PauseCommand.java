@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "pause",
     description = {
       "Pause notifications on all of your devices, or show when the pause ends.",
-      "Badges stay, so you find everything afterwards."
+      "Badges stay, so you find everything afterwards. Pages still notify you."
     },
     footer = {"", "Examples:", "  dchat pause 2h", "  dchat pause 8:00", "  dchat pause --off"})
 public final class PauseCommand implements Callable<Integer> {

@@ -133,6 +133,12 @@ public final class ApiOptions {
     return code;
   }
 
+  /** Adds remarks to a text on standard error, so that scripts can go on parsing that text. */
+  public int remark(List<String> lines) {
+    lines.stream().filter(line -> !output.isJson()).forEach(line -> Answers.note(spec, line));
+    return ExitCode.OK;
+  }
+
   /** Returns the name of the signed-in user, or an empty string for a guest. */
   public String reader() {
     try (ClusterClient client = connect()) {

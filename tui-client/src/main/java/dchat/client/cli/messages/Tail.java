@@ -43,6 +43,7 @@ import picocli.CommandLine.Spec;
           + " @NAME.",
       "A reply has [thread ID] before its author. 'dchat send --thread ID' answers there.",
       "With -o json, each line is one event of the API, and a reply has the field thread.",
+      "A round of a page has the field round, and its page is in root.page.",
       "",
       "Examples:",
       "  dchat tail --room ops",

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Recent and upcoming notifications.
+ * Recent and upcoming notifications, and the pages that are open.
  *
  * @param rang the times of the latest ones, by what they are limited for
  */
-public record Alerts(Map<String, Instant> rang, List<Delayed> delayed) {
-  static final Alerts NONE = new Alerts(Map.of(), List.of());
+public record Alerts(Map<String, Instant> rang, List<Delayed> delayed, KnownPages pages) {
+  static final Alerts NONE = new Alerts(Map.of(), List.of(), KnownPages.NONE);
 
   /** A message on the screen, which notifies unless the user sees it in time. */
   public record Delayed(ChatEvent event, Instant due) {}
@@ -19,5 +19,9 @@ public record Alerts(Map<String, Instant> rang, List<Delayed> delayed) {
   public Alerts {
     rang = Map.copyOf(rang);
     delayed = List.copyOf(delayed);
+  }
+
+  public Alerts with(Map<String, Instant> nowRang, List<Delayed> nowDelayed) {
+    return new Alerts(nowRang, nowDelayed, pages);
   }
 }

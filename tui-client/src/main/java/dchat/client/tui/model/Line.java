@@ -174,11 +174,14 @@ public record Line(
             .orElse(quoted));
   }
 
-  /** Returns this reply with a newer summary of its thread, if an alert's state has changed. */
+  /** Returns this reply with a newer summary of its thread, if its alert or page has changed. */
   Line afterAlert(String rootId, ThreadSummary next) {
     return root()
         .filter(root -> root.id().equals(rootId) && root.summary().version() < next.version())
-        .filter(root -> !root.summary().state().equals(next.state()))
+        .filter(
+            root ->
+                !root.summary().state().equals(next.state())
+                    || !root.summary().page().equals(next.page()))
         .map(root -> new ThreadRoot(rootId, root.index(), root.user(), root.text(), next))
         .map(root -> details(details.in(Threading.replyTo(root))))
         .orElse(this);

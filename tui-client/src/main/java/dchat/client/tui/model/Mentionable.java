@@ -1,6 +1,7 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.accounts.GroupCalls.Group;
+import dchat.client.api.accounts.GroupCalls.Paging;
 import dchat.client.api.accounts.ProfileCalls.Status;
 import java.time.Instant;
 import java.util.List;
@@ -36,6 +37,22 @@ public record Mentionable(Map<String, Status> statuses, Optional<List<Group>> gr
         .flatMap(List::stream)
         .filter(group -> group.name().equalsIgnoreCase(name))
         .findFirst();
+  }
+
+  /** Returns the groups whose mention starts a page. */
+  public List<Group> pagingGroups() {
+    return groups.stream().flatMap(List::stream).filter(one -> one.paging().isPresent()).toList();
+  }
+
+  /** Returns whether an account is in a paging group, or in the second group of one. */
+  public boolean isOnCall(String account) {
+    return pagingGroups().stream()
+        .flatMap(
+            one ->
+                Stream.concat(
+                    Stream.of(one),
+                    one.paging().flatMap(Paging::then).flatMap(this::group).stream()))
+        .anyMatch(one -> one.members().contains(account));
   }
 
   /** Returns the names of all groups. */

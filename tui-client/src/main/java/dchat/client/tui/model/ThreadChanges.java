@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class ThreadChanges {
   private ThreadChanges() {}
 
-  /** Applies what an event says about its thread to the root, and to the replies to an alert. */
+  /** Applies what an event says about its thread to the root, and to replies that show it. */
   static PlaceState summarized(PlaceState state, ChatEvent event, Reader reader) {
     if (event.root().isEmpty()) {
       return state;
@@ -30,6 +30,8 @@ public final class ThreadChanges {
       return next.loaded(all -> all.without(root.id()));
     }
     return root.summary().state().isPresent()
+            || root.summary().page().isPresent()
+            || event.details().is(MessageDetails.PAGE_NOTICE)
         ? next.eachLine(line -> line.afterAlert(root.id(), root.summary()))
         : next;
   }

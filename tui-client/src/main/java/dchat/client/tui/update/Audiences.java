@@ -1,5 +1,6 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.accounts.GroupCalls.Group;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Command;
 import dchat.client.text.Formats;
@@ -21,11 +22,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
- * Asks the sender before a message or an edit notifies many people. Meanwhile it waits in the
- * outbox, so it is stored and later messages don't overtake it. A mention that won't reach its
- * person only causes a warning.
+ * Asks the sender before a message pages a group, or it or an edit notifies many people. Meanwhile
+ * it waits in the outbox, so it is stored and later messages don't overtake it. A mention that
+ * won't reach its person only causes a warning.
  */
 final class Audiences {
   /** Longer than the request tries to get an answer. */
@@ -82,7 +84,11 @@ final class Audiences {
     }
     Command command = waiting.get();
     Optional<String> warning =
-        audience.isPresent() ? warning(command, audience.get()) : guess(command);
+        Stream.of(
+                audience.isPresent() ? warning(command, audience.get()) : guess(command),
+                paging(command, audience.map(Audience::pages).orElse(guessPages(model, command))))
+            .flatMap(Optional::stream)
+            .reduce((first, second) -> first + ". " + second);
     Review next = warning.isPresent() ? Review.QUESTION : Review.DONE;
     Model warned = warnOfUnreached(model, command, audience.orElse(Audience.NOBODY));
     return Step.of(
@@ -97,6 +103,22 @@ final class Audiences {
                 + " in "
                 + command.conversation().label())
         : Optional.empty();
+  }
+
+  /** The node answers as for a new message, but an edit never pages. */
+  private static Optional<String> paging(Command command, List<String> groups) {
+    return command instanceof Command.Say && !groups.isEmpty()
+        ? Optional.of("This pages @" + String.join(" and @", groups) + " until somebody takes it")
+        : Optional.empty();
+  }
+
+  private static List<String> guessPages(Model model, Command command) {
+    List<String> names = Paragraph.names(Sanitizer.text(text(command)));
+    return model.chat().presence().mentionable().pagingGroups().stream()
+        .filter(any -> !command.conversation().isDirect() && !model.isLimited())
+        .map(Group::name)
+        .filter(name -> names.contains("@" + name))
+        .toList();
   }
 
   private static Model warnOfUnreached(Model model, Command command, Audience audience) {

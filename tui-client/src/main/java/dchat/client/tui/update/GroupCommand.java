@@ -6,17 +6,28 @@ import dchat.client.api.accounts.GroupCalls;
 import dchat.client.api.accounts.GroupCalls.Groups;
 import dchat.client.api.common.Reply;
 import dchat.client.text.Formats;
+import dchat.client.text.GroupText;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** {@code /group}: lists the groups that can be mentioned, and lets moderators change them. */
 final class GroupCommand {
   private static final String USAGE =
-      "/group oncall set ann,bob makes a group; then /group oncall add carl, remove ann, or delete";
+      "/group oncall set ann,bob makes a group; then /group oncall add carl, remove ann, or delete."
+          + " Also: /group paging oncall";
+  private static final String PAGING_USAGE =
+      "/group paging oncall [every 5m] [then backup] turns paging on; /group paging oncall off";
+  private static final Pattern OPTION =
+      Pattern.compile("(?i) (?:--)?(every|then)[ =](.+?)(?= (?:--)?(?:every|then)[ =]|$)");
 
   private GroupCommand() {}
 
@@ -24,6 +35,14 @@ final class GroupCommand {
     List<String> words =
         Stream.of(argument.split("[\\s,]+")).map(word -> word.replaceFirst("^@", "")).toList();
     String name = words.isEmpty() ? "" : words.getFirst();
+    // A group may be called "paging".
+    boolean isAboutGroup =
+        words.size() <= 1
+            ? model.chat().presence().mentionable().group(name).isPresent()
+            : words.get(1).matches("set|add|remove|delete");
+    if ("paging".equalsIgnoreCase(name) && !isAboutGroup) {
+      return paging(model, words.subList(1, words.size()));
+    }
     if (words.size() <= 1) {
       return Actions.ask(model, new ApiAction<>(GroupCalls.list(), all -> list(all, name)));
     }
@@ -48,21 +67,53 @@ final class GroupCommand {
     };
   }
 
+  private static Step paging(Model model, List<String> words) {
+    if (words.isEmpty() || !Names.isValid(words.getFirst())) {
+      return Step.of(model.error(PAGING_USAGE));
+    }
+    String name = words.getFirst();
+    String rest = String.join(" ", words).substring(name.length());
+    if (rest.matches("(?i) (--)?off")) {
+      return ask(model, GroupCalls.stopPaging(name), GroupText.stopped(name));
+    }
+    Map<String, String> options = new HashMap<>();
+    OPTION
+        .matcher(rest)
+        .results()
+        .forEach(one -> options.put(one.group(1).toLowerCase(Locale.ROOT), one.group(2)));
+    Optional<String> then = Optional.ofNullable(options.get("then"));
+    if (!OPTION.matcher(rest).replaceAll("").isEmpty() || !then.map(Names::isValid).orElse(true)) {
+      return Step.of(model.error(PAGING_USAGE));
+    }
+    return GroupText.interval(options.getOrDefault("every", GroupText.DEFAULT_INTERVAL))
+        .map(seconds -> new GroupCalls.Paging(seconds, then))
+        .map(
+            paging ->
+                new ApiAction<>(
+                    GroupCalls.startPaging(name, paging), done -> GroupText.started(name, paging)))
+        .map(action -> Actions.ask(model, action))
+        .orElseGet(() -> Step.of(model.error("'every' needs " + GroupText.INTERVALS)));
+  }
+
   private static Step ask(Model model, Call<Reply> call, String confirmation) {
     return Actions.ask(model, ApiAction.of(call, confirmation));
   }
 
   private static List<String> list(Groups all, String name) {
-    return Formats.list(
+    List<String> lines =
         all.groups().stream()
             .filter(group -> name.isEmpty() || group.name().equalsIgnoreCase(name))
-            .toList(),
-        group ->
-            "@%s: %s"
-                .formatted(
-                    group.name(),
-                    group.members().isEmpty() ? "nobody" : String.join(", ", group.members())),
+            .flatMap(group -> Formats.join(List.of(line(group)), GroupText.notes(group)).stream())
+            .toList();
+    return Formats.list(
+        lines,
+        line -> line,
         (name.isEmpty() ? "there are no groups" : "there is no group @" + name)
             + "; moderators make one with /group oncall set ann,bob");
+  }
+
+  private static String line(GroupCalls.Group group) {
+    String members = group.members().isEmpty() ? "nobody" : String.join(", ", group.members());
+    return "@" + group.name() + ": " + members;
   }
 }

@@ -1,12 +1,16 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ProfileCalls;
+import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.QuietHours;
+import dchat.client.api.threads.ThreadRoot;
 import dchat.client.text.Formats;
 import dchat.client.text.TypedTime;
 import dchat.client.tui.model.Alerts;
@@ -49,6 +53,10 @@ final class Notifications {
 
   /** Rings for an event if it should. It has been applied to {@code model} already. */
   static Step onEvent(Model before, Model model, ChatEvent event, Predicate<Model> isOnScreen) {
+    // Being on call overrides every setting, and seeing a page doesn't answer it.
+    if (event.pagesReader()) {
+      return ring(model, "PAGE: ", event);
+    }
     // The demo's sample chat mentions the reader while the account is being set up.
     if (model.identity() instanceof Identity.Joining
         || !isWanted(before, event)
@@ -87,13 +95,13 @@ final class Notifications {
   }
 
   private static Model delaying(Model model, List<Alerts.Delayed> delayed) {
-    return model.ui(model.ui().alerts(new Alerts(model.ui().alerts().rang(), delayed)));
+    return model.ui(model.ui().alerts(model.ui().alerts().with(model.ui().alerts().rang(), delayed)));
   }
 
   private static Step announce(Model model, ChatEvent event) {
     return model.ui().settings().ringing() == Settings.Ringing.NONE
         ? offer(model)
-        : ring(model, event);
+        : ring(model, "", event);
   }
 
   private static boolean isWanted(Model model, ChatEvent event) {
@@ -116,6 +124,8 @@ final class Notifications {
             && room.map(Conversation::isJoined).orElse(true);
     return !model.reader().is(event.user())
         && !event.isTakenBack()
+        && !event.details().is(MessageDetails.ROUND)
+        && !event.details().is(MessageDetails.PAGE_NOTICE)
         && switch (model.listing().level(event.conversation())) {
           case ALL -> calls || isMessage;
           case MENTIONS ->
@@ -173,17 +183,17 @@ final class Notifications {
   }
 
   /** Limits the bell to one a second, and notifications to one for each sender and conversation. */
-  private static Step ring(Model model, ChatEvent event) {
-    String source = event.conversation().key() + "/" + event.user();
+  private static Step ring(Model model, String kind, ChatEvent event) {
+    String source = kind + event.conversation().key() + "/" + event.user();
     Map<String, Instant> rang = new HashMap<>(model.ui().alerts().rang());
     rang.values().removeIf(at -> !at.plus(BETWEEN_RINGS).isAfter(model.now()));
     if (rang.putIfAbsent(source, model.now()) != null) {
       return Step.of(model);
     }
-    Cmd notification = notification(model, "", event);
+    Cmd notification = notification(model, kind, event);
     boolean rings = rang.putIfAbsent("bell", model.now()) == null;
     return new Step(
-        model.ui(model.ui().alerts(new Alerts(rang, model.ui().alerts().delayed()))),
+        model.ui(model.ui().alerts(model.ui().alerts().with(rang, model.ui().alerts().delayed()))),
         rings ? List.of(new Cmd.Bell(), notification) : List.of(notification));
   }
 
@@ -192,12 +202,13 @@ final class Notifications {
     String room =
         id.isDirect() && !id.isGroup() ? "" : DisplayNames.NONE.label(id, LONGEST_GROUP) + " ";
     String text = event.type() == ChatEvent.Type.ROOM_ADD ? event.deed() : event.text();
+    Optional<ThreadRoot> repeated = event.repeated();
     return new Cmd.Notify(
         kind
             + room
-            + model.chat().displayNames().of(event.user())
-            + (event.root().isPresent() ? " in a thread" : ""),
-        Grapheme.fit(Sanitizer.line(text), LONGEST_TEXT),
+            + model.chat().displayNames().of(repeated.map(ThreadRoot::user).orElse(event.user()))
+            + (event.root().isPresent() && repeated.isEmpty() ? " in a thread" : ""),
+        Grapheme.fit(Sanitizer.line(repeated.map(ThreadRoot::text).orElse(text)), LONGEST_TEXT),
         model.ui().settings().notifyCommand());
   }
 
@@ -230,10 +241,11 @@ final class Notifications {
           "/notify takes all, mentions, muted or nothing; /set notify is for this device";
       return Step.of(
           word.isEmpty()
-              ? model.note(
-                  describe(id, model.listing().level(id))
-                      + (isOff ? ", but this device is silent. " : ". ")
-                      + choices)
+              ? exceptPages(
+                  model.note(
+                      describe(id, model.listing().level(id))
+                          + (isOff ? ", but this device is silent. " : ". ")
+                          + choices))
               : model.error(choices));
     }
     return store(model, id, level.get())
@@ -255,9 +267,22 @@ final class Notifications {
 
   private static Step store(Model model, ConversationId id, Level level) {
     Settings settings = model.ui().settings();
-    return Actions.ask(
+    return change(
         model.ui(model.ui().settings(settings.muted(Settings.with(settings.muted(), id, false)))),
-        ApiAction.of(AttentionCalls.setLevel(id, level), describe(id, level)));
+        AttentionCalls.setLevel(id, level),
+        describe(id, level));
+  }
+
+  private static Step change(Model model, Call<Reply> call, String confirmation) {
+    return Actions.send(
+        model, call, (m, done) -> Step.of(exceptPages(Actions.show(m, List.of(confirmation)))));
+  }
+
+  /** Reminds those who are on call that the setting they have just seen doesn't apply to pages. */
+  static Model exceptPages(Model model) {
+    return model.me().filter(model.chat().presence().mentionable()::isOnCall).isPresent()
+        ? model.note("you are on call: pages ring at every level, in pauses and in quiet hours")
+        : model;
   }
 
   private static String describe(ConversationId id, Level level) {
@@ -278,21 +303,15 @@ final class Notifications {
       return Step.of(OwnRooms.unavailable(model));
     }
     if (word.isEmpty()) {
-      return Step.of(
-          model.note(
-              model
-                  .chat()
-                  .attention()
-                  .pause(model.now())
-                  .map(Notifications::paused)
-                  .orElse(usage)));
+      Optional<Instant> end = model.chat().attention().pause(model.now());
+      return Step.of(exceptPages(model.note(end.map(Notifications::paused).orElse(usage))));
     }
     if ("off".equalsIgnoreCase(word)) {
       return Actions.ask(
           model, ApiAction.of(ProfileCalls.resume(), "notifications are no longer paused"));
     }
     return TypedTime.end(word, model.now().atZone(ZoneId.systemDefault()))
-        .map(end -> Actions.ask(model, ApiAction.of(ProfileCalls.pause(end), paused(end))))
+        .map(end -> change(model, ProfileCalls.pause(end), paused(end)))
         .orElseGet(() -> Step.of(model.error(TypedTime.question(word).orElse(usage))));
   }
 

@@ -48,8 +48,10 @@ final class People {
     }
     return switch (outcome) {
       case Outcome.Done(Request.People.Answer all) ->
-          model.chat(
-              chat.presence(chat.presence().names(all.names()).mentionable(all.mentionable())));
+          PageWatch.reload(
+              model.chat(
+                  chat.presence(
+                      chat.presence().names(all.names()).mentionable(all.mentionable()))));
       case Outcome.Rejected<?> refusal -> model;
       case Outcome.Failed<?> failed ->
           model.attention(old -> old.people(new PeopleRead(number, true)));

@@ -98,6 +98,14 @@ final class SlashCommands {
     add("/unmute [NAME]", "undo that", muteOr(false, lift("mute")));
     add("/pause [END or off]", "pause notifications: /pause 2h, /pause 9:00", Notifications::pause);
     add("/quiet [HOURS or off]", "quiet hours: /quiet daily 22:00-7:00", QuietCommand::run);
+    add(
+        "/take [ID or all]",
+        "take a page, which ends its rounds; or all of yours",
+        member((m, a) -> PageCommands.take(m, a, picker)));
+    add(
+        "/pages",
+        "list the pages that nobody has taken",
+        member((m, a) -> Lists.open(m, new Source.Pages(false), "")));
   }
 
   private void addThreads(Picker picker) {
@@ -248,7 +256,7 @@ final class SlashCommands {
     people("/restore [DELETED]", "restore a deleted room", member(Moderation::restore));
     people(
         "/group [GROUP]",
-        "list groups; change one: set, add, remove, delete",
+        "list groups; set, add, remove, delete, paging",
         member(GroupCommand::run));
     people("/health", "show what needs attention", member(Moderation::health));
     people("/audit", "show who did what", member(Moderation::audit));
@@ -289,14 +297,14 @@ final class SlashCommands {
   }
 
   static boolean actsOnMessage(String command) {
-    return command.matches("(?s)/(thread|link|forward|remind|saved|save|view|del|report)(\\s.*)?");
+    return command.matches("(?s)/(thread|link|forward|remind|saved|save|view|del|report|take)(\\s.*)?");
   }
 
   /** Returns whether a command keeps the scroll position, because it may lead elsewhere. */
   static boolean navigates(String command) {
     return command.matches(
         "(?s)/(\\d+|room|buffer|rooms|j|join|create|dm|query|close|part|leave|logout|quit"
-            + "|next|more|return|open|search|activity|threads|pins|saved)(\\s.*)?");
+            + "|next|more|return|open|search|activity|threads|pins|saved|pages)(\\s.*)?");
   }
 
   /** Returns all commands, those of the surrounding program first. */

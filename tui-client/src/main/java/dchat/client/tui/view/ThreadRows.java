@@ -1,8 +1,10 @@
 package dchat.client.tui.view;
 
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.threads.PageStatus;
 import dchat.client.api.threads.ThreadSummary;
 import dchat.client.text.Formats;
+import dchat.client.text.PageText;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
@@ -34,9 +36,10 @@ public final class ThreadRows {
                   + excerpt(model, line.root().get().user(), line.root().get().text());
       List<Row.Span> spans = new ArrayList<>(List.of(new Row.Span(" ".repeat(indent), Tone.QUIET)));
       // An alert that fired again would otherwise be the room's last word on it.
-      state(line)
-          .filter(span -> !inThread && width - indent > 2 * span.text().length())
-          .ifPresent(spans::add);
+      List<Row.Span> badges = badges(model, line);
+      if (!inThread && width - indent > 2 * new Row(badges).width()) {
+        spans.addAll(badges);
+      }
       spans.add(
           new Row.Span(
               Grapheme.fit(words, Math.max(4, width - new Row(spans).width())), Tone.QUIET));
@@ -57,10 +60,10 @@ public final class ThreadRows {
     return spans.isEmpty() ? List.of() : Row.wrap(Row.indent(indent), spans, width);
   }
 
-  /** Returns an alert's state, and how many replies a root has, when and by whom. */
+  /** Returns the badges of a root, and how many replies it has, when and by whom. */
   public static List<Row.Span> summary(Timeline timeline, Model model, Line root, boolean isNew) {
     ThreadSummary summary = root.summary();
-    List<Row.Span> spans = new ArrayList<>(state(root).stream().toList());
+    List<Row.Span> spans = badges(model, root);
     if (summary.replies() > 0) {
       String names =
           summary.repliedBy().stream()
@@ -74,6 +77,18 @@ public final class ThreadRows {
       spans.add(new Row.Span(last + names, Tone.QUIET));
     }
     return spans;
+  }
+
+  private static List<Row.Span> badges(Model model, Line line) {
+    List<Row.Span> spans = new ArrayList<>(state(line).stream().toList());
+    line.details().threading().page().ifPresent(page -> spans.add(badge(model, page)));
+    return spans;
+  }
+
+  static Row.Span badge(Model model, PageStatus page) {
+    return new Row.Span(
+        "[" + PageText.badge(page, model.chat().displayNames()::of) + "] ",
+        page.state() == PageStatus.State.TAKEN ? Tone.GOOD : Tone.ERROR);
   }
 
   private static Optional<Row.Span> state(Line line) {
@@ -109,7 +124,7 @@ public final class ThreadRows {
                 new Row.Span(" ", Tone.NORMAL)));
     if (root.isPresent()) {
       Line line = root.get();
-      state(line).ifPresent(spans::add);
+      spans.addAll(badges(model, line));
       spans.add(
           new Row.Span(
               count(line.summary())

@@ -51,6 +51,7 @@ class ThreadsApiTest {
           Optional.of(Instant.parse("2026-11-20T14:00:00Z")),
           List.of("bob", "ann"),
           Optional.of(ThreadSummary.State.FIRING),
+          Optional.empty(),
           9);
   private static final ConversationId OPS = ConversationId.room("ops");
 

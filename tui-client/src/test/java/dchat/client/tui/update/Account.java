@@ -18,6 +18,7 @@ import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
+import dchat.client.api.threads.OpenPages;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
@@ -227,6 +228,8 @@ final class Account {
           change(call);
         }
       }
+      case Cmd.Query<?> query when query.request() instanceof Request.Paged ->
+          c.reply(query, OpenPages.NONE);
       case Cmd.Query<?> query -> reply(query);
 
       default -> {}

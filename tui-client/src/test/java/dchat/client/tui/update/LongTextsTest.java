@@ -103,7 +103,7 @@ class LongTextsTest {
 
   private static TestClient lookUp(TestClient c) {
     List<String> names = notified(c.requests(Request.Reach.class).getLast().text());
-    Audience audience = new Audience(0, List.of(), Optional.empty(), Optional.of(names));
+    Audience audience = new Audience(0, List.of(), Optional.empty(), Optional.of(names), List.of());
     return c.answerLast(Request.Reach.class, new Outcome.Done<>(audience));
   }
 

@@ -76,7 +76,15 @@ class SharedCommandsTest {
       case "me" -> (isPut ? "join #" : "leave #") + room;
       case "star" -> (isPut ? "star #" : "unstar #") + room;
       case "notifications" -> "level #" + room + " " + ann.levels.get(room);
+      case "paging" -> "paging @" + room + (isPut ? paging() : " off");
       default -> change;
     };
+  }
+
+  private String paging() {
+    JsonNode body = c.actions().getLast().body().orElseThrow();
+    return " every "
+        + body.path("every").asInt(300)
+        + (body.has("then") ? " then @" + body.get("then").asText() : "");
   }
 }

@@ -347,6 +347,7 @@ final class ThreadNode {
         Optional.of(TestClient.START),
         all.reversed().stream().map(m -> m.say().user()).distinct().toList(),
         Optional.ofNullable(states.get(root)),
+        Optional.empty(),
         versions.getOrDefault(root, 0L));
   }
 

@@ -1,0 +1,324 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Call;
+import dchat.client.api.accounts.GroupCalls;
+import dchat.client.api.accounts.GroupCalls.Group;
+import dchat.client.api.accounts.GroupCalls.Paging;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Audience;
+import dchat.client.api.messages.EventJson;
+import dchat.client.api.threads.OpenPages;
+import dchat.client.api.threads.PageCalls;
+import dchat.client.api.transport.Json;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.DisplayNames;
+import dchat.client.tui.model.Mentionable;
+import dchat.client.tui.model.Request;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Pages in the terminal: who is woken, what is asked, and which page is taken. */
+class PagingTest {
+  private static final Group ONCALL =
+      new Group(
+          "oncall",
+          List.of("bob"),
+          Optional.of(new Paging(300, Optional.of("backup"))),
+          List.of("bob"));
+  private static final Audience PAGES =
+      new Audience(1, List.of(), Optional.empty(), Optional.empty(), List.of("oncall"));
+
+  private final Account ann = new Account(120, 24, "ops", "dev").connect().enter("/room ops");
+  private final TestClient c = ann.c;
+
+  private void groups(Group... all) {
+    c.stream(new StreamEvent.PeopleChanged());
+    c.people(DisplayNames.NONE, new Mentionable(Map.of(), Optional.of(List.of(all))));
+  }
+
+  private ObjectNode message(long index, String room, String user, String text) {
+    return Json.object()
+        .put("index", index)
+        .put("id", "m" + index)
+        .put("type", "chat")
+        .put("room", room)
+        .put("user", user)
+        .put("member", true)
+        .put("at", c.model.now().toString())
+        .put("text", text);
+  }
+
+  private ObjectNode root(long id, String room, String state) {
+    ObjectNode root = message(id, room, "bob", "@oncall disk " + id + " is full");
+    root.put("replies", 0).put("threadVersion", id);
+    root.putObject("page").put("id", id).put("state", state);
+    return root;
+  }
+
+  private ObjectNode reply(long index, String flag, ObjectNode root) {
+    root.put("replies", 1).put("threadVersion", index);
+    return message(index, root.get("room").asText(), "dchat", "No answer.")
+        .put(flag, true)
+        .put("thread", root.get("id").asText())
+        .set("root", root);
+  }
+
+  private static ObjectNode paged(ObjectNode message) {
+    return message.put("cause", "group").put("paged", true);
+  }
+
+  private TestClient receive(ObjectNode message) {
+    return c.stream(new StreamEvent.Happened(EventJson.event(message, "ann").orElseThrow()));
+  }
+
+  private ObjectNode open(long id, String room, boolean mine) {
+    return Json.object()
+        .put("id", id)
+        .put("state", "waiting")
+        .put("mine", mine)
+        .set("message", root(id, room, "waiting"));
+  }
+
+  private TestClient list(ObjectNode... pages) {
+    ObjectNode body = Json.object();
+    body.putArray("pages").addAll(List.of(pages));
+    return c.answer(new Request.Paged(), new Outcome.Done<>(OpenPages.of(body)));
+  }
+
+  private List<Call<?>> takes() {
+    return c.actions().stream().filter(call -> call.path().endsWith("/take")).toList();
+  }
+
+  private int listRequests() {
+    return c.requests(Request.Paged.class).size();
+  }
+
+  @Test
+  void a_page_rings_through_every_setting_and_a_round_shows_the_root() {
+    ann.quietHours = Optional.of(quietAllDay());
+    ann.enter("/notify nothing").enter("/pause 2h").enter("/set notify none");
+    assertThat(c.model.chat().attention().quietHours().include(c.model.now())).isTrue();
+
+    receive(paged(root(100, "ops", "waiting"))).pass(Duration.ofMinutes(5));
+    receive(paged(reply(101, "round", root(100, "ops", "waiting"))));
+
+    var expected = new Cmd.Notify("PAGE: #ops bob", "@oncall disk 100 is full", Optional.empty());
+    assertThat(c.requested(Cmd.Notify.class)).containsExactly(expected, expected);
+    assertThat(ann.bells()).isEqualTo(2);
+  }
+
+  private static ObjectNode quietAllDay() {
+    ObjectNode quiet = Json.object().put("timeZone", "UTC").put("hours", "daily all day");
+    quiet.withArray("periods").addObject().put("from", 0).put("to", 7 * 24 * 60);
+    return quiet;
+  }
+
+  @Test
+  void an_ordinary_mention_in_the_same_second_does_not_swallow_a_page() {
+    receive(message(99, "dev", "bob", "@ann look").put("cause", "mention"));
+    receive(paged(root(100, "dev", "waiting")));
+    assertThat(c.requested(Cmd.Notify.class).getLast().title()).startsWith("PAGE");
+  }
+
+  @Test
+  void rounds_and_notices_wake_nobody_else_even_at_the_loudest_level() {
+    ann.enter("/notify all").enter("/room dev");
+    receive(reply(101, "round", root(100, "ops", "waiting")).put("cause", "thread"));
+    receive(reply(102, "pageNotice", root(100, "ops", "unanswered")).put("alsoInRoom", true));
+    assertThat(c.pass(Duration.ofSeconds(30)).requested(Cmd.Notify.class)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"taken", "unanswered"})
+  void a_round_that_arrives_after_the_end_is_silent(String state) {
+    receive(paged(reply(101, "round", root(100, "dev", state))));
+    assertThat(ann.bells()).isZero();
+  }
+
+  @Test
+  void an_edit_and_a_round_of_an_earlier_page_do_not_pass_a_pause() {
+    ann.enter("/pause 2h");
+    ObjectNode again = root(100, "dev", "waiting");
+    again.withObjectProperty("page").put("id", 200);
+    receive(paged(reply(101, "round", again)));
+    receive(paged(root(100, "dev", "waiting")).put("type", "message_edit").put("index", 102));
+    assertThat(ann.bells()).isZero();
+  }
+
+  @Test
+  void the_badge_follows_the_page() {
+    assertThat(receive(root(100, "ops", "waiting")).screen()).contains("[Paging]");
+    receive(reply(101, "pageNotice", root(100, "ops", "unanswered")).put("alsoInRoom", true));
+    assertThat(c.screen()).contains("[Nobody answered]").doesNotContain("[Paging]");
+
+    ObjectNode taken = root(100, "ops", "taken");
+    taken.withObjectProperty("page").put("takenBy", "carl");
+    receive(reply(102, "pageNotice", taken));
+    assertThat(c.screen()).contains("[Taken by carl]").doesNotContain("[Nobody answered]");
+
+    ObjectNode over = root(100, "ops", "waiting");
+    over.remove("page");
+    assertThat(receive(reply(103, "pageNotice", over)).screen()).doesNotContain("[Taken");
+  }
+
+  @Test
+  void the_status_line_shows_only_the_readers_pages_until_they_end() {
+    groups(ONCALL);
+    list(open(100, "dev", true), open(90, "dev", false));
+    assertThat(c.statusLine()).startsWith(" 1 PAGE (/take)");
+    assertThat(c.lastNote()).contains("page 100", "bob in #dev: @oncall disk 100 is full");
+
+    c.pass(Duration.ofSeconds(1)).stream(new StreamEvent.PreferencesChanged(101));
+    assertThat(listRequests()).isEqualTo(2);
+    assertThat(list(open(90, "dev", false)).statusLine()).doesNotContain("PAGE");
+  }
+
+  @Test
+  void a_page_whose_end_no_event_reports_is_checked_again() {
+    groups(ONCALL);
+    list(open(100, "elsewhere", true)).pass(Duration.ofMinutes(2));
+    assertThat(listRequests()).isEqualTo(2);
+    list().pass(Duration.ofHours(1));
+    assertThat(listRequests()).isEqualTo(2);
+  }
+
+  @Test
+  void nothing_is_asked_without_paging_and_a_burst_shares_its_requests() {
+    groups(new Group("crew", List.of("ann")));
+    ann.chatter("ops", 3).enter("/pause 2h");
+    assertThat(listRequests()).isZero();
+
+    for (int id = 100; id < 300; id++) {
+      receive(paged(root(id, "dev", "waiting")));
+    }
+    list().pass(Duration.ofSeconds(1));
+    list().pass(Duration.ofSeconds(1));
+    assertThat(listRequests()).isEqualTo(2);
+    assertThat(ann.bells()).isOne();
+  }
+
+  @Test
+  void take_prefers_the_open_room_and_then_the_readers_only_page() {
+    c.enter("/take");
+    list(open(100, "dev", true), open(90, "ops", false)).enter("/take");
+    list(open(100, "dev", true), open(80, "dev", false));
+    assertThat(takes())
+        .containsExactly(PageCalls.take(List.of(90L)), PageCalls.take(List.of(100L)));
+  }
+
+  @Test
+  void take_does_not_choose_among_several_pages() {
+    ObjectNode[] both = {open(100, "ops", true), open(90, "ops", true)};
+    c.enter("/take");
+    list(both);
+    assertThat(list(both).screen()).contains("NOTHING TAKEN", "* page 100 from bob in #ops");
+    assertThat(takes()).isEmpty();
+  }
+
+  @Test
+  void take_in_a_thread_never_takes_another_page() {
+    receive(root(100, "ops", "taken")).press(Key.control('t')).enter("/take");
+    assertThat(takes()).containsExactly(PageCalls.take(List.of(100L)));
+
+    ObjectNode resolved = root(100, "ops", "taken");
+    resolved.remove("page");
+    receive(reply(101, "pageNotice", resolved)).enter("/take");
+    assertThat(takes()).hasSize(1);
+    assertThat(listRequests()).isZero();
+  }
+
+  @Test
+  void take_all_leaves_other_teams_pages_and_says_who_was_faster() {
+    c.enter("/take all");
+    list(open(4, "ops", true), open(3, "ops", false), open(2, "dev", true), open(1, "dev", true));
+    ObjectNode answer = Json.object();
+    Map.of(4, "ann", 2, "ann", 1, "carl")
+        .forEach(
+            (id, name) ->
+                answer
+                    .withArray("pages")
+                    .addObject()
+                    .put("id", id)
+                    .put("state", "taken")
+                    .put("takenBy", name));
+    var take = new Request.Action<>(PageCalls.take(List.of(4L, 2L, 1L)));
+    c.answer(take, new Outcome.Done<>(new Reply(answer, false)));
+    assertThat(c.texts("ops")).endsWith("you have taken 2 pages", "carl has already taken page 1");
+  }
+
+  @Test
+  void a_message_that_pages_waits_for_a_yes() {
+    c.enter("@oncall help").answerLast(Request.Reach.class, new Outcome.Done<>(PAGES));
+    assertThat(c.screen()).contains("This pages @oncall until somebody takes it. Send? y/n");
+    assertThat(c.pass(Duration.ofMinutes(1)).sent()).isEmpty();
+    assertThat(c.enter("y").sent()).hasSize(1);
+  }
+
+  @Test
+  void an_edit_is_not_asked_about() {
+    receive(message(100, "ops", "ann", "help")).press(Key.control('x')).type("e").enter(" @oncall");
+    assertThat(c.answerLast(Request.Reach.class, new Outcome.Done<>(PAGES)).sent()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"help, @OnCall.", "*@oncall* help", "/me calls @oncall", "> @oncall: hi"})
+  void without_an_answer_the_list_of_groups_decides(String typed) {
+    groups(ONCALL);
+    c.enter(typed).answerLast(Request.Reach.class, new Outcome.Unavailable<>("no leader"));
+    assertThat(c.screen()).contains("This pages @oncall");
+    assertThat(c.sent()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"type `@oncall`", "ask @oncall-leads", "/msg bob ask @oncall"})
+  void the_list_of_groups_does_not_hold_back_other_messages(String typed) {
+    groups(ONCALL);
+    c.enter(typed).answerLast(Request.Reach.class, new Outcome.Unavailable<>("no leader"));
+    assertThat(c.sent()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"/pause 2h", "/pause", "/notify nothing", "/notify", "/notify none", "/quiet"})
+  void only_people_on_call_are_reminded_that_pages_still_ring(String typed) {
+    groups(ONCALL, new Group("backup", List.of("carl")));
+    assertThat(answered(typed).screen()).doesNotContain("on call");
+    groups(ONCALL, new Group("backup", List.of("ann")));
+    assertThat(answered(typed).screen()).contains("you are on call");
+  }
+
+  private TestClient answered(String typed) {
+    int before = c.actions().size();
+    List<Call<?>> calls = c.enter(typed).actions();
+    calls.stream()
+        .skip(before)
+        .forEach(
+            call -> c.reply(c.query(new Request.Action<>(call)), new Reply(Json.object(), false)));
+    return c;
+  }
+
+  @Test
+  void a_group_may_be_called_paging() {
+    assertThat(c.enter("/group paging add bob").actions().getLast())
+        .isEqualTo(GroupCalls.add("paging", List.of("bob")));
+  }
+
+  @Test
+  void the_list_of_groups_shows_paging_and_who_gets_no_push() {
+    var groups = new GroupCalls.Groups(List.of(ONCALL));
+    c.enter("/group").answer(new Request.Action<>(GroupCalls.list()), new Outcome.Done<>(groups));
+    assertThat(c.screen())
+        .contains("@oncall: bob", "@oncall pages every 5m", "push notifications for: bob");
+  }
+}
