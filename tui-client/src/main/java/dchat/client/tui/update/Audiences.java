@@ -41,6 +41,8 @@ final class Audiences {
 
   private static final Set<String> WHOLE_ROOM = Set.of("@here", "@channel", "@all", "@everyone");
 
+  private static final String PAGES = "This pages @";
+
   private Audiences() {}
 
   /** Returns whether a command whose turn has come can be sent without further steps. */
@@ -108,7 +110,7 @@ final class Audiences {
   /** The node answers as for a new message, but an edit never pages. */
   private static Optional<String> paging(Command command, List<String> groups) {
     return command instanceof Command.Say && !groups.isEmpty()
-        ? Optional.of("This pages @" + String.join(" and @", groups) + " until somebody takes it")
+        ? Optional.of(PAGES + String.join(" and @", groups) + " until somebody takes it")
         : Optional.empty();
   }
 
@@ -171,8 +173,14 @@ final class Audiences {
 
   /** Keeps the message like a rejected one, so that the sender can edit, send or drop it. */
   static Model refused(Model model, String id) {
-    return change(model, id, p -> isAsked(p) ? p.review(Review.DONE).rejected(p.waitingFor()) : p)
+    return change(model, id, p -> isAsked(p) ? declined(p) : p)
         .note("not sent: /edit changes it, /retry sends it, /drop discards it");
+  }
+
+  /** A page needs a yes, because a later {@code /retry} may be meant for another message. */
+  private static Pending declined(Pending pending) {
+    Review next = pending.waitingFor().contains(PAGES) ? Review.DUE : Review.DONE;
+    return pending.review(next).rejected(pending.waitingFor());
   }
 
   private static Model change(Model model, String id, UnaryOperator<Pending> change) {

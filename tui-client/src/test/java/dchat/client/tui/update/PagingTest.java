@@ -266,6 +266,14 @@ class PagingTest {
   }
 
   @Test
+  void retrying_everything_asks_again_about_a_page_that_was_declined() {
+    c.enter("@oncall help").answerLast(Request.Reach.class, new Outcome.Done<>(PAGES));
+    assertThat(c.enter("n").enter("/retry all").sent()).isEmpty();
+    assertThat(c.answerLast(Request.Reach.class, new Outcome.Done<>(PAGES)).enter("y").sent())
+        .hasSize(1);
+  }
+
+  @Test
   void an_edit_is_not_asked_about() {
     receive(message(100, "ops", "ann", "help")).press(Key.control('x')).type("e").enter(" @oncall");
     assertThat(c.answerLast(Request.Reach.class, new Outcome.Done<>(PAGES)).sent()).hasSize(1);
