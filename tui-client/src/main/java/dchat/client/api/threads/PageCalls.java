@@ -28,7 +28,12 @@ public final class PageCalls {
 
   /** Reads the answer of {@link #take}. It lacks the pages that are over. */
   public static List<PageStatus> taken(Reply reply) {
-    return reply.body().path("pages").valueStream().flatMap(p -> PageStatus.of(p).stream()).toList();
+    return reply
+        .body()
+        .path("pages")
+        .valueStream()
+        .flatMap(p -> PageStatus.of(p).stream())
+        .toList();
   }
 
   /** Returns the answer for no pages, which nodes don't accept. */

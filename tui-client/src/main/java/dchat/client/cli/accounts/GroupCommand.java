@@ -201,7 +201,9 @@ public final class GroupCommand implements Runnable {
         names = "--every",
         paramLabel = "INTERVAL",
         description =
-            "The time between rounds, from 10s to 24h. Default: " + GroupText.DEFAULT_INTERVAL + ".")
+            "The time between rounds, from 10s to 24h. Default: "
+                + GroupText.DEFAULT_INTERVAL
+                + ".")
     private Optional<String> every = Optional.empty();
 
     @Option(

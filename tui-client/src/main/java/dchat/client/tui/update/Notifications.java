@@ -95,7 +95,8 @@ final class Notifications {
   }
 
   private static Model delaying(Model model, List<Alerts.Delayed> delayed) {
-    return model.ui(model.ui().alerts(model.ui().alerts().with(model.ui().alerts().rang(), delayed)));
+    return model.ui(
+        model.ui().alerts(model.ui().alerts().with(model.ui().alerts().rang(), delayed)));
   }
 
   private static Step announce(Model model, ChatEvent event) {

@@ -98,7 +98,8 @@ final class PageWatch {
     return model.warning(
         mine.size() == 1
             ? "page %d for your group (/take), from %s"
-                .formatted(mine.getFirst().id(), Reminders.excerpt(model, mine.getFirst().message()))
+                .formatted(
+                    mine.getFirst().id(), Reminders.excerpt(model, mine.getFirst().message()))
             : mine.size() + " pages for your groups; /pages lists them, /take all takes them");
   }
 }

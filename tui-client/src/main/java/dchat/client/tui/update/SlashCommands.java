@@ -297,7 +297,8 @@ final class SlashCommands {
   }
 
   static boolean actsOnMessage(String command) {
-    return command.matches("(?s)/(thread|link|forward|remind|saved|save|view|del|report|take)(\\s.*)?");
+    return command.matches(
+        "(?s)/(thread|link|forward|remind|saved|save|view|del|report|take)(\\s.*)?");
   }
 
   /** Returns whether a command keeps the scroll position, because it may lead elsewhere. */

@@ -1,8 +1,8 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.accounts.AccountCalls.Account;
 import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.accounts.AccountCalls.Account;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Survey;

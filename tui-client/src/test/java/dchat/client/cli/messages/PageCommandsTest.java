@@ -20,7 +20,8 @@ class PageCommandsTest {
       """
       {"index":9,"type":"chat","room":"ops","user":"dchat","id":"r","text":"No answer.",\
       "round":true,"paged":true,"thread":"a","root":{"index":7,"user":"bob","text":"disk full",\
-      "replies":1,"page":{"id":7,"state":"waiting"}}}""";
+      "replies":1,"page":{"id":7,"state":"waiting"}}}\
+      """;
 
   private final FakeCluster cluster = new FakeCluster(1);
   private final FakeNode node = cluster.node(0);
@@ -43,8 +44,9 @@ class PageCommandsTest {
 
   private static String page(int id, String state, boolean mine) {
     return """
-        {"id":%d,"state":"%s","mine":%b,"message":\
-        {"index":%1$d,"type":"chat","room":"ops","user":"bob","text":"disk\\nfull"}}"""
+    {"id":%d,"state":"%s","mine":%b,"message":\
+    {"index":%1$d,"type":"chat","room":"ops","user":"bob","text":"disk\\nfull"}}\
+    """
         .formatted(id, state, mine);
   }
 
@@ -84,7 +86,8 @@ class PageCommandsTest {
         "/v1/groups",
         """
         {"groups":[{"name":"oncall","members":["ann","bob"],"paging":{"every":90},\
-        "withoutPush":["bob"]}]}""");
+        "withoutPush":["bob"]}]}\
+        """);
     assertThat(dchat("group list")).isZero();
     assertThat(out.toString()).isEqualTo("@oncall: ann, bob\n");
     assertThat(err.toString()).contains("pages every 1m30s", "push notifications for: bob");
@@ -114,7 +117,8 @@ class PageCommandsTest {
         "/v1/pages/take",
         """
         {"index":20,"pages":[{"id":7,"state":"taken","takenBy":"carl"},\
-        {"id":8,"state":"waiting"}]}""");
+        {"id":8,"state":"waiting"}]}\
+        """);
     assertThat(dchat("page take 7 8 9")).isEqualTo(ExitCode.REJECTED);
     assertThat(out.toString().lines())
         .containsExactly(

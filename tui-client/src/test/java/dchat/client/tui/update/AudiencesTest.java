@@ -29,7 +29,9 @@ class AudiencesTest {
   @Test
   void a_message_to_a_few_is_sent_without_a_question() {
     assertThat(c.enter("hi @bob").sent()).isEmpty();
-    assertThat(reaches(new Audience(1, List.of(), Optional.empty(), Optional.empty(), List.of())).sent())
+    assertThat(
+            reaches(new Audience(1, List.of(), Optional.empty(), Optional.empty(), List.of()))
+                .sent())
         .containsExactly("id-1");
   }
 
@@ -48,7 +50,9 @@ class AudiencesTest {
     c.enter("@Dana look");
     var dana = new Audience.Misnamed("Dana", List.of("dlevi", "dm"));
     assertThat(
-            reaches(new Audience(0, List.of(), Optional.of(List.of(dana)), Optional.empty(), List.of()))
+            reaches(
+                    new Audience(
+                        0, List.of(), Optional.of(List.of(dana)), Optional.empty(), List.of()))
                 .screen())
         .contains("to notify Dana, write @dlevi or @dm");
     assertThat(c.sent()).containsExactly("id-1");
@@ -67,7 +71,8 @@ class AudiencesTest {
   void a_refused_message_can_be_edited() {
     c.enter("@here ask @bob");
     assertThat(
-            reaches(new Audience(21, List.of("bob"), Optional.empty(), Optional.empty(), List.of())).screen())
+            reaches(new Audience(21, List.of("bob"), Optional.empty(), Optional.empty(), List.of()))
+                .screen())
         .contains("bob can't read #general", "notifies 21 people in #general. Send? y/n");
     assertThat(c.press(Key.Name.ESCAPE).pass(Duration.ofMinutes(1)).sent()).isEmpty();
     assertThat(c.enter("/edit").model.pane().editor().text()).isEqualTo("@here ask @bob");
