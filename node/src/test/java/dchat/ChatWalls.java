@@ -71,7 +71,9 @@ final class ChatWalls {
           Map.entry("message", Set.of("attention", "conversation", "file", "thread", "webhook")),
           Map.entry("thread", Set.of("attention", "conversation", "message")),
           Map.entry("moderation", Set.of("account", "message", "webhook")),
-          Map.entry("imports", Set.of("account", "attention", "conversation", "message", "file", "thread")),
+          Map.entry(
+              "imports",
+              Set.of("account", "attention", "conversation", "message", "file", "thread")),
           Map.entry("health", Set.of("account", "conversation")),
           Map.entry("paging", Set.of("account", "attention", "message", "thread")),
           Map.entry("webhook", Set.of("file", "message", "thread")),

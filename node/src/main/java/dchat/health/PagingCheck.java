@@ -67,7 +67,7 @@ final class PagingCheck implements Check {
 
   private Read read() {
     long index = services.chat().get().appliedIndex();
-    if (index != last.index() ) {
+    if (index != last.index()) {
       var pages = new PageQueries(services.history());
       Map<String, Paging> paging =
           services.moderation().groups().isEmpty() ? Map.of() : pages.groups();
@@ -89,11 +89,14 @@ final class PagingCheck implements Check {
         kind() + "/unreachable/" + group,
         "Nobody in @%s has a device that gets notifications, so a page reaches them only while the chat is open."
             .formatted(group),
-        "Ask the people on call to turn notifications on. `dchat group list` shows who has no device.",
+        "Ask the people on call to turn notifications on. `dchat group list` shows who has no"
+            + " device.",
         true);
   }
 
-  /** The name contains the hour, so that owners get one message for many pages, and another later. */
+  /**
+   * The name contains the hour, so that owners get one message for many pages, and another later.
+   */
   private Finding unanswered(String group, long atMillis) {
     return Finding.of(
         kind() + "/unanswered/" + group + "/" + Duration.ofMillis(atMillis).toHours(),

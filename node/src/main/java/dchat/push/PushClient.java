@@ -80,12 +80,7 @@ final class PushClient {
    * @param contact see {@link SenderKeys#authorization}
    */
   CompletionStage<Result> send(
-      Device device,
-      byte[] content,
-      Duration kept,
-      SenderKeys keys,
-      String contact,
-      long now) {
+      Device device, byte[] content, Duration kept, SenderKeys keys, String contact, long now) {
     HttpRequest request;
     URI url;
     try {

@@ -112,7 +112,8 @@ final class Recipients {
         };
     return isWanted && (isPersonal || !isMuted(device, news.where()))
         ? Optional.of(
-            new Recipient(device, news, cause, reader.isPaused() || isQuiet(device, news, hours), false))
+            new Recipient(
+                device, news, cause, reader.isPaused() || isQuiet(device, news, hours), false))
         : Optional.empty();
   }
 

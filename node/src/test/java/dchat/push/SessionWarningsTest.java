@@ -22,7 +22,8 @@ class SessionWarningsTest {
   void there_are_three_warnings_before_the_nearer_limit(
       Duration idle, Duration total, Duration used, boolean isIdle, String expected) {
     Session.Limit limit =
-        new Session("", 1, "", 0, used.toMillis(), idle.toMillis(), total.toMillis(), Optional.empty())
+        new Session(
+                "", 1, "", 0, used.toMillis(), idle.toMillis(), total.toMillis(), Optional.empty())
             .nextLimit();
 
     assertThat(limit.isIdle()).isEqualTo(isIdle);

@@ -82,7 +82,8 @@ final class PageEndings {
   }
 
   private Set<Long> onCall(StoredPage page, Room room) throws SQLException {
-    return rounds.onCall(tables.groupsOf(page.root()), page.rounds(), Place.of(room), page.sender());
+    return rounds.onCall(
+        tables.groupsOf(page.root()), page.rounds(), Place.of(room), page.sender());
   }
 
   /** Called after a reaction was added. */

@@ -92,7 +92,9 @@ public final class PageQueries {
                   handle, account, rows.items().stream().map(Row::id).toList());
           return new Page<>(
               rows.items().stream()
-                  .map(row -> new Open(row.id, row.state, row.rounds, row.mine, messages.get(row.id)))
+                  .map(
+                      row ->
+                          new Open(row.id, row.state, row.rounds, row.mine, messages.get(row.id)))
                   .toList(),
               rows.more());
         });

@@ -69,7 +69,10 @@ public final class PageRules {
     }
     tables.save(group);
     String how =
-        "every " + command.everySeconds() + " s" + command.then().map(", then @"::concat).orElse("");
+        "every "
+            + command.everySeconds()
+            + " s"
+            + command.then().map(", then @"::concat).orElse("");
     return announce(actor, "group-paging-on", group.name(), how, now);
   }
 

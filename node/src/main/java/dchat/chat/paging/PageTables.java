@@ -52,7 +52,8 @@ public record PageTables(Statements sql) {
 
   /** Also returns those of the thread's earlier pages. */
   List<String> everPaged(long root) throws SQLException {
-    return sql.list("SELECT name FROM chat_page_group WHERE root = ?", row -> row.getString(1), root);
+    return sql.list(
+        "SELECT name FROM chat_page_group WHERE root = ?", row -> row.getString(1), root);
   }
 
   Optional<StoredPage> inThread(long root) throws SQLException {

@@ -89,7 +89,9 @@ final class RoundRules {
     return seconds < 7_200 ? seconds / 60 + " minutes" : seconds / 3_600 + " hours";
   }
 
-  /** Returns whom these groups call in a round, by their present members. The message is round 0. */
+  /**
+   * Returns whom these groups call in a round, by their present members. The message is round 0.
+   */
   Set<Long> onCall(List<Group> groups, int round, Place place, long sender) throws SQLException {
     Set<Long> all = new TreeSet<>();
     for (Group group : groups) {

@@ -62,7 +62,8 @@ public record ThreadTables(Statements sql) {
     save(
         root,
         conversation,
-        new ThreadSummary(before.replies() + 1, reply, 0, authors, before.state(), before.page(), reply));
+        new ThreadSummary(
+            before.replies() + 1, reply, 0, authors, before.state(), before.page(), reply));
   }
 
   /**

@@ -70,8 +70,7 @@ final class ThreadJson {
     json.writeEndObject();
   }
 
-  static void writeFlag(JsonGenerator json, String field, boolean value)
-      throws IOException {
+  static void writeFlag(JsonGenerator json, String field, boolean value) throws IOException {
     if (value) {
       json.writeBooleanField(field, true);
     }

@@ -81,7 +81,8 @@ class PageRulesTest {
     assertThat(last()).isEqualTo("waiting, calls ann");
     assertThat(after(4)).isEmpty();
     assertThat(after(1)).containsExactly("waiting, calls ann");
-    assertThat(lastEvent().text()).contains("No answer for 5 minutes. Type /take, or react with ✅.");
+    assertThat(lastEvent().text())
+        .contains("No answer for 5 minutes. Type /take, or react with ✅.");
     assertThat(people.apply(new AdvancePage(page))).matches(it -> ((Accepted) it).replayed());
     assertThat(after(5)).containsExactly("waiting, calls ann");
     group("oncall", "carl");
@@ -159,7 +160,8 @@ class PageRulesTest {
     long page = people.accepted(mention("olga", "m1", "oncall"));
     after(5);
     take("bob", page);
-    assertThat(new ActivityHistory(node.queries).activity(people.account("ann"), 999, 9, true).items())
+    assertThat(
+            new ActivityHistory(node.queries).activity(people.account("ann"), 999, 9, true).items())
         .map(ActivityHistory.Item::index)
         .containsExactly(page);
     assertThat(node.events)
@@ -187,7 +189,8 @@ class PageRulesTest {
     take("olga", page);
     people.accepted(change(Optional.of(false), Optional.empty()));
     assertThat(queries.nextDue(9)).isEmpty();
-    assertThat(stored("carl", page - 2).details().threading()).matches(it -> !it.toString().contains("taken"));
+    assertThat(stored("carl", page - 2).details().threading())
+        .matches(it -> !it.toString().contains("taken"));
   }
 
   @Test
@@ -323,7 +326,10 @@ class PageRulesTest {
   }
 
   private ChatEvent lastEvent() {
-    return node.events.reversed().stream().flatMap(PageRulesTest::message).findFirst().orElseThrow();
+    return node.events.reversed().stream()
+        .flatMap(PageRulesTest::message)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static Stream<ChatEvent> message(Event event) {
@@ -341,12 +347,15 @@ class PageRulesTest {
             : ((Threading.Root) threading).summary().page();
     String called =
         NAMES.stream()
-            .filter(name -> event.details().mentioned().reached().get(people.account(name)) == Cause.PAGE)
+            .filter(
+                name ->
+                    event.details().mentioned().reached().get(people.account(name)) == Cause.PAGE)
             .sorted()
             .collect(Collectors.joining(" "));
     boolean isNoticeInRoom =
         "dchat".equals(event.user()) && !((Threading.Within) threading).threadOnly();
-    return page.map(it -> it.state() + it.takenBy().map(" by "::concat).orElse("")).orElse("no page")
+    return page.map(it -> it.state() + it.takenBy().map(" by "::concat).orElse(""))
+            .orElse("no page")
         + (called.isEmpty() ? "" : ", calls " + called)
         + (isNoticeInRoom ? ", in the room" : "");
   }

@@ -100,12 +100,17 @@ public final class GroupEndpoints extends Endpoint {
               if (paging.containsKey(name)) {
                 ObjectNode how =
                     group.putObject("paging").put("every", paging.get(name).everySeconds());
-                paging.get(name).then().filter(known::includesGroup).ifPresent(then -> how.put("then", then));
+                paging
+                    .get(name)
+                    .then()
+                    .filter(known::includesGroup)
+                    .ifPresent(then -> how.put("then", then));
               }
               withPush.ifPresent(
                   reached ->
                       group.putPOJO(
-                          "withoutPush", members.stream().filter(one -> !reached.contains(one)).toList()));
+                          "withoutPush",
+                          members.stream().filter(one -> !reached.contains(one)).toList()));
             });
     return Json.response(body);
   }
