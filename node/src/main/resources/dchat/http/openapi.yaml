@@ -3430,6 +3430,7 @@ components:
       type: object
       required: [people]
       properties:
+        paging: {type: boolean, description: "some group pages; missing otherwise. `GET /v1/groups` says which"}
         people:
           type: array
           items:

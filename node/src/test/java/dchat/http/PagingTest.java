@@ -112,6 +112,7 @@ class PagingTest extends HttpTest {
         .map(body -> send("olga", "PUT /v1/groups/oncall/paging", body))
         .map(reply -> reply.status() + " " + reply.json().path("field").asText())
         .containsExactly("400 every", "400 every", "400 then", "404 then");
+    assertThat(ask("ann", "GET /v1/people", "").path("paging").asBoolean()).isTrue();
     assertThat(ask("ann", "GET /v1/groups", "").at("/groups/0/paging"))
         .hasToString("{\"every\":10}");
   }

@@ -93,8 +93,11 @@ final class PageEndings {
     long root =
         batch.tables().threads().position(message).map(ThreadTables.Position::root).orElse(message);
     Optional<StoredPage> page = tables.inThread(root).filter(StoredPage::isOpen);
-    if (page.isPresent()
-        && (message == root || message == page.get().message() || tables.belongsToPage(message))) {
+    if (page.isEmpty()) {
+      return;
+    }
+    long id = page.get().message();
+    if (message == root || message == id || message > id && tables.belongsToPage(message)) {
       take(page.get(), account, now);
     }
   }

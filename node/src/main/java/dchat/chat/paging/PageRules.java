@@ -208,11 +208,16 @@ public final class PageRules {
     }
 
     if (earlier.filter(StoredPage::isWaiting).isEmpty()) {
+      // Only a group that has answered is spared the alert's next repeats.
+      if (earlier.filter(StoredPage::isTakenAndUnresolved).isEmpty()) {
+        tables.remove(root);
+      }
       tables.start(root, now);
       new ReplyRules(batch).summaryChanged(root, now.index());
     } else if (!tables.groupsOf(root).containsAll(groups)) {
-      // A group that joins the page gets all rounds.
-      tables.advance(root, StoredPage.State.WAITING, 0, now);
+      // A group that joins gets several rounds, but an escalation isn't undone.
+      int count = Math.min(earlier.orElseThrow().rounds(), RoundRules.FIRST_ESCALATED_ROUND - 1);
+      tables.advance(root, StoredPage.State.WAITING, count, now);
     }
     tables.addGroups(root, groups);
     rounds.call(rounds.onCall(groups, 0, added.place(), added.author()), root, now);

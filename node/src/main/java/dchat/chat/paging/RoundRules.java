@@ -26,7 +26,7 @@ import java.util.TreeSet;
 
 /** The rules for whom a page calls, and for the rounds and notices in its thread. */
 final class RoundRules {
-  private static final int FIRST_ESCALATED_ROUND = 3;
+  static final int FIRST_ESCALATED_ROUND = 3;
   private static final int MAX_ROUNDS = 6;
 
   /** With more pages at once, further rounds call nobody who is being called anyway. */

@@ -93,6 +93,10 @@ record StoredPage(
     return resolvedAtMillis != 0;
   }
 
+  boolean isTakenAndUnresolved() {
+    return state == State.TAKEN && !isResolved();
+  }
+
   boolean isOpen() {
     return state.lacksAnswer() && !isResolved();
   }

@@ -197,8 +197,11 @@ class PageRulesTest {
   void a_late_take_leaves_a_later_page_alone() {
     long first = people.accepted(mention("olga", "m1", "oncall"));
     take("ann", first);
+    after(0);
+    String notice = lastEvent().id();
     people.accepted(reply("m1", mention("olga", "m2", "oncall")));
     assertThat(last()).isEqualTo("waiting, calls ann");
+    react("bob", notice, "✅");
     assertThat(take("ann", first)).isEqualTo("unknown-page");
     assertThat(after(5)).containsExactly("waiting, calls ann");
   }
@@ -218,6 +221,28 @@ class PageRulesTest {
     people.accepted(alert("db", FIRING));
     assertThat(last()).isEqualTo("waiting");
     assertThat(after(10)).containsExactly("waiting, calls carl");
+  }
+
+  @Test
+  void a_joining_group_leaves_the_backup_on_the_page() {
+    group("dba", "carl");
+    people.accepted(new SetPaging(ADMINISTRATOR, "dba", 600, Optional.empty()));
+    people.accepted(mention("olga", "m1", "oncall"));
+    IntStream.range(0, 4).forEach(round -> after(5));
+    people.accepted(reply("m1", mention("olga", "m2", "dba")));
+    assertThat(after(5)).containsExactly("waiting, calls ann bob carl");
+  }
+
+  @Test
+  void a_page_for_another_group_does_not_absorb_an_alert_that_fires_again() {
+    group("dba", "carl");
+    people.accepted(new SetPaging(ADMINISTRATOR, "dba", 600, Optional.empty()));
+    people.accepted(alert("db", FIRING));
+    String root = lastEvent().id();
+    people.accepted(alert("db", RESOLVED));
+    people.accepted(reply(root, mention("olga", "m2", "dba")));
+    people.accepted(alert("db", FIRING));
+    assertThat(last()).isEqualTo("waiting, calls ann");
   }
 
   @Test

@@ -19,6 +19,7 @@ import dchat.chat.conversation.LimitedRoomQueries.Addition;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.file.FileHistory;
+import dchat.chat.paging.PageQueries;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
@@ -83,6 +84,13 @@ public final class PortraitEndpoints extends Endpoint {
     return answerFromDatabase(() -> people(Caller.idOf(reader)));
   }
 
+  /** Spares the clients of other chats a request for the groups after each change of people. */
+  private boolean hasPaging(VisiblePeople known) {
+    return !services.moderation().groups().isEmpty()
+        && new PageQueries(services.history())
+            .groups().keySet().stream().anyMatch(known::includesGroup);
+  }
+
   /** A status can say that somebody isn't at home, so guests don't get it. */
   private ObjectNode people(OptionalLong reader) {
     VisiblePeople known = services.peopleVisibleTo(reader.orElse(0));
@@ -93,6 +101,9 @@ public final class PortraitEndpoints extends Endpoint {
     Map<String, String> pictures = new HashMap<>();
     history.portraits().forEach(one -> pictures.put(one.user(), one.file()));
     ObjectNode body = Json.object();
+    if (reader.isPresent() && hasPaging(known)) {
+      body.put("paging", true);
+    }
     ArrayNode people = body.putArray("people");
     Map<Long, List<Addition>> additions =
         reader.isPresent() ? limitedRooms.additions(reader.getAsLong()) : Map.of();
