@@ -71,10 +71,12 @@ final class RoundRules {
       }
     }
     tables.advance(page.root(), State.WAITING, round, now);
+    boolean isEscalated = !onCall.equals(onCall(groups, 0, place, page.sender()));
     String text =
         "No answer for "
             + inWords(now.atMillis() - page.startedAtMillis())
             + (onCall.isEmpty() ? ", and nobody else on call can read this room." : ".")
+            + (isEscalated ? " The second group is called too." : "")
             + " Type /take, or react with ✅.";
     post("round", text, place, root, false, now);
     call(called, page.root(), now);

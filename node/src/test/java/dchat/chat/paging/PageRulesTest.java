@@ -88,6 +88,7 @@ class PageRulesTest {
     group("oncall", "carl");
     for (int round = 3; round <= 6; round++) {
       assertThat(after(5)).containsExactly("waiting, calls bob carl");
+      assertThat(lastEvent().text().orElseThrow()).contains("The second group is called too.");
     }
     assertThat(after(5)).containsExactly("unanswered, in the room");
     assertThat(after(600)).isEmpty();
