@@ -19,6 +19,7 @@ import dchat.chat.command.PagingCommand.StopPaging;
 import dchat.chat.command.PagingCommand.TakePages;
 import dchat.chat.command.PeopleCommand.DeleteGroup;
 import dchat.chat.command.RoomCommand;
+import dchat.chat.command.WebhookCommand.EndHookCall;
 import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
@@ -170,7 +171,10 @@ public final class PageRules {
 
   private boolean mayPage(LogCommand command, CommandBatch.Added added) {
     boolean isByGuest = command instanceof ChatCommand;
+    // A program's answer may echo its caller, who may not page, or has just done so.
+    boolean isAnswer = command instanceof EndHookCall;
     return command.writesMessage()
+        && !isAnswer
         && added.event().type() == ChatEvent.Type.CHAT
         && !isByGuest
         && !batch.moderation().isLimited(added.author());

@@ -28,6 +28,7 @@ import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.command.ThreadRef;
 import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.EndHookCall;
 import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.Event;
@@ -131,6 +132,16 @@ class PageRulesTest {
     group("oncall", "ann", "carl");
     limit("carl");
     people.accepted(mention("carl", "m3", "oncall"));
+    assertThat(queries.nextDue(9)).isEmpty();
+  }
+
+  @Test
+  void the_answer_of_an_outgoing_webhook_starts_no_page() {
+    var target = Optional.of(new AddHook.Target("https://example.org", "help"));
+    people.accepted(new AddHook(ADMINISTRATOR, "e", "echo", "ops", "other", target));
+    long asked = people.accepted(mention("olga", "m1"));
+    people.accepted(mentioning(new EndHookCall("echo", asked, "a1", "@oncall", false), "oncall"));
+    assertThat(lastEvent().id()).isEqualTo("a1");
     assertThat(queries.nextDue(9)).isEmpty();
   }
 
