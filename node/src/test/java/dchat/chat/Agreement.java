@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** Applies a random log in different ways, and fails at the first difference between replicas. */
@@ -30,14 +31,26 @@ final class Agreement {
     return LongStream.range(first, first + Long.getLong("dchat.agreement.seeds", usually));
   }
 
+  static RandomLog check(long seed, ChatFixture reference, ChatFixture one, ChatFixture other)
+      throws SQLException {
+    return check(seed, log -> {}, reference, one, other);
+  }
+
   /**
+   * @param focus prepares the empty log
    * @param reference applies each entry alone
    * @param one applies random batches and restarts. Now and then, it changes places with {@code
    *     other} by sending a snapshot
    */
-  static RandomLog check(long seed, ChatFixture reference, ChatFixture one, ChatFixture other)
+  static RandomLog check(
+      long seed,
+      Consumer<RandomLog> focus,
+      ChatFixture reference,
+      ChatFixture one,
+      ChatFixture other)
       throws SQLException {
     var log = new RandomLog(new Random(seed), reference);
+    focus.accept(log);
     var random = new Random(-seed);
     var streams = new ResumedStreams(reference, new Random(~seed));
     List<ChatFixture> replicas = new ArrayList<>(List.of(one, other));

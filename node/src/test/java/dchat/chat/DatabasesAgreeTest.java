@@ -18,6 +18,7 @@ import dchat.chat.event.PublicHistory;
 import dchat.chat.event.StreamScope;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
+import dchat.chat.paging.PageQueries;
 import dchat.chat.push.NewsQueries;
 import dchat.chat.push.PushHistory;
 import dchat.chat.search.SearchIndex;
@@ -36,6 +37,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -61,14 +63,30 @@ class DatabasesAgreeTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void the_same_log_gives_the_same_results_tables_and_query_results(long seed) throws Exception {
+    compare(seed, log -> {});
+  }
+
+  static LongStream seedsWithPages() {
+    return Agreement.seeds(1);
+  }
+
+  @Tag("search")
+  @ParameterizedTest
+  @MethodSource("seedsWithPages")
+  void so_does_a_log_with_many_pages(long seed) throws Exception {
+    assertThat(compare(seed, RandomLog::focusOnPages).pageStates).isNotEmpty();
+  }
+
+  private RandomLog compare(long seed, Consumer<RandomLog> focus) throws Exception {
     try (var sqlite = new ChatFixture(folder);
         var one = new ChatFixture(POSTGRES.emptyDatabase("kinds"));
         var other = new ChatFixture(POSTGRES.emptyDatabase("other"))) {
-      Agreement.check(seed, sqlite, one, other);
+      RandomLog log = Agreement.check(seed, focus, sqlite, one, other);
       // A snapshot may have been the last step, and then both are complete.
       ChatFixture postgres =
           one.chat.lastAppliedIndex() > other.chat.lastAppliedIndex() ? one : other;
       assertThat(answers(postgres)).isEqualTo(answers(sqlite));
+      return log;
     }
   }
 
@@ -90,11 +108,14 @@ class DatabasesAgreeTest {
     var profiles = new PeopleQueries(chat);
     answers.add(profiles.groups());
     answers.add(profiles.statuses(ChatFixture.T0));
+    var pages = new PageQueries(chat);
+    answers.addAll(List.of(pages.groups(), pages.nextDue(100), pages.unanswered()));
     var push = new PushHistory(chat);
     answers.add(push.sender());
     var news = new NewsQueries(chat);
     answers.add(news.between(0, 400));
     news.between(300, 400).forEach(one -> answers.add(Set.copyOf(news.audienceOf(one))));
+    news.between(0, 600).forEach(one -> answers.add(Set.copyOf(news.calledBy(one))));
     answers.add(push.before(10, ChatFixture.T0 + 300_000));
     for (String room : List.of("general", "room1", "nowhere")) {
       answers.add(
@@ -118,6 +139,8 @@ class DatabasesAgreeTest {
       answers.add(profiles.groupsOf(account));
       answers.add(personal.unread(account));
       answers.add(personal.unreadInJoined(account));
+      answers.add(pages.open(account, Long.MAX_VALUE, 100));
+      answers.add(pages.statuses(account, LongStream.range(1, 500).boxed().toList()));
       answers.add(push.devicesOf(account));
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));
       answers.add(personal.arrival(chat, account, 20, 5));

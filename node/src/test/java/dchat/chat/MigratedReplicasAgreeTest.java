@@ -297,7 +297,7 @@ class MigratedReplicasAgreeTest {
 
     void appendAfterUpgrade() {
       appendUntilUpgrade();
-      log.useFormat(LogCommand.LATEST_FORMAT);
+      log.focusOnPages();
       for (int i = 0; i < ENTRIES_AFTER_UPGRADE; i++) {
         log.append();
       }

@@ -12,6 +12,7 @@ import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Room;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -42,6 +43,7 @@ final class RandomChoices {
   int roomNames = 8;
 
   private final Random random;
+  private final ChatFixture replica;
   private final ChatStateMachine chat;
   private final TreeMap<Long, Room> everyRoom = new TreeMap<>();
   private long nowMillis;
@@ -61,9 +63,10 @@ final class RandomChoices {
 
   record Written(Conversation where, long index, long author) {}
 
-  RandomChoices(Random random, ChatStateMachine chat) {
+  RandomChoices(Random random, ChatFixture replica) {
     this.random = random;
-    this.chat = chat;
+    this.replica = replica;
+    chat = replica.chat;
   }
 
   void timePassed(long millis, long untilMillis) {
@@ -88,6 +91,15 @@ final class RandomChoices {
 
   ChatView view() {
     return chat.view();
+  }
+
+  /** Reads what the view doesn't have, with {@link ChatFixture#rows}. */
+  List<String> rows(String table) {
+    try {
+      return replica.rows(table);
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
   }
 
   int below(int bound) {

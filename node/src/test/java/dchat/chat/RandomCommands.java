@@ -22,7 +22,11 @@ import java.util.function.Supplier;
  */
 final class RandomCommands {
 
+  /** Whether most stories are about pages. */
+  boolean hasPages;
+
   private final RandomChoices a;
+  private final RandomPaging paging;
   private final RandomAdministration administration;
   private final RandomConversations conversations;
   private final RandomSingleSignOn singleSignOn;
@@ -44,6 +48,8 @@ final class RandomCommands {
     twoFactor.addAll();
     conversations = new RandomConversations(this, a);
     conversations.addAll();
+    paging = new RandomPaging(this, a);
+    paging.addAll();
   }
 
   Set<Class<?>> kinds() {
@@ -58,6 +64,8 @@ final class RandomCommands {
       story.addAll(a.flag() ? singleSignOn.story() : twoFactor.story());
     } else if (story.isEmpty() && a.below(300) == 0) {
       story.addAll(administration.story());
+    } else if (story.isEmpty() && hasPages && a.below(8) == 0) {
+      story.addAll(paging.story());
     }
     a.continues = !story.isEmpty();
     try {

@@ -52,6 +52,7 @@ class RandomExportsTest {
             "messages-in-deleted-rooms",
             "former-authors",
             "moved-times",
+            "pages",
             "limited-accounts");
     // Each new command changes the random logs, so a rare case may need more seeds.
     for (int seed = 0; seed < (differences.containsAll(wanted) ? SEEDS : 5 * SEEDS); seed++) {
@@ -69,8 +70,10 @@ class RandomExportsTest {
 
   private static void fill(ChatFixture chat, int seed) throws Exception {
     var log = new RandomLog(new Random(seed), chat);
-    if (seed % 3 > 0) {
+    if (seed % 3 == 1) {
       log.useFormat(LogCommand.LATEST_FORMAT);
+    } else if (seed % 3 == 2) {
+      log.focusOnPages();
     }
     log.focusOn(List.of(AsMember.class, AsMember.class, InThread.class, ChangeRoom.class), 8);
     while (log.entries.size() < ENTRIES) {

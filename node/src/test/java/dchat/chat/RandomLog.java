@@ -11,6 +11,7 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.Mentioning;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Once;
+import dchat.chat.command.PagingCommand;
 import dchat.chat.command.SsoCommand;
 import dchat.chat.command.WebhookCommand;
 import dchat.chat.conversation.Room;
@@ -35,13 +36,16 @@ final class RandomLog {
 
   /** The highest formats of the releases. */
   private static final List<Integer> FORMATS =
-      List.of(3, 5, 7, 8, 9, 10, 11, 12, LogCommand.LATEST_FORMAT);
+      List.of(3, 5, 7, 8, 9, 10, 11, 12, 13, LogCommand.LATEST_FORMAT);
 
   final List<LogEntry> entries = new ArrayList<>();
   final List<byte[]> results = new ArrayList<>();
 
   /** The kinds of commands that have had an effect. */
   final Set<Class<?>> effective = new HashSet<>();
+
+  /** The states that pages have had since {@link #focusOnPages}. */
+  final Set<String> pageStates = new HashSet<>();
 
   int accepted;
 
@@ -58,7 +62,7 @@ final class RandomLog {
   RandomLog(Random random, ChatFixture replica) {
     this.random = random;
     this.replica = replica;
-    choices = new RandomChoices(random, replica.chat);
+    choices = new RandomChoices(random, replica);
     commands = new RandomCommands(choices);
     // With a power of two as the bound, all small seeds would draw the same first number.
     release = random.nextInt(1_000) % FORMATS.size();
@@ -78,6 +82,12 @@ final class RandomLog {
   void focusOn(List<Class<? extends LogCommand>> kinds, int roomNames) {
     kinds.forEach(kind -> commands.favour(8, kind));
     choices.roomNames = roomNames;
+  }
+
+  /** Writes the latest format from now on, and starts a page every few entries. */
+  void focusOnPages() {
+    useFormat(LogCommand.LATEST_FORMAT);
+    commands.hasPages = true;
   }
 
   void append() {
@@ -236,6 +246,9 @@ final class RandomLog {
   }
 
   private void append(LogCommand command) {
+    if (command instanceof PagingCommand.AdvancePage && random.nextInt(8) > 0) {
+      realMillis += 1_000L * PagingCommand.MIN_SECONDS;
+    }
     byte[] result = append(LogEntry.Kind.COMMAND, command.encoded());
     if (CommandCodec.decodeResult(result) instanceof Accepted(long index, boolean replayed)) {
       accepted++;
@@ -279,6 +292,9 @@ final class RandomLog {
     entries.add(entry);
     results.addAll(replica.chat.apply(List.of(entry)));
     choices.roomsSeen();
+    if (commands.hasPages) {
+      pageStates.addAll(choices.rows(RandomPaging.STATES));
+    }
     return results.getLast();
   }
 }

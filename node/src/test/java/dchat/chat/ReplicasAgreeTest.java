@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.command.Expecting;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Once;
+import dchat.sim.Situations;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("gate")
 class ReplicasAgreeTest {
   private static final int USUAL_SEEDS = 14;
+  private static final int SEEDS_WITH_PAGES = 2;
 
   @TempDir Path folder;
 
@@ -45,6 +47,26 @@ class ReplicasAgreeTest {
     }
   }
 
+  @Tag("search")
+  @Test
+  void so_do_replicas_whose_log_has_many_pages() throws Exception {
+    var situations = new Situations();
+    for (long seed : Agreement.seeds(SEEDS_WITH_PAGES).toArray()) {
+      try (var reference = new ChatFixture(folder.resolve("reference" + seed));
+          var one = new ChatFixture(folder.resolve("one" + seed));
+          var other = new ChatFixture(folder.resolve("other" + seed))) {
+        Agreement.check(seed, RandomLog::focusOnPages, reference, one, other)
+            .pageStates
+            .forEach(situations::count);
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("seed " + seed, e);
+      }
+    }
+    situations.require(
+        "dchat.agreement.",
+        "waiting; escalated; resolved; taken; unanswered; off; deleted; archived");
+  }
+
   @Test
   void every_command_has_an_example() {
     try (var replica = new ChatFixture(folder)) {
@@ -62,9 +84,12 @@ class ReplicasAgreeTest {
   void most_commands_are_accepted_and_every_kind_has_an_effect() {
     Set<Class<?>> effective = new HashSet<>();
     int accepted = 0;
-    for (long seed = 1; seed <= USUAL_SEEDS; seed++) {
+    for (long seed = 1; seed <= USUAL_SEEDS + 1; seed++) {
       try (var replica = new ChatFixture(folder.resolve("seed" + seed))) {
         var log = new RandomLog(new Random(seed), replica);
+        if (seed > USUAL_SEEDS) {
+          log.focusOnPages();
+        }
         while (log.entries.size() < Agreement.ENTRIES) {
           log.append();
         }

@@ -2,6 +2,7 @@ package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.LogCommand;
 import dchat.chat.thread.ThreadSummary;
 import dchat.storage.Statements;
 import java.sql.SQLException;
@@ -38,6 +39,19 @@ public final class ThreadInvariants {
           """
           SELECT root FROM chat_follower f WHERE last_reply > 0 AND NOT EXISTS (SELECT 1
             FROM chat_event WHERE log_index = f.last_reply AND thread = f.root AND text IS NOT NULL)
+          """,
+          "pages whose message isn't in their thread, or in a room",
+          """
+          SELECT root FROM chat_page p WHERE NOT EXISTS (SELECT 1 FROM chat_event m
+            WHERE m.log_index = p.message AND coalesce(m.thread, m.log_index) = p.root
+              AND m.conversation >= 0)
+          """,
+          "pages that name an erased account",
+          "SELECT root FROM chat_page WHERE taker NOT IN (SELECT id FROM chat_account)",
+          "groups of pages without a root, or that don't page",
+          """
+          SELECT root FROM chat_page_group WHERE root NOT IN (SELECT log_index FROM chat_event)
+            OR name NOT IN (SELECT s.name FROM chat_paging s JOIN chat_group g ON g.name = s.name)
           """);
 
   /** An import counts the threads that it has changed at its end. */
@@ -50,6 +64,8 @@ public final class ThreadInvariants {
   /** Fails if a summary differs from a recount, or if anything lacks its root. */
   public static void check(ChatFixture replica) throws SQLException {
     long index = replica.chat.lastAppliedIndex();
+    // An empty summary outlives its page, because its version tells clients that the page is gone.
+    boolean mayHavePaged = replica.chat.formatInUse() >= LogCommand.PAGING;
     try (var sql = Statements.open(replica.data().chat().reader())) {
       for (var violation : VIOLATIONS.entrySet()) {
         assertThat(sql.list(violation.getValue(), row -> row.getLong(1)))
@@ -60,7 +76,9 @@ public final class ThreadInvariants {
               sql.list(
                   "SELECT root || ' ' || replies || ' ' || last_reply || ' ' || authors FROM"
                       + " chat_thread WHERE (replies > 0 OR last_reply > 0 OR authors <> '' OR"
-                      + " state IS NULL) AND root"
+                      + " state IS NULL AND "
+                      + !mayHavePaged
+                      + ") AND root"
                       + IS_COUNTED
                       + " ORDER BY root",
                   row -> row.getString(1)))

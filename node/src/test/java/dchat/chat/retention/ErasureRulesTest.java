@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.ChatFixture;
 import dchat.chat.ChatView;
 import dchat.chat.People;
+import dchat.chat.ThreadInvariants;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AccountCommand.AllowReset;
 import dchat.chat.command.AccountCommand.Invite;
@@ -13,6 +14,8 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.Mentioning;
+import dchat.chat.command.Mentions;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.MessageCommand.EditMessage;
 import dchat.chat.command.MessageCommand.React;
@@ -23,6 +26,10 @@ import dchat.chat.command.ModerationCommand.Lift;
 import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.ModerationCommand.Report;
 import dchat.chat.command.ModerationCommand.Restrict;
+import dchat.chat.command.PagingCommand.AdvancePage;
+import dchat.chat.command.PagingCommand.SetPaging;
+import dchat.chat.command.PagingCommand.TakePages;
+import dchat.chat.command.PeopleCommand.SetGroup;
 import dchat.chat.command.PushCommand.SetPush;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.RetentionCommand.CleanUp;
@@ -160,6 +167,30 @@ class ErasureRulesTest {
     node.reopen();
     assertThat(node.chat.view()).isEqualTo(before);
     assertThat(node.chat.accounts().isReserved("ann", people.now)).isTrue();
+  }
+
+  @Test
+  void erasing_a_person_removes_the_pages_that_they_have_started_or_taken() throws Exception {
+    people.accepted(new SetGroup(People.ADMINISTRATOR, "oncall", List.of(people.account("ann"))));
+    people.accepted(new SetPaging(People.ADMINISTRATOR, "oncall", 10, Optional.empty()));
+    long started = page("ann");
+    people.accepted(new TakePages(people.by("ann"), List.of(page("olga"))));
+    long kept = page("olga");
+    people.now += 10_000;
+    people.accepted(new AdvancePage(started));
+    assertThat(node.rows("chat_page")).hasSize(3);
+
+    people.accepted(new EraseAccount(People.ADMINISTRATOR, people.account("ann"), true));
+    cleanUp();
+    assertThat(node.rows("chat_page")).singleElement().asString().startsWith(kept + "|");
+    assertThat(node.rows("chat_activity WHERE account = " + people.account("ann"))).isEmpty();
+    ThreadInvariants.check(node);
+  }
+
+  private long page(String sender) {
+    var mentions = new Mentions(List.of("oncall"), List.of(), List.of("oncall"), List.of(), false);
+    return people.accepted(
+        new Mentioning(mentions, people.post(sender, "general", "@oncall").encoded()));
   }
 
   @Test
