@@ -7,6 +7,7 @@ import dchat.http.SsoTest;
 import dchat.sim.Situations;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AccessModelTest extends SsoTest {
   private static final int SEEDS = 20;
   private static final int SEEDS_WITH_PROVIDER = 10;
+  private static final int SEEDS_WITH_PAGING = 3;
 
   private static final String SITUATIONS =
       """
@@ -54,15 +56,32 @@ class AccessModelTest extends SsoTest {
   @Test
   @Timeout(3_600)
   void every_response_is_predicted_without_single_sign_on() throws Exception {
+    search(SEEDS, AccessRun::play, SITUATIONS);
+  }
+
+  @Test
+  @Timeout(3_600)
+  void so_are_those_about_pages() throws Exception {
+    search(
+        SEEDS_WITH_PAGING,
+        AccessRun::playWithPaging,
+        """
+        turn paging on: as MEMBER; turn paging on: as BOT; turn paging off: as MEMBER
+        take a page: ok; take a page: a bot; take a page: muted; take a page with a limit: ok
+        take a page with a limit: not called; take a page with a limit: not in the room
+        """);
+  }
+
+  private void search(int seeds, Consumer<AccessRun> player, String wanted) throws Exception {
     var situations = new Situations();
     Path folders = folder;
-    for (long seed : seeds(SEEDS).toArray()) {
+    for (long seed : seeds(seeds).toArray()) {
       folder = Files.createTempDirectory(folders, "node");
       try (var fresh = new AccessNode(this)) {
-        new AccessRun(seed, fresh, situations).play();
+        player.accept(new AccessRun(seed, fresh, situations));
       }
     }
-    situations.require("dchat.access.", SITUATIONS);
+    situations.require("dchat.access.", wanted);
   }
 
   @ParameterizedTest(name = "seed {0}")

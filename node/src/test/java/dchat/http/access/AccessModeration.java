@@ -80,7 +80,7 @@ final class AccessModeration {
         .ifPresent(ok -> model.policy.put(setting, value));
   }
 
-  private void limit() {
+  void limit() {
     User user = target();
     if (user.is(Rank.MODERATOR) && run.percent(60)) {
       setRank(run.admin, user, Rank.MEMBER);

@@ -14,6 +14,7 @@ import dchat.http.access.AccessModel.User;
 import dchat.sim.Situations;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,15 @@ final class AccessRun {
   }
 
   void play() {
+    play(List.of());
+  }
+
+  /** Plays a history in which about every fifth step is about a page. */
+  void playWithPaging() {
+    play(Collections.nCopies(8, new AccessPaging(this)::page));
+  }
+
+  private void play(List<Runnable> more) {
     node.accepts(new FoundPolicy(Map.of()));
     cleanUp();
     accounts.populate();
@@ -67,6 +77,7 @@ final class AccessRun {
         .flatMap(List::stream)
         .filter(action -> percent(65))
         .forEach(actions::add);
+    actions.addAll(more);
     for (int step = 1; step <= STEPS; step++) {
       advanceTo(model.now + 1_000);
       oneOf(actions).run();

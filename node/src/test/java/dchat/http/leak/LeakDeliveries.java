@@ -160,6 +160,7 @@ final class LeakDeliveries {
     notifiable.forEach(
         (reader, allowed) -> {
           for (JsonNode notification : receivers.push.notifications(history + reader)) {
+            run.situations.countIf(notification.has("round"), "a round is pushed");
             if (!allowed.containsAll(LeakModel.markersIn(notification.toString()))) {
               run.findings.add("a notification shows a hidden text", reader + ": " + notification);
             }

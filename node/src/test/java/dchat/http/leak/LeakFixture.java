@@ -49,6 +49,13 @@ final class LeakFixture implements AutoCloseable {
     return with(seed, run -> run.withLimits().play(skipped)).findings.byKind();
   }
 
+  /** Odd seeds also have limited accounts. */
+  Map<String, String> playWithPaging(long seed, Set<Integer> skipped) throws Exception {
+    return with(seed, run -> (seed % 2 == 0 ? run : run.withLimits()).withPaging().play(skipped))
+        .findings
+        .byKind();
+  }
+
   LeakRun with(long seed, Script script) throws Exception {
     Path folder = Files.createTempDirectory(folders, "node");
     Optional<NodeData> shared = emptyDatabase.get();

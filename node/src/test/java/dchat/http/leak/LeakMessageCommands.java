@@ -76,12 +76,16 @@ final class LeakMessageCommands extends LeakCommands {
   }
 
   Optional<Message> post(String sender, Place wanted, String fields, boolean withFile) {
+    return post(sender, wanted, text('m'), fields, withFile);
+  }
+
+  Optional<Message> post(
+      String sender, Place wanted, String text, String fields, boolean withFile) {
     // An outsider's URL of a direct conversation means a larger group.
     Place place =
         wanted.isDirect
             ? conversation(Stream.concat(wanted.members.stream(), Stream.of(sender)))
             : wanted;
-    String text = text('m');
     List<Text> file = withFile ? upload(sender, place) : List.of();
     String files = file.isEmpty() ? "" : ",'files':['%s']".formatted(id("f"));
     String id = id("m");

@@ -73,6 +73,11 @@ final class LeakModel {
     long id;
     boolean isPrivate;
     boolean wasPublic;
+
+    /** The rounds and notices of pages. They have no marker, but count as unread. */
+    int publicRounds;
+
+    int privateRounds;
     boolean isDeleted;
     long deletedAt;
 

@@ -78,7 +78,21 @@ class LeakMutantTest {
                 CHAT + "conversation/Place.java",
                 "excluded.isEmpty()",
                 "true"),
-            "a live stream shows MESSAGE beyond the limit"));
+            "a live stream shows MESSAGE beyond the limit"),
+        arguments(
+            Mutant.of(
+                "anybody can take a page",
+                CHAT + "paging/PageEndings.java",
+                "!batch.tables().messages().mayRead(id, account)",
+                "false"),
+            "taking confirms a hidden page"),
+        arguments(
+            Mutant.of(
+                "a public thread keeps its page of the private time",
+                CHAT + "paging/PageEndings.java",
+                "if (message.isEmpty()) {",
+                "if (message.isEmpty()) { if (room.isPresent()) { continue; }"),
+            "shows the page of a hidden message"));
   }
 
   @ParameterizedTest
@@ -109,6 +123,10 @@ class LeakMutantTest {
       boolean hasLimits = finding.endsWith("beyond the limit");
       LeakSearch.Player player = hasLimits ? fixture::playWithLimits : fixture::play;
       long end = first + (hasLimits ? LeakTest.SEEDS_WITH_LIMITS : MAX_SEEDS);
+      if (finding.contains("page")) {
+        player = fixture::playWithPaging;
+        end = first + LeakTest.SEEDS_WITH_PAGING;
+      }
       for (long seed = first; seed < end; seed++) {
         for (String kind : player.play(seed, Set.of()).keySet()) {
           if (kind.contains(finding)) {

@@ -8,8 +8,10 @@ import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
+import dchat.chat.command.PagingCommand;
 import dchat.chat.command.PushCommand;
 import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.paging.PageQueries;
 import dchat.http.HttpFixture;
 import dchat.http.PlainClient;
 import dchat.http.PlainClient.Answer;
@@ -18,13 +20,18 @@ import dchat.service.Tokens;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.LongConsumer;
 
 /** The node of one history. Its sessions and its clock outlast a restart. */
 final class LeakNode implements AutoCloseable {
   private static final long SESSION_MILLIS = Duration.ofDays(365).toMillis();
+
+  /** Gets the root of each new round or notice of a page. */
+  LongConsumer onRound = root -> {};
 
   private final Callable<HttpFixture> starter;
   private final Map<String, Long> accounts = new HashMap<>();
@@ -116,13 +123,26 @@ final class LeakNode implements AutoCloseable {
     return client.ask(method, path, Optional.ofNullable(tokens.get(person)), body);
   }
 
-  /** Lets time pass, and fires the reminders that are due, as the leader would. */
+  /** Lets time pass, and posts the reminders and rounds that are due, as the leader would. */
   void advance(Duration time) {
     fixture.nowMillis += time.toMillis();
     fixture.logMillis = fixture.nowMillis;
-    while (Reminders.nextDue(fixture.queries, 1).stream().anyMatch(due -> due <= now())) {
-      apply(new AttentionCommand.FireReminder());
-    }
+    Reminders.nextDue(fixture.queries, 1_000).stream()
+        .filter(at -> at <= now())
+        .forEach(due -> apply(new AttentionCommand.FireReminder()));
+    new PageQueries(fixture.queries)
+        .nextDue(1_000).stream()
+            .filter(due -> due.atMillis() <= now())
+            .filter(due -> !apply(new PagingCommand.AdvancePage(due.root())).replayed())
+            .forEach(due -> onRound.accept(due.root()));
+  }
+
+  /** Returns the ids of the pages that an account can take. */
+  List<Long> openPages(String name) {
+    return new PageQueries(fixture.queries)
+        .open(account(name), Long.MAX_VALUE, 1_000).items().stream()
+            .map(PageQueries.Open::id)
+            .toList();
   }
 
   /** Lets time pass, and erases all that is due, as the leader would. */

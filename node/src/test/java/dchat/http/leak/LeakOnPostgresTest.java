@@ -21,6 +21,7 @@ class LeakOnPostgresTest {
     try (var nodes = new LeakFixture(folder, () -> Optional.of(POSTGRES.emptyDatabase("leaks")))) {
       new LeakSearch(nodes::play).run(1, 5);
       new LeakSearch(nodes::playWithLimits).run(1, 2);
+      new LeakSearch(nodes::playWithPaging).run(1, 2);
     }
   }
 }

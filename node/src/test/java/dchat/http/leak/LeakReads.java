@@ -61,6 +61,7 @@ final class LeakReads {
           "/v1/threads",
           "/v1/activity",
           "/v1/saved",
+          "/v1/pages",
           "/v1/search",
           "/v1/reports",
           "/v1/rooms/{room}",

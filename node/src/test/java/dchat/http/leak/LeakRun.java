@@ -48,6 +48,7 @@ final class LeakRun {
   private final Map<String, List<Text>> readable = new HashMap<>();
   private List<String> past = List.of();
   private Optional<LeakLimitCommands> limits = Optional.empty();
+  private Optional<LeakPageCommands> pages = Optional.empty();
   private int step;
   private LeakDice dice;
   private long indexedAt = -1;
@@ -77,6 +78,12 @@ final class LeakRun {
   /** Makes this a history in which accounts are limited. */
   LeakRun withLimits() {
     limits = Optional.of(new LeakLimitCommands(this, rooms));
+    return this;
+  }
+
+  /** Makes this a history in which a group is paged. */
+  LeakRun withPaging() {
+    pages = Optional.of(new LeakPageCommands(this, messages));
     return this;
   }
 
@@ -123,6 +130,7 @@ final class LeakRun {
             .flatMap(action -> Collections.nCopies(action.weight(), action).stream())
             .toList();
     past = hasLimits() ? LeakPast.planWithLimits(dice) : LeakPast.plan(dice);
+    pages.ifPresent(any -> past = LeakPageCommands.within(past));
     var streams = new LeakStreams(this);
     for (int next = 1; next <= STEPS; next++) {
       if (!skipped.contains(next)) {
@@ -210,6 +218,7 @@ final class LeakRun {
     limits.ifPresent(LeakLimitCommands::open);
     people.setRole("mona", "moderator");
     people.setRole("robo", "bot");
+    pages.ifPresent(LeakPageCommands::open);
     rooms.addRoom("general", "general", OWNER, false);
     rooms.create(LeakCommands.BUSY_ROOM, LeakCommands.BUSY_ROOM, "ann", false);
     rooms.create(LeakTraces.SECRET_ROOM, LeakTraces.SECRET_ROOM, "bob", true);
@@ -224,6 +233,10 @@ final class LeakRun {
     List<Action> all = new ArrayList<>();
     Stream.of(messages, rooms, people, programs).forEach(some -> all.addAll(some.actions()));
     limits.ifPresent(some -> all.addAll(some.actions()));
+    if (pages.isPresent()) {
+      all.addAll(pages.get().actions());
+      all.removeIf(action -> LeakPageCommands.LEFT_OUT.contains(action.name()));
+    }
     all.add(new Action("read", 3, false, () -> readTexts(1)));
     all.add(new Action("deliver", 4, false, deliveries::deliver));
     all.add(new Action("restart", 1, true, this::restart));

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class LeakTest {
   static final int SEEDS = 18;
   static final int SEEDS_WITH_LIMITS = 4;
+  static final int SEEDS_WITH_PAGING = 4;
 
   /** Somebody must have looked for a text that was hidden for each of these reasons. */
   private static final String SITUATIONS =
@@ -65,6 +66,18 @@ class LeakTest {
         FILE_CONTENT beyond the limit; TOPIC beyond the limit; a limit is lifted
         a limited account asks for a hidden room; a limited account asks for a stranger
         a limited account mentions a stranger; a limited account is in a room that was private
+        """);
+  }
+
+  @Tag("search")
+  @Test
+  void many_histories_with_pages() throws Exception {
+    new LeakSearch(nodes::playWithPaging).run(1, SEEDS_WITH_PAGING);
+    nodes.situations.require(
+        "dchat.leaks.",
+        """
+        a page is taken; a round is pushed; taking a MESSAGE of a private room
+        taking a MESSAGE beyond the limit
         """);
   }
 

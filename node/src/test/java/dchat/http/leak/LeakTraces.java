@@ -7,6 +7,7 @@ import dchat.http.leak.LeakModel.Place;
 import dchat.http.leak.LeakModel.Way;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds what gives a hidden room or message away without its text: names, ids and counts. */
@@ -19,6 +20,9 @@ record LeakTraces(LeakModel model, String reader) {
 
   /** Has no limited member. */
   static final String SECRET_GROUP = "takeover";
+
+  /** Finds a page's id in a thread's summary or in a list. */
+  private static final Pattern PAGE = Pattern.compile("\\{\"id\":(\\d+),\"state\"");
 
   /** Checks any response or stream for what the reader never had access to. */
   List<String> inText(Way way, String request, String answer) {
@@ -51,6 +55,12 @@ record LeakTraces(LeakModel model, String reader) {
             .filter(it -> !it.versions.getFirst().formerReaders.contains(reader))
             .anyMatch(it -> answer.contains("\"id\":\"" + it.id + '"'))) {
       found.add("the id of a hidden message");
+    }
+    if (PAGE.matcher(answer).results().anyMatch(page -> wasNeverReadable(page.group(1)))) {
+      found.add("the page of a hidden message");
+    }
+    if (answer.contains("\"withoutPush\"") && !model.moderates(reader)) {
+      found.add("who gets no notifications");
     }
     return found;
   }
@@ -85,6 +95,12 @@ record LeakTraces(LeakModel model, String reader) {
     return found;
   }
 
+  private boolean wasNeverReadable(String index) {
+    return model.messages.stream()
+        .filter(it -> it.index == Long.parseLong(index) && isFromClosedTime(it))
+        .anyMatch(it -> !it.versions.getFirst().formerReaders.contains(reader));
+  }
+
   private Stream<String> unknownRoomNames() {
     List<String> known =
         model.places.stream()
@@ -110,7 +126,8 @@ record LeakTraces(LeakModel model, String reader) {
   }
 
   private boolean countsTooMany(Place room, JsonNode answer) {
-    long known = model.messagesOf(room).filter(it -> !isFromClosedTime(it)).count();
+    int rounds = room.publicRounds + (room.members.contains(reader) ? room.privateRounds : 0);
+    long known = model.messagesOf(room).filter(it -> !isFromClosedTime(it)).count() + rounds;
     return answer.path("rooms").findParents("conversationId").stream()
         .anyMatch(
             it ->
