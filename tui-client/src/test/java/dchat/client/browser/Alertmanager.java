@@ -35,6 +35,8 @@ final class Alertmanager implements AutoCloseable {
       """;
 
   private final Map<String, Instant> started = new HashMap<>();
+  private final Map<String, String> annotations =
+      new HashMap<>(Map.of("runbook_url", "https://wiki.example.org/runbooks/latency"));
   private final JsonClient http;
   private final DemoNode process;
 
@@ -68,6 +70,11 @@ final class Alertmanager implements AutoCloseable {
         .or(() -> WebBrowser.program("alertmanager"));
   }
 
+  /** Adds an annotation to all later alerts. */
+  void annotate(String name, String value) {
+    annotations.put(name, value);
+  }
+
   void fire(String instance) {
     started.put(instance, Instant.now());
     report(instance, Instant.now().plus(Duration.ofHours(1)));
@@ -78,16 +85,13 @@ final class Alertmanager implements AutoCloseable {
   }
 
   private void report(String instance, Instant end) {
+    annotate("summary", "p99 of " + instance + " is 4 s");
     Map<String, Object> alert =
         Map.of(
             "labels",
             Map.of("alertname", ALERT, "instance", instance, "severity", "critical"),
             "annotations",
-            Map.of(
-                "summary",
-                "p99 of " + instance + " is 4 s",
-                "runbook_url",
-                "https://wiki.example.org/runbooks/latency"),
+            annotations,
             "startsAt",
             started.get(instance).toString(),
             "endsAt",

@@ -14,12 +14,14 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,6 +30,8 @@ final class Company implements AutoCloseable {
   static final String OWNER = "olivia.berg";
   static final String SUPPORT = "maya.chen";
   static final String ON_CALL = "omar.haddad";
+  static final String GENERAL = "/v1/rooms/general/messages";
+  static final Duration PAGING_INTERVAL = Duration.ofSeconds(10);
 
   private static final List<String> NAMES =
       List.of(
@@ -78,6 +82,11 @@ final class Company implements AutoCloseable {
 
   /** Starts no node yet. */
   Company(Path folder) throws IOException {
+    this(folder, RealNodes.NO_STRAY_ELECTIONS);
+  }
+
+  /** The same with other options for the nodes' JVMs. */
+  Company(Path folder, List<String> options) throws IOException {
     int port = NamedChat.freePorts();
     String peers =
         IntStream.range(0, SIZE)
@@ -86,7 +95,7 @@ final class Company implements AutoCloseable {
     for (int i = 0; i < SIZE; i++) {
       String id = "node" + i;
       List<String> command = NamedChat.java(OPTIONS);
-      command.addAll(1, RealNodes.NO_STRAY_ELECTIONS);
+      command.addAll(1, options);
       command.add(1, "-Ddchat.presence.port=" + (port + 2 * SIZE + i));
       command.addAll(List.of("--id", id, "--peers", peers));
       command.addAll(List.of("--http-port", "" + (port + i)));
@@ -105,8 +114,51 @@ final class Company implements AutoCloseable {
 
   /** Registers everybody, and imports the rooms, so that their messages are old and read. */
   void fill() {
+    register(NAMES);
+    ROOMS.forEach(room -> importRoom(room.replace("*", ""), room.endsWith("*")));
+  }
+
+  /** Registers only three people. Omar is paged every ten seconds, and Maya is his backup. */
+  void setUpPaging() {
+    register(NAMES.subList(0, 3));
+    send("PUT", "/v1/groups/oncall", OWNER, Map.of("members", List.of(ON_CALL)));
+    send("PUT", "/v1/groups/backup", OWNER, Map.of("members", List.of(SUPPORT)));
+    Map<String, Object> paging = Map.of("every", PAGING_INTERVAL.toSeconds(), "then", "backup");
+    send("PUT", "/v1/groups/oncall/paging", OWNER, paging);
+  }
+
+  /** Returns the rounds that a node has in the thread of this message of {@code general}. */
+  List<JsonNode> rounds(URI node, JsonNode root) {
+    return get(node, GENERAL + "/" + root.required("id").asText() + "/replies", OWNER)
+        .path("messages")
+        .valueStream()
+        .filter(reply -> reply.path("round").asBoolean())
+        .toList();
+  }
+
+  /** Waits for a waiting page, and returns the message that has started it. */
+  JsonNode awaitPage() {
+    return found(
+            TIMEOUT,
+            () -> get(working(), "/v1/pages", OWNER).path("pages").valueStream().findFirst())
+        .required("message");
+  }
+
+  /** Returns the log's time of a message. */
+  static Instant timeOf(JsonNode message) {
+    return Instant.parse(message.required("at").asText());
+  }
+
+  /** Returns at this time. Only for placing a fault, never for awaiting a result. */
+  static void waitUntil(Instant time) {
+    while (Instant.now().isBefore(time)) {
+      LockSupport.parkUntil(time.toEpochMilli() + 1);
+    }
+  }
+
+  private void register(List<String> names) {
     awaitReady();
-    for (String name : NAMES) {
+    for (String name : names) {
       Map<String, String> person =
           Map.of("name", account(name), "displayName", name, "password", PASSWORD);
       send("POST", "/v1/accounts", "", person);
@@ -116,7 +168,6 @@ final class Company implements AutoCloseable {
           send("POST", "/v1/session", "", Map.of("name", name, "password", PASSWORD));
       tokens.put(name, session.required("token").asText());
     }
-    ROOMS.forEach(room -> importRoom(room.replace("*", ""), room.endsWith("*")));
   }
 
   private static String account(String name) {
@@ -172,11 +223,14 @@ final class Company implements AutoCloseable {
 
   /** Kills the leader, and returns it. */
   DemoNode killLeader() throws InterruptedException {
-    DemoNode leader = leader();
-    leader.kill();
-    nodes.remove(leader);
-    nodes.add(leader);
-    return leader;
+    return kill(leader());
+  }
+
+  DemoNode kill(DemoNode node) throws InterruptedException {
+    node.kill();
+    nodes.remove(node);
+    nodes.add(node);
+    return node;
   }
 
   DemoNode leader() {

@@ -134,10 +134,26 @@ public final class FakePushService implements AutoCloseable {
    */
   public String deliver(String device, Page page, URI chat) {
     eventually(TIMEOUT, () -> assertThat(received).extracting(Received::device).contains(device));
-    String body =
-        received.stream().filter(one -> one.device().equals(device)).findFirst().get().body();
     page.navigate(address().toString());
-    String plain = page.evaluate(DECRYPT, List.of(body, KEY)).toString();
+    String plain = notifications(device, page).getFirst();
+    handOver(plain, page, chat);
+    return plain;
+  }
+
+  /**
+   * Returns the notifications for a device so far, as the node has written them.
+   *
+   * @param page decrypts them, so it must show {@link #address()} or the chat
+   */
+  public List<String> notifications(String device, Page page) {
+    return received.stream()
+        .filter(one -> one.device().equals(device))
+        .map(one -> page.evaluate(DECRYPT, List.of(one.body(), KEY)).toString())
+        .toList();
+  }
+
+  /** Delivers a decrypted notification to the service worker of the page's profile. */
+  public static void handOver(String plain, Page page, URI chat) {
     CDPSession tools = page.context().newCDPSession(page);
     var registration = new AtomicReference<String>();
     tools.on(
@@ -157,7 +173,6 @@ public final class FakePushService implements AutoCloseable {
     push.addProperty("registrationId", registration.get());
     push.addProperty("data", plain);
     tools.send("ServiceWorker.deliverPushMessage", push);
-    return plain;
   }
 
   /** Runs a script in the chat's service worker, and returns its result. */
