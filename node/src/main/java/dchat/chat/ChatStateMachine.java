@@ -224,6 +224,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
         }
       }
       atMillis = now.atMillis();
+      batch.setClock(entry.timestampMillis());
       RuleSet before = batch.ruleSet();
       if (entry.kind() == LogEntry.Kind.COMMAND
           && batch.reaches(LogCommand.formatOf(entry.payload()))) {

@@ -56,6 +56,7 @@ public final class CommandBatch {
   private Permissions permissions;
   private Retention retention;
   private int highestFormat;
+  private long clockMillis;
   private Optional<CountedTime> countedTime;
 
   /**
@@ -126,6 +127,18 @@ public final class CommandBatch {
   public long countedAtMillis(Moment now) {
     return Math.min(
         now.atMillis(), countedTime.map(CountedTime::countedAtMillis).orElse(Long.MAX_VALUE));
+  }
+
+  /**
+   * Returns the present entry's time by the nodes' clocks. It differs from the chat's time only
+   * while that stands still, because the clocks have gone back.
+   */
+  public long clockMillis() {
+    return clockMillis;
+  }
+
+  void setClock(long millis) {
+    clockMillis = millis;
   }
 
   /** Records the format of the next command, and returns whether it is the first of its kind. */

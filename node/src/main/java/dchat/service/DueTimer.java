@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -28,7 +29,7 @@ public final class DueTimer implements Runnable {
   /** Many people choose nine o'clock, and many alerts fire together. */
   private static final int MAX_AT_ONCE = 200;
 
-  private record Planned(long atMillis, LogCommand command) {}
+  private record Planned(LongPredicate isDueAt, LogCommand command) {}
 
   private final BooleanSupplier leads;
   private final LongSupplier appliedIndex;
@@ -79,9 +80,9 @@ public final class DueTimer implements Runnable {
           Stream.concat(
                   new PageQueries(history)
                       .nextDue(MAX_AT_ONCE).stream()
-                          .map(due -> new Planned(due.atMillis(), new AdvancePage(due.root()))),
+                          .map(due -> new Planned(due::isDueAt, new AdvancePage(due.root()))),
                   Reminders.nextDue(history, MAX_AT_ONCE).stream()
-                      .map(atMillis -> new Planned(atMillis, new FireReminder())))
+                      .map(atMillis -> new Planned(now -> atMillis <= now, new FireReminder())))
               .toList();
       plannedAtIndex = index;
     }
@@ -89,7 +90,7 @@ public final class DueTimer implements Runnable {
     proposed =
         CompletableFuture.allOf(
             plan.stream()
-                .filter(planned -> planned.atMillis() <= now)
+                .filter(planned -> planned.isDueAt().test(now))
                 .map(planned -> submit.apply(planned.command()).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
   }

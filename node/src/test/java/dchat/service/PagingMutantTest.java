@@ -23,11 +23,7 @@ class PagingMutantTest {
   static Stream<Arguments> mistakes() {
     return Stream.of(
         arguments(
-            mutant(
-                "trusts the timer that a round is due",
-                ROUNDS,
-                "page.changedAtMillis() < interval",
-                "page.changedAtMillis() < Long.MIN_VALUE"),
+            mutant("trusts the timer that a round is due", ROUNDS, "|| !due.isDueAt(clock)", ""),
             "the time since the last round"),
         arguments(
             mutant("posts a round after the answer", ROUNDS, "!page.isWaiting() ||", ""),
@@ -62,7 +58,7 @@ class PagingMutantTest {
                 "chat/Schema.java",
                 "TIME, \"changed_at\", \"resolved_at\"",
                 "TIME, \"resolved_at\""),
-            "a missing round"),
+            "the time since the last round"),
         arguments(
             mutant("never renews its plan", TIMER, "index != plannedAtIndex", "plan.isEmpty()"),
             "a missing round"),
@@ -72,7 +68,7 @@ class PagingMutantTest {
                 TIMER,
                 "long now = clock.millis();",
                 "long now = clock.millis(); var plan = this.plan;"
-                    + " this.plan = plan.stream().filter(it -> it.atMillis() > now).toList();"),
+                    + " this.plan = plan.stream().filter(it -> !it.isDueAt().test(now)).toList();"),
             "a missing round"));
   }
 

@@ -163,7 +163,9 @@ final class PagingRun implements AutoCloseable {
     }
   }
 
-  /** A second long jump back could make the chat's time stand still, and no round is due then. */
+  /**
+   * A second long jump back could stop the chat's time, which the model lacks. See PageRulesTest.
+   */
   private void jump(long millis) {
     boolean isLongBack = millis < -60_000;
     clock += isLongBack && hasJumpedBack ? -millis : millis;

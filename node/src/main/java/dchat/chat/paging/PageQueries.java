@@ -6,6 +6,7 @@ import dchat.chat.attention.ActivityHistory;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.retention.LogTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,8 +119,14 @@ public final class PageQueries {
                 .list());
   }
 
-  /** A thread whose page needs a round or a notice at this time. */
-  public record Due(long root, long atMillis) {}
+  /** A thread whose page needs a round or a notice, an interval after its last one. */
+  public record Due(long root, long lastMillis, long intervalMillis) {
+    /** Clocks that have gone back must not silence a page until they reach that time again. */
+    public boolean isDueAt(long clockMillis) {
+      return clockMillis - lastMillis >= intervalMillis
+          || LogTime.wentBack(lastMillis, clockMillis);
+    }
+  }
 
   /** Returns what is due first, whether or not its time has come. */
   public List<Due> nextDue(int max) {
@@ -127,14 +134,14 @@ public final class PageQueries {
         handle ->
             handle
                 .select(
-                    "SELECT root, 0 FROM chat_page WHERE announce = 1 UNION ALL SELECT p.root,"
-                        + " p.changed_at + "
-                        + StoredPage.INTERVAL
-                        + " FROM chat_page p WHERE "
-                        + StoredPage.IS_WAITING
-                        + " ORDER BY 2, 1 LIMIT ?",
+                    """
+                    SELECT * FROM (SELECT root, 0 AS since, 0 AS pause FROM chat_page WHERE announce = 1
+                      UNION ALL SELECT p.root, p.changed_at, %s FROM chat_page p WHERE %s) AS due
+                    ORDER BY since + pause, root LIMIT ?
+                    """
+                        .formatted(StoredPage.INTERVAL, StoredPage.IS_WAITING),
                     max)
-                .map((row, context) -> new Due(row.getLong(1), row.getLong(2)))
+                .map((row, context) -> new Due(row.getLong(1), row.getLong(2), row.getLong(3)))
                 .list());
   }
 

@@ -216,12 +216,12 @@ public final class PageRules {
       if (earlier.filter(StoredPage::isTakenAndUnresolved).isEmpty()) {
         tables.remove(root);
       }
-      tables.start(root, now);
+      tables.start(root, now.index(), batch.clockMillis());
       new ReplyRules(batch).summaryChanged(root, now.index());
     } else if (!tables.groupsOf(root).containsAll(groups)) {
       // A group that joins gets several rounds, but an escalation isn't undone.
       int count = Math.min(earlier.orElseThrow().rounds(), RoundRules.FIRST_ESCALATED_ROUND - 1);
-      tables.advance(root, StoredPage.State.WAITING, count, now);
+      tables.advance(root, StoredPage.State.WAITING, count, now.index(), batch.clockMillis());
     }
     tables.addGroups(root, groups);
     rounds.call(rounds.onCall(groups, 0, added.place(), added.author()), root, now);

@@ -76,7 +76,7 @@ public record PageTables(Statements sql) {
   }
 
   /** Replaces a thread's page by one for the message of this entry. */
-  void start(long root, Moment now) throws SQLException {
+  void start(long root, long index, long clockMillis) throws SQLException {
     sql.update("UPDATE chat_page_group SET active = 0 WHERE root = ?", root);
     sql.update("DELETE FROM chat_page WHERE root = ?", root);
     sql.update(
@@ -85,9 +85,9 @@ public record PageTables(Statements sql) {
           announce) VALUES (?, ?, 'waiting', 0, ?, ?, 0, 0)
         """,
         root,
-        now.index(),
-        now.index(),
-        now.atMillis());
+        index,
+        index,
+        clockMillis);
   }
 
   void addGroups(long root, List<Group> groups) throws SQLException {
@@ -106,13 +106,14 @@ public record PageTables(Statements sql) {
   }
 
   /** Records a round, a new count, or that nobody has answered, as of this entry. */
-  void advance(long root, State state, int rounds, Moment now) throws SQLException {
+  void advance(long root, State state, int rounds, long index, long clockMillis)
+      throws SQLException {
     sql.update(
         "UPDATE chat_page SET state = ?, rounds = ?, last_round = ?, changed_at = ? WHERE root = ?",
         state.code(),
         rounds,
-        now.index(),
-        now.atMillis(),
+        index,
+        clockMillis,
         root);
   }
 

@@ -52,13 +52,15 @@ final class RoundRules {
     }
     List<Group> groups = tables.groupsOf(page.root());
     long interval = groups.stream().mapToLong(Group::everyMillis).min().orElse(0);
-    if (!page.isWaiting() || now.atMillis() - page.changedAtMillis() < interval) {
+    long clock = batch.clockMillis();
+    var due = new PageQueries.Due(page.root(), page.changedAtMillis(), interval);
+    if (!page.isWaiting() || !due.isDueAt(clock)) {
       return false;
     }
 
     if (page.rounds() >= MAX_ROUNDS) {
       boolean alsoInRoom = tables.countUnanswered(place.id(), page.lastRound()) < MAX_PER_INTERVAL;
-      tables.advance(page.root(), State.UNANSWERED, page.rounds(), now);
+      tables.advance(page.root(), State.UNANSWERED, page.rounds(), now.index(), clock);
       post("pageNotice", State.UNANSWERED.notice, place, root, alsoInRoom, now);
       return true;
     }
@@ -70,7 +72,7 @@ final class RoundRules {
         called.add(account);
       }
     }
-    tables.advance(page.root(), State.WAITING, round, now);
+    tables.advance(page.root(), State.WAITING, round, now.index(), clock);
     boolean isEscalated = !onCall.equals(onCall(groups, 0, place, page.sender()));
     String text =
         "No answer for "

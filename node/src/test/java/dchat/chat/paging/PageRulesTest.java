@@ -105,6 +105,22 @@ class PageRulesTest {
   }
 
   @Test
+  void rounds_go_on_while_wrong_clocks_stop_the_chats_time() {
+    after(120);
+    people.cleanUp();
+    people.accepted(mention("olga", "m1", "oncall"));
+    long stopped = people.now;
+    people.now -= Duration.ofDays(1).toMillis();
+
+    assertThat(queries.nextDue(9)).singleElement().matches(due -> due.isDueAt(people.now));
+    assertThat(after(0)).containsExactly("waiting, calls ann");
+    assertThat(queries.nextDue(9)).noneMatch(due -> due.isDueAt(people.now));
+    assertThat(after(4)).isEmpty();
+    assertThat(after(1)).containsExactly("waiting, calls ann");
+    assertThat(lastEvent().atMillis()).isEqualTo(stopped);
+  }
+
+  @Test
   void the_backup_is_called_at_once_if_the_group_has_nobody_else() {
     people.accepted(mention("ann", "m1", "oncall"));
     assertThat(last()).isEqualTo("waiting, calls bob");

@@ -132,7 +132,7 @@ final class LeakNode implements AutoCloseable {
         .forEach(due -> apply(new AttentionCommand.FireReminder()));
     new PageQueries(fixture.queries)
         .nextDue(1_000).stream()
-            .filter(due -> due.atMillis() <= now())
+            .filter(due -> due.isDueAt(now()))
             .filter(due -> !apply(new PagingCommand.AdvancePage(due.root())).replayed())
             .forEach(due -> onRound.accept(due.root()));
   }
