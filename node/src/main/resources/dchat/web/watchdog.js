@@ -1,4 +1,8 @@
 // @ts-check
+// The nodes on this machine know each other as 127.0.0.1, which is another site for the browser.
+if (location.hostname === 'localhost' && 'loopback' in document.documentElement.dataset)
+  location.replace(location.href.replace('//localhost', '//127.0.0.1'));
+
 /** Reloads the page if its script fails or stalls. Each attempt gets twice as long, because the link may only be slow. */
 {
   const { attempts = 0 } = history.state ?? {};

@@ -2,7 +2,6 @@ package dchat.http.web;
 
 import dchat.http.api.Context;
 import dchat.http.api.HttpSettings;
-import dchat.http.api.ProxySigns;
 import dchat.http.api.Sites;
 import dchat.http.api.StrictTransport;
 import dchat.http.message.Problem;
@@ -156,11 +155,8 @@ public final class WebEndpoint {
           .addHeader(RawHeader.create("Cache-Control", "no-store"))
           .addHeader(RawHeader.create("Clear-Site-Data", "\"cache\""));
     }
-    Optional<String> canonical = path.equals("/") ? numericAddress(request) : Optional.empty();
-    if (canonical.isPresent()) {
-      return HttpResponse.create()
-          .withStatus(StatusCodes.FOUND)
-          .addHeader(RawHeader.create("Location", canonical.get() + "/"));
+    if (path.equals("/") && prefersNumericAddress(request)) {
+      return answer(request, loaded.loopbackPage(), loaded);
     }
     return loaded
         .find(path.equals(RETURN_PATH) ? "/" : path)
@@ -229,13 +225,13 @@ public final class WebEndpoint {
   }
 
   /**
-   * Returns where to redirect a browser that opened {@code localhost}. Browsers treat that as a
-   * different site from {@code 127.0.0.1}, so the page couldn't use the other nodes on this
-   * machine. A proxy may call the node that too, but its visitors are on other machines.
+   * Returns whether a browser that opened {@code localhost} should move to {@code 127.0.0.1}.
+   * Browsers treat these as different sites, so the page couldn't use the other nodes on this
+   * machine. A proxy may send this Host header too, so only the page knows what was opened.
    */
-  private Optional<String> numericAddress(HttpRequest request) {
-    if (settings.publicHost().isPresent() || ProxySigns.inHeaders(request)) {
-      return Optional.empty();
+  private boolean prefersNumericAddress(HttpRequest request) {
+    if (settings.publicHost().isPresent()) {
+      return false;
     }
     String host = request.getHeader("Host").map(HttpHeader::value).orElse("");
     RaftStatus now = status.get();
@@ -243,6 +239,7 @@ public final class WebEndpoint {
         .find(now.self())
         .flatMap(Member::clientUrl)
         .filter(url -> host.equals("localhost:" + URI.create(url).getPort()))
-        .filter(url -> URI.create(url).getHost().equals("127.0.0.1"));
+        .filter(url -> URI.create(url).getHost().equals("127.0.0.1"))
+        .isPresent();
   }
 }

@@ -76,6 +76,7 @@ final class WebFiles {
   record WebFile(ContentType type, byte[] plain, byte[] compressed, boolean lasting) {}
 
   private final Map<String, WebFile> files = new HashMap<>();
+  private final WebFile loopbackPage;
   private final String version;
   private final String styleHash;
   private final String scriptHash;
@@ -94,6 +95,8 @@ final class WebFiles {
     scriptHash = Base64.getEncoder().encodeToString(Sha256.of(bytes(watchdog)));
     String page = filled(text("index.html"), Map.of("style", style, "watchdog", watchdog));
     put("/", "index.html", bytes(page), false);
+    byte[] marked = bytes(page.replaceFirst("<html ", "<html data-loopback "));
+    loopbackPage = new WebFile(TYPES.get("html"), marked, compressed(marked), false);
 
     String base = "/web/" + version + "/";
     String paths = ASSETS.stream().map(base::concat).collect(Collectors.joining(" "));
@@ -124,6 +127,11 @@ final class WebFiles {
 
   Optional<WebFile> find(String path) {
     return Optional.ofNullable(files.get(path));
+  }
+
+  /** Returns the page with a mark that makes it move from {@code localhost} to 127.0.0.1. */
+  WebFile loopbackPage() {
+    return loopbackPage;
   }
 
   String version() {
