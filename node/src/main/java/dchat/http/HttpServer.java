@@ -4,6 +4,7 @@ import dchat.chat.event.EventFeed;
 import dchat.chat.event.PublicHistory;
 import dchat.health.HealthWatch;
 import dchat.http.api.AddressBans;
+import dchat.http.api.AdminAccess;
 import dchat.http.api.AdminToken;
 import dchat.http.api.Api;
 import dchat.http.api.ClientAddress;
@@ -142,7 +143,7 @@ public final class HttpServer {
             setup.meter(),
             setup.adminToken(),
             setup.tls().isPresent(),
-            limits(settings, services, sites, hangs, bans));
+            limits(setup, sites, hangs, bans));
     var context = new Context(api, settings, services, bans, blocking);
     var clusterEvents =
         new ClusterEvents(
@@ -226,9 +227,14 @@ public final class HttpServer {
    * it.
    */
   private static Function<HttpRequest, Optional<Problem>> limits(
-      HttpSettings settings, Services services, Sites sites, HangGuard hangs, AddressBans bans) {
-    var addresses = new ClientAddress(settings, services.proxies());
-    var limits = new RequestLimits(settings.limits(), addresses, System::nanoTime);
+      Setup setup, Sites sites, HangGuard hangs, AddressBans bans) {
+    Services services = setup.services();
+    var addresses = new ClientAddress(setup.settings(), services.proxies());
+    var limits = new RequestLimits(setup.settings().limits(), addresses, System::nanoTime);
+    // Limits wrong tokens too. Otherwise the exemption would answer any number of guesses.
+    var admin = new AdminAccess(setup.adminToken(), addresses, services.authenticator()::isKnown);
+    Function<HttpRequest, Optional<Problem>> rate =
+        request -> limits.refusal(request).filter(tooMany -> admin.refusal(request).isPresent());
     Function<HttpRequest, Optional<Problem>> checks =
         request ->
             ConnectionGate.refusal(request)
@@ -236,7 +242,7 @@ public final class HttpServer {
                     () ->
                         Sites.isProbe(request)
                             ? Optional.empty()
-                            : hangs.refusal().or(() -> limits.refusal(request)))
+                            : hangs.refusal().or(() -> rate.apply(request)))
                 .or(() -> sites.refusal(request))
                 .or(() -> services.wrongTables().flatMap(why -> unlessAboutCluster(request, why)))
                 .or(() -> Sites.isProbe(request) ? Optional.empty() : bans.refusal(request));

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Limits the failed attempts of an address. An attempt counts from its start, so that parallel
@@ -13,12 +14,14 @@ final class AddressLimit {
   private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
   private final RateLimiter attempts;
+  private final Consumer<String> onLockout;
 
   /** How many attempts of each address may still be given back. */
   private final Map<String, Integer> running = new HashMap<>();
 
-  AddressLimit(RateLimiter attempts) {
+  AddressLimit(RateLimiter attempts, Consumer<String> onLockout) {
     this.attempts = attempts;
+    this.onLockout = onLockout;
   }
 
   /**
@@ -28,16 +31,19 @@ final class AddressLimit {
    */
   synchronized void count(String address) {
     Optional<Duration> wait = attempts.tryTake(address);
-    if (wait.isPresent()) {
+    if (wait.isEmpty()) {
+      return;
+    }
+    if (running.containsKey(address)) {
       // Colleagues who arrive together must not be told that they did something wrong. Clients
       // repeat a request to a busy node by themselves.
-      throw running.containsKey(address)
-          ? new Refusal(
-              Refusal.Reason.OVERLOADED,
-              "Too many passwords are being checked.",
-              Optional.of(RETRY_AFTER))
-          : SignInLimits.tooMany(wait.get());
+      throw new Refusal(
+          Refusal.Reason.OVERLOADED,
+          "Too many passwords are being checked.",
+          Optional.of(RETRY_AFTER));
     }
+    onLockout.accept(address);
+    throw SignInLimits.tooMany(wait.get());
   }
 
   /**

@@ -23,6 +23,10 @@ public final class ProxyWarnings {
   /** A proxy may send the header for some paths only. */
   private static final Duration CORRECTED_AFTER = Duration.ofMinutes(1);
 
+  private static final int MANY_PEOPLE = 5;
+  private static final int MAX_SOURCES = 20_000;
+  private static final Duration PEOPLE_KEPT_FOR = Duration.ofDays(1);
+
   private static final List<Subnet> PRIVATE =
       Stream.of(
               "127.0.0.0/8 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10 ::/64 fc00::/7"
@@ -35,13 +39,17 @@ public final class ProxyWarnings {
     HIDES_CLIENTS(
         "The proxy at %s doesn't pass on its clients' addresses, so they share one rate limit. In"
             + " HAProxy, add `option forwardfor`. In nginx, add `proxy_set_header X-Forwarded-For"
-            + " $remote_addr;`."),
+            + " $proxy_add_x_forwarded_for;`. A TCP forwarder can do neither: see the manual."),
     UNTRUSTED(
         "If %s is your proxy, add `dchat.http.trusted-proxies += \"%1$s\"` to each node's"
             + " configuration. Until then, its clients share one rate limit."),
+    SHARED(
+        "Many people seem to share the address %s, so one visitor's wrong passwords can lock them"
+            + " all out. If it belongs to a tunnel or CDN, add that to"
+            + " `dchat.http.trusted-proxies`. Every proxy must append to X-Forwarded-For."),
     LOCKED_OUT(
-        "Sign-ins from a private address were refused after too many wrong passwords. The log has"
-            + " that address. If it is a proxy's, all its clients were locked out.");
+        "Sign-ins from a private or shared address were refused after too many wrong passwords."
+            + " The log has that address. If it is a proxy's, all its clients were locked out.");
 
     private final String text;
 
@@ -52,11 +60,21 @@ public final class ProxyWarnings {
 
   private record Sign(String address, Instant at) {}
 
+  private record Source(String address, boolean isRelay) {}
+
+  private record Visit(long account, Instant at) {}
+
+  /** The latest few people from each source, the newest first. */
+  private final Map<Source, List<Visit>> visits = new ConcurrentHashMap<>();
+
+  private final RateLimiter lockoutLines;
   private final Map<Fault, Sign> signs = new ConcurrentHashMap<>();
   private final InstantSource clock;
 
   public ProxyWarnings(InstantSource clock) {
     this.clock = clock;
+    var oncePerMinute = new RateLimiter.Rate(1, Duration.ofMinutes(1));
+    lockoutLines = new RateLimiter(oncePerMinute, System::nanoTime);
   }
 
   /** Returns whether the address isn't on the Internet, whose users must not raise warnings. */
@@ -77,6 +95,48 @@ public final class ProxyWarnings {
     }
     if (earlier.map(Sign::address).orElse(address).equals(address)) {
       signs.put(fault, new Sign(address, clock.instant()));
+    }
+  }
+
+  /**
+   * Records a person's request, and warns if many come through one relay.
+   *
+   * @param isRelay whether the address may be that of a proxy, tunnel or CDN
+   */
+  public void notePerson(String address, long account, boolean isRelay) {
+    if (visits.size() > MAX_SOURCES) {
+      visits.clear();
+    }
+    var source = new Source(address, isRelay);
+    Stream<Visit> others = recent(source).filter(visit -> visit.account() != account);
+    List<Visit> latest =
+        Stream.concat(Stream.of(new Visit(account, clock.instant())), others)
+            .limit(MANY_PEOPLE)
+            .toList();
+    // A concurrent visit may be lost, which only delays the warning.
+    visits.put(source, latest);
+    if (isRelay && latest.size() == MANY_PEOPLE && hidingProxy().isEmpty()) {
+      note(Fault.SHARED, address);
+    }
+  }
+
+  private Stream<Visit> recent(Source source) {
+    Instant since = clock.instant().minus(PEOPLE_KEPT_FOR);
+    return visits.getOrDefault(source, List.of()).stream().filter(one -> one.at().isAfter(since));
+  }
+
+  /** Warns that nobody can sign in from an address, if that may affect others than the guesser. */
+  void noteLockout(String address) {
+    if (isPrivate(address)
+        || Stream.of(true, false).anyMatch(via -> recent(new Source(address, via)).count() > 1)) {
+      note(Fault.LOCKED_OUT, address);
+    }
+  }
+
+  /** Logs that an address has made too many attempts, and again each minute while that lasts. */
+  public void logLockout(String address, String attempts) {
+    if (lockoutLines.tryTake(address + attempts).isEmpty()) {
+      LOG.warn("{} is locked out for a moment after too many {}", address, attempts);
     }
   }
 

@@ -28,8 +28,17 @@ public final class SignInLimits {
     this.clock = clock;
     proxies = new ProxyWarnings(clock);
     byName = new RateLimiter(limits.loginsPerName(), System::nanoTime);
-    byAddress = new AddressLimit(new RateLimiter(limits.loginsPerAddress(), System::nanoTime));
-    registrations = new AddressLimit(new RateLimiter(limits.registrations(), System::nanoTime));
+    byAddress =
+        new AddressLimit(
+            new RateLimiter(limits.loginsPerAddress(), System::nanoTime),
+            address -> {
+              proxies.logLockout(address, "wrong passwords");
+              proxies.noteLockout(address);
+            });
+    registrations =
+        new AddressLimit(
+            new RateLimiter(limits.registrations(), System::nanoTime),
+            address -> proxies.logLockout(address, "registrations or wrong codes"));
     lookups = new RateLimiter(limits.lookups(), System::nanoTime);
   }
 
@@ -47,20 +56,13 @@ public final class SignInLimits {
         .filter(known -> !hasSignedInFrom(address, known))
         .flatMap(this::replicatedWait)
         .ifPresent(SignInLimits::refuse);
-    try {
-      byAddress.begin(address);
-    } catch (Refusal refusal) {
-      if (refusal.reason() == Refusal.Reason.TOO_MANY_ATTEMPTS
-          && ProxyWarnings.isPrivate(address)) {
-        proxies.note(ProxyWarnings.Fault.LOCKED_OUT, address);
-      }
-      throw refusal;
-    }
+    byAddress.begin(address);
     byName
         .tryTake(key(name, address))
         .ifPresent(
             wait -> {
               byAddress.end(address, false);
+              proxies.logLockout(address, "wrong passwords for one name");
               refuse(wait);
             });
   }

@@ -2,14 +2,18 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.Role;
 import dchat.process.Await;
+import dchat.process.CapturedLog;
 import dchat.raft.cluster.Warning;
+import dchat.service.ProxyWarnings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +30,9 @@ class ProxiesTest extends HttpTest {
   private static final String NAME = "public-host = chat.example.org";
   private static final String HAPROXY = "HTTP/1.1|Host: chat.example.org";
   private static final String LOCAL = "HTTP/1.1|Host: localhost:9000";
-  private static final String NGINX = "HTTP/1.0|Host: localhost:9000|Connection: close";
+  private static final String OLD_SCRIPT = "HTTP/1.0|Host: localhost:9000|Connection: close";
+  private static final String ONE_GUESS =
+      "accounts.limits.logins-per-address { at-once = 1, then-every = 1 hour }";
 
   /** Returns the response to a request, whose head has {@code |} between its lines. */
   private String send(String head, String body) {
@@ -91,13 +97,24 @@ class ProxiesTest extends HttpTest {
   }
 
   @Test
-  void only_a_local_browser_is_redirected_to_the_numeric_address() throws Exception {
+  void only_the_page_decides_to_move_to_the_numeric_address() throws Exception {
     start();
-    assertThat(send("GET / " + LOCAL, "")).contains("Location: http://127.0.0.1:9000/");
-    assertThat(status("GET / " + NGINX, "")).isEqualTo(200);
-    assertThat(status("GET / " + LOCAL + "|X-Forwarded-For: 192.0.2.1", "")).isEqualTo(200);
+    assertThat(page("localhost:9000")).contains("<html data-loopback");
+    assertThat(page("127.0.0.1:9000")).doesNotContain("<html data-loopback");
     start(NAME);
-    assertThat(status("GET / " + LOCAL, "")).isEqualTo(200);
+    assertThat(page("localhost:9000")).doesNotContain("<html data-loopback");
+  }
+
+  private String page(String host) throws IOException {
+    try (var socket =
+        new Socket(InetAddress.getLoopbackAddress(), node.server.address().getPort())) {
+      String request = "GET / HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";
+      socket.setSoTimeout(20_000);
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      var response = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertThat(response).startsWith("HTTP/1.1 200");
+      return response;
+    }
   }
 
   @Test
@@ -127,13 +144,12 @@ class ProxiesTest extends HttpTest {
   @ValueSource(
       strings = {
         HAPROXY,
-        NGINX,
         LOCAL + "|Origin: https://chat.example.org",
         LOCAL + "|X-Real-IP: 192.0.2.1"
       })
   void a_local_proxy_that_hides_its_clients_is_limited_and_reported(String proxy) throws Exception {
     for (String trust : List.of(TRUSTED, "")) {
-      start(trust, NAME, ONE_COMMAND);
+      start(trust, NAME, ONE_COMMAND, trust.isEmpty() ? "" : "limits.exempt = [\"127.0.0.1\"]");
       assertThat(isLimited(LOCAL)).as("a local script").isFalse();
       assertThat(warnings()).isEmpty();
 
@@ -144,11 +160,57 @@ class ProxiesTest extends HttpTest {
     }
   }
 
-  @Test
-  void a_tunnel_is_no_proxy() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"HTTP/1.1|Host: localhost", OLD_SCRIPT})
+  void an_ssh_tunnel_or_an_old_script_is_no_proxy(String sender) throws Exception {
     start(NAME, ONE_COMMAND);
-    assertThat(isLimited("HTTP/1.1|Host: localhost")).isFalse();
+    assertThat(isLimited(sender)).isFalse();
+    assertThat(isLimited(LOCAL)).isFalse();
     assertThat(warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        LOCAL,
+        OLD_SCRIPT,
+        "HTTP/1.1|Host: localhost",
+        HAPROXY + "|X-Forwarded-For: 127.0.0.1",
+        HAPROXY + "|X-Forwarded-For: 192.0.2.1, 127.0.0.2",
+        HAPROXY + "|X-Forwarded-For: ::1"
+      })
+  void a_trusted_proxys_address_has_limits_whomever_it_names(String sender) throws Exception {
+    start(TRUSTED, NAME, ONE_COMMAND, "limits.exempt = [local, \"10.0.0.5\"]");
+    assertThat(isLimited(sender)).isTrue();
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
+  void a_listed_address_is_exempt_behind_a_proxy_too() throws Exception {
+    start(TRUSTED, NAME, ONE_COMMAND, "limits.exempt = [\"127.0.0.0/8\", \"::1\", \"10.0.0.5\"]");
+    assertThat(isLimited(LOCAL)).isFalse();
+    assertThat(isLimited(HAPROXY + "|X-Forwarded-For: 127.1.0.1")).isFalse();
+    assertThat(isLimited(HAPROXY + "|X-Forwarded-For: 10.0.0.5")).isFalse();
+    assertThat(isLimited(HAPROXY + "|X-Forwarded-For: 10.0.0.5, 192.0.2.1")).isTrue();
+  }
+
+  @Test
+  void the_admin_token_is_exempt_but_guessing_it_is_not() throws Exception {
+    start(TRUSTED, NAME, "limits { requests-at-once = 1, requests-per-second = 1 }");
+    String request =
+        "GET /leader " + HAPROXY + "|X-Forwarded-For: 192.0.2.9|Authorization: Bearer ";
+    String token = node.adminToken.orElseThrow().text();
+    assertThat(IntStream.range(0, 20).map(i -> status(request + token, ""))).containsOnly(200);
+    var guesses = new AtomicInteger();
+    try (var log = new CapturedLog(ProxyWarnings.class.getName())) {
+      Await.until(
+          "the right token is refused too",
+          Duration.ofSeconds(30),
+          () ->
+              status(request + "guess" + guesses.incrementAndGet(), "") == 429
+                  && status(request + token, "") == 429);
+      assertThat(log.lines()).anyMatch(line -> line.matches("192.0.2.9 .* admin tokens"));
+    }
   }
 
   @Test
@@ -167,7 +229,6 @@ class ProxiesTest extends HttpTest {
     assertThat(warnings()).hasSize(1);
     assertThat(isLimited(HAPROXY + "|X-Forwarded-For: 192.0.2.1")).isTrue();
     assertThat(warnings()).isEmpty();
-    assertThat(isLimited(LOCAL)).isFalse();
   }
 
   @Test
@@ -179,14 +240,63 @@ class ProxiesTest extends HttpTest {
     assertThat(warnings()).isEmpty();
   }
 
+  /** Lets people with new accounts send one request each. A %d in the header is their number. */
+  private void visit(int people, Role role, String header) {
+    var chat = new PopulatedChat(node);
+    chat.join("olga");
+    for (int i = 0; i < people; i++) {
+      String name = "person" + i;
+      chat.join(name);
+      chat.promote(name, role);
+      String token = "|Authorization: Bearer token-" + name;
+      String request = "GET /v1/accounts/me " + LOCAL + token + header.formatted(i);
+      assertThat(status(request, "")).isEqualTo(200);
+    }
+  }
+
   @ParameterizedTest
-  @CsvSource({"10.0.0.5, 1", "192.0.2.1, 0"})
-  void a_lockout_is_reported_if_the_address_may_be_a_proxys(String address, int reports)
-      throws Exception {
-    start(TRUSTED, "accounts.limits.logins-per-address { at-once = 1, then-every = 1 hour }");
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "a tunnel; 5; MEMBER; |X-Forwarded-For: 127.0.0.2; 127.0.0.2",
+        "a CDN; 5; MEMBER; |X-Forwarded-For: 192.0.2.%d, 198.51.100.7; 198.51.100.7",
+        "a proxy without headers; 5; MEMBER; ''; 127.0.0.1",
+        "a few scripts; 4; MEMBER; ''; ''",
+        "bots on the proxy's machine; 6; BOT; ''; ''",
+        "an office; 60; MEMBER; |X-Forwarded-For: 198.51.100.7; ''",
+        "a VPN; 6; MEMBER; |X-Forwarded-For: 10.0.0.5; ''",
+        "an office and two proxies; 6; MEMBER; |X-Forwarded-For: 198.51.100.7, 127.0.0.1; ''"
+      })
+  void the_health_warns_if_many_people_come_through_one_relay(
+      String situation, int people, Role role, String header, String shared) throws Exception {
+    start(TRUSTED);
+    visit(people, role, header);
+    assertThat(warnings())
+        .as(situation)
+        .hasSize(shared.isEmpty() ? 0 : 1)
+        .allMatch(text -> text.contains("share the address " + shared));
+  }
+
+  @Test
+  void many_people_on_a_machine_without_a_proxy_raise_no_warning() throws Exception {
+    start();
+    visit(6, Role.MEMBER, "");
+    assertThat(warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10.0.0.5, 0, 1", "192.0.2.1, 0, 0", "192.0.2.2, 1, 0", "192.0.2.3, 2, 1"})
+  void every_lockout_is_logged_and_the_health_warns_if_it_may_affect_others(
+      String address, int people, int reports) throws Exception {
+    start(TRUSTED, ONE_GUESS);
+    visit(people, Role.MEMBER, "|X-Forwarded-For: " + address);
     String request = "POST /v1/session " + LOCAL + "|X-Forwarded-For: " + address;
     String guess = "{\"name\":\"ann\",\"password\":\"wrong password\"}";
-    assertThat(List.of(status(request, guess), status(request, guess))).containsExactly(401, 429);
+    try (var log = new CapturedLog(ProxyWarnings.class.getName())) {
+      assertThat(IntStream.range(0, 3).map(i -> status(request, guess)))
+          .containsExactly(401, 429, 429);
+      assertThat(log.lines()).anyMatch(line -> line.startsWith(address + " is locked out"));
+    }
     assertThat(warnings()).hasSize(reports).allMatch(text -> text.contains("wrong passwords"));
   }
 }

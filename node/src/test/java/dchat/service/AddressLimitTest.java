@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 /** Attempts from one address that overlap. */
 class AddressLimitTest {
   private final AddressLimit limit =
-      new AddressLimit(new RateLimiter(new RateLimiter.Rate(2, Duration.ofSeconds(10)), () -> 0));
+      new AddressLimit(
+          new RateLimiter(new RateLimiter.Rate(2, Duration.ofSeconds(10)), () -> 0), address -> {});
 
   private Refusal.Reason refusal() {
     return catchThrowableOfType(Refusal.class, () -> limit.begin("office")).reason();

@@ -69,6 +69,7 @@ public final class AdminAccess {
     String caller = addresses.name(request);
     Optional<Duration> wait = wrongTokens.tryTake(caller);
     if (wait.isPresent()) {
+      addresses.logLockout(request, "wrong admin tokens");
       return Optional.of(
           Problem.of(ProblemType.TOO_MANY_ATTEMPTS, "Too many wrong tokens. Wait a moment.")
               .with("Retry-After", Long.toString(wait.get().toSeconds() + 1)));

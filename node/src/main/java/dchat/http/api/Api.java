@@ -15,6 +15,7 @@ import static org.apache.pekko.http.javadsl.server.PathMatchers.separateOnSlashe
 
 import dchat.chat.ChatStorageException;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.Role;
 import dchat.chat.moderation.Moderation;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
@@ -327,6 +328,9 @@ public final class Api {
     if (moderation.get().isLimited(caller.id())
         && !LimitedRoutes.allow(request.http(), caller.name())) {
       throw Rejections.of(Reason.LIMITED_ACCOUNT, "").asException();
+    }
+    if (moderation.get().role(caller.id()) != Role.BOT) {
+      addresses.notePerson(request.http(), caller.id());
     }
     return caller;
   }

@@ -26,6 +26,9 @@ public final class ClientAddress {
   private static final Logger LOG = LoggerFactory.getLogger(ClientAddress.class);
   private static final String FORWARDED_FOR = "x-forwarded-for";
 
+  private static final List<String> FORWARDING_HEADERS =
+      List.of(FORWARDED_FOR, "x-forwarded-proto", "x-real-ip", "forwarded");
+
   /** Azure's gateway and IIS add the client's port. */
   private static final Pattern WITH_PORT = Pattern.compile("\\[(.*)](?::\\d+)?|([\\d.]+):\\d+");
 
@@ -51,17 +54,9 @@ public final class ClientAddress {
    * proxy's is the client's.
    */
   private Optional<InetAddress> forwarded(HttpRequest request) {
-    List<String> hops = new ArrayList<>();
-    for (HttpHeader header : request.getHeaders()) {
-      if (header.is(FORWARDED_FOR)) {
-        hops.addAll(List.of(header.value().split(",")));
-      }
-    }
     Optional<InetAddress> caller = Optional.empty();
-    for (String hop : hops.reversed()) {
-      Matcher withPort = WITH_PORT.matcher(hop.strip());
-      Optional<InetAddress> address =
-          Subnet.address(withPort.matches() ? withPort.replaceFirst("$1$2") : hop);
+    for (String hop : hops(request).reversed()) {
+      Optional<InetAddress> address = address(hop);
       caller = address.isPresent() ? address : caller;
       if (address.filter(settings::isProxy).isEmpty()) {
         break;
@@ -70,37 +65,103 @@ public final class ClientAddress {
     return caller;
   }
 
+  private static List<String> hops(HttpRequest request) {
+    List<String> hops = new ArrayList<>();
+    for (HttpHeader header : request.getHeaders()) {
+      if (header.is(FORWARDED_FOR)) {
+        hops.addAll(List.of(header.value().split(",")));
+      }
+    }
+    return hops;
+  }
+
+  private static Optional<InetAddress> address(String hop) {
+    Matcher withPort = WITH_PORT.matcher(hop.strip());
+    return Subnet.address(withPort.matches() ? withPort.replaceFirst("$1$2") : hop);
+  }
+
   /**
-   * Returns whether the client has no limits. A proxy's address says nothing about its clients, so
-   * they have limits unless a trusted proxy names them.
+   * Returns whether the client has no limits. A trusted proxy's clients never count as local
+   * programs, because a tunnel in front of it makes every visitor look like one.
    */
   public boolean isExempt(HttpRequest request) {
-    if (of(request).filter(this::isExempt).isEmpty()) {
+    Optional<InetAddress> client = of(request);
+    if (client.isEmpty()) {
       return false;
     }
     InetAddress peer = peer(request).orElseThrow();
+    boolean isTrusted = settings.isProxy(peer);
+    if (!settings.limits().exempts(client.get(), isTrusted)) {
+      return false;
+    }
     // Such a proxy passes on any header, so its clients could look like local programs.
     if (warnings.hidingProxy().filter(proxy -> proxy.equals(text(peer))).isPresent()) {
       return false;
     }
-    return settings.isProxy(peer) && forwarded(request).isPresent() || !isProxied(request, peer);
+    return isTrusted && forwarded(request).isPresent() || !isProxied(request, peer);
   }
 
-  private boolean isExempt(InetAddress address) {
-    byte[] bytes = address.getAddress();
-    for (Subnet subnet : settings.limits().exempt()) {
-      if (subnet.contains(bytes)) {
+  /**
+   * Returns whether the request shows that a proxy has passed it on. A client can forge that, so it
+   * may only take privileges away.
+   */
+  private boolean isProxied(HttpRequest request, InetAddress peer) {
+    for (HttpHeader header : request.getHeaders()) {
+      if (FORWARDING_HEADERS.contains(header.lowercaseName())) {
         return true;
       }
     }
-    return false;
+    // For other machines, the URL is no sign, because a router may have changed the port.
+    return (settings.isProxy(peer) || peer.isLoopbackAddress()) && hasForeignHost(request);
   }
 
-  /** For other machines, the URL is no sign, because a router may have changed the port. */
-  private boolean isProxied(HttpRequest request, InetAddress peer) {
-    return ProxySigns.inHeaders(request)
-        || (settings.isProxy(peer) || peer.isLoopbackAddress())
-            && ProxySigns.inUrl(request, settings, settings.isProxy(peer));
+  /**
+   * Returns whether the client has opened another URL than this node's. Another port of localhost
+   * doesn't count, because the tunnels of {@code ssh} and {@code kubectl} start there.
+   */
+  private boolean hasForeignHost(HttpRequest request) {
+    int port = request.getUri().getPort();
+    boolean isOwnPort =
+        settings.port() == 0
+            ? port > 443
+            : port == settings.port() || port == settings.formerPort();
+    Optional<String> origin = request.getHeader("Origin").map(HttpHeader::value);
+    if (isOwnPort && origin.isEmpty()) {
+      return false;
+    }
+    if (!Subnet.isLoopback(request.getUri().getHost().address())) {
+      return !isOwnPort;
+    }
+    // If a proxy has replaced the Host header, a browser still names the public host here.
+    return settings
+        .publicHost()
+        .filter(host -> !Subnet.isLoopback(HttpSettings.hostOf(host)))
+        .filter(host -> origin.equals(Optional.of(settings.publicScheme() + "://" + host)))
+        .isPresent();
+  }
+
+  /** Records that a person has sent this request, to find addresses that many people share. */
+  void notePerson(HttpRequest request, long account) {
+    of(request)
+        .ifPresent(client -> warnings.notePerson(name(request), account, isRelay(request, client)));
+  }
+
+  /**
+   * Returns whether the supposed client may be a further proxy. Many people at one address prove
+   * nothing by themselves, because an office has one address too.
+   */
+  private boolean isRelay(HttpRequest request, InetAddress client) {
+    if (!settings.isProxy(peer(request).orElseThrow())) {
+      return false;
+    }
+    boolean namesAnother =
+        hops(request).stream().limit(1).anyMatch(hop -> !address(hop).equals(Optional.of(client)));
+    return namesAnother || client.isLoopbackAddress() || settings.isProxy(client);
+  }
+
+  /** Logs that the client has made too many attempts of this kind. */
+  void logLockout(HttpRequest request, String attempts) {
+    warnings.logLockout(name(request), attempts);
   }
 
   /** Raises a warning if the request came through a proxy, and its client is unknown. */
@@ -117,7 +178,8 @@ public final class ClientAddress {
         !request.method().equals(HttpMethods.GET) || request.getUri().path().equals("/v1/events");
     if (isTrusted && forwarded(request).isPresent()) {
       warnings.noteNamedClient(proxy);
-    } else if (isFromClient && (isTrusted || !hasHeader && isExempt(peer.get()))) {
+    } else if (isFromClient
+        && (isTrusted || !hasHeader && settings.limits().exempts(peer.get(), false))) {
       warnings.note(Fault.HIDES_CLIENTS, proxy);
     } else if (isFromClient && hasHeader && ProxyWarnings.isPrivate(proxy)) {
       warnings.note(Fault.UNTRUSTED, proxy);

@@ -67,13 +67,22 @@ public record HttpSettings(
   /** Even encoded in UTF-8, this is well below the size limit for messages between nodes. */
   private static final int MAX_TEXT_LENGTH = 16_384;
 
+  /** Stands for this machine's programs in {@code limits.exempt}. */
+  private static final String LOCAL = "local";
+
   /**
    * The settings under {@code dchat.http.limits} for requests.
    *
    * @param perSecond 0 for no limit
    * @param exempt addresses without a limit
+   * @param exemptsLocal whether programs on this machine have no limit either
    */
-  public record RequestRate(int perSecond, int atOnce, List<Subnet> exempt) {}
+  public record RequestRate(int perSecond, int atOnce, List<Subnet> exempt, boolean exemptsLocal) {
+    boolean exempts(InetAddress client, boolean isFromProxy) {
+      return exemptsLocal && !isFromProxy && client.isLoopbackAddress()
+          || exempt.stream().anyMatch(network -> network.contains(client));
+    }
+  }
 
   /** Limits per person. They don't apply to addresses that are exempt from the request limits. */
   public record PersonRate(RateLimiter.Rate commands, long charactersPerHour) {}
@@ -101,6 +110,7 @@ public record HttpSettings(
    */
   public static HttpSettings from(Config config) {
     Config events = config.getConfig("events");
+    List<String> exempt = config.getStringList("limits.exempt");
     return new HttpSettings(
         config.getString("host"),
         range(config, "port", 0, 65_535),
@@ -127,7 +137,8 @@ public record HttpSettings(
         new RequestRate(
             range(config, "limits.requests-per-second", 0, 1_000_000),
             range(config, "limits.requests-at-once", 1, 1_000_000),
-            networks(config, "limits.exempt")),
+            networks(exempt.stream().filter(one -> !one.equals(LOCAL)).toList(), "limits.exempt"),
+            exempt.contains(LOCAL)),
         new PersonRate(
             new RateLimiter.Rate(
                 range(config, "limits.commands-at-once", 1, 1_000_000),

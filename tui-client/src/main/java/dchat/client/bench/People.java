@@ -28,6 +28,7 @@ final class People implements Crowd {
           "-Ddchat.accounts.argon2id.iterations=1",
           "-Ddchat.accounts.new-rooms=directory",
           "-Ddchat.http.trusted-proxies.0=127.0.0.1",
+          "-Ddchat.http.limits.exempt.0=127.0.0.0/8",
           "-Ddchat.http.max-connections=100000");
 
   private static final int REGISTERING_AT_ONCE = 48;
