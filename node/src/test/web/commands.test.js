@@ -29,7 +29,7 @@ function effectsOf(typed) {
   const rooms = [...JOINED, 'random'].map((name) => ({ name, topic: '' }));
   const unread = { cursor: 2, rooms: JOINED.map((room) => ({ room, joined: true })), dms: [] };
   let model = opened({ me: MEMBER, current: '#ops' }, snapshot({ rooms, unread }));
-  model = { ...model, data: { '/v1/accounts/me': { role: 'moderator' } } };
+  model = { ...model, data: { '/v1/accounts/me': { role: 'moderator' }, '/v1/people': { people: [] } } };
   const calls = [];
   function dispatch(message) {
     const [next, commands] = update(model, message);

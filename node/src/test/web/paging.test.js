@@ -1,22 +1,26 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { PEOPLE } from './accounts/directory.js';
 import { ExpiryNote } from './accounts/expiry.js';
 import { update } from './app/update.js';
 import { questionFor } from './composer/audience.js';
+import { offerFor } from './composer/offers.js';
 import { Outbox } from './composer/outbox.js';
 import { run } from './composer/slash.js';
 import { parse } from './composer/writing.js';
 import { isObsolete } from './notifications/shown.js';
 import { copyOf } from './offline/copy.js';
 import { takenWords } from './paging/commands.js';
-import { GROUPS, PAGES, openPages } from './paging/pages.js';
+import { GROUPS, PAGES, openPages, pagingGroups } from './paging/pages.js';
 import { OnCallNote, PageBar } from './paging/views.js';
 import { MEMBER, after, line, opened, receive, snapshot, wordsIn } from './sample.js';
 import { withChat } from './state/model.js';
 
 const ONCALL = { name: 'oncall', members: ['ann'], paging: { every: 300, then: 'backup' } };
 const loaded = (path, data, applied) => ({ type: 'loaded', path, answer: { ok: true, data, applied } });
-const member = (groups = [ONCALL]) => after(opened({ me: MEMBER }), loaded(GROUPS, { groups }));
+const people = (paging) => loaded(PEOPLE, { people: [], paging });
+const member = (groups = [ONCALL]) =>
+  after(opened({ me: MEMBER }), people(groups.length > 0), loaded(GROUPS, { groups }));
 const called = { cause: 'group', paged: true };
 
 const paging = (index, more) =>
@@ -66,6 +70,33 @@ test('a round that is read after the answer doesn’t notify', () => {
     assert.deepEqual(done('notify', member(), reply(6, state, { round: true, ...called })), []);
 });
 
+test('a replayed call of an earlier page doesn’t ring for a newer one', () => {
+  const round = reply(6, 'waiting', { round: true, ...called });
+  round[1].root.page.id = 8;
+  assert.deepEqual(done('notify', member(), round), []);
+});
+
+test('groups are read unasked only by members of a chat with paging', () => {
+  const commands = (model, paging) => update(model, people(paging))[1];
+  assert.deepEqual(commands(member([]), true), [{ do: 'groups' }]);
+  assert.deepEqual(commands(member([])), []);
+  assert.deepEqual(commands(opened(), true), []);
+  assert.deepEqual(commands(member()), [{ do: 'groups' }], 'paging has been turned off');
+});
+
+test('the paging groups stay known after a failed request, and after signing in again', () => {
+  const failed = { type: 'loaded', path: GROUPS, answer: { ok: false, reason: 'No.' } };
+  const become = (me) => ({ type: 'become', me, id: 'x' });
+  const ended = become({ name: 'ann', ended: 'Expired.' });
+  const again = become({ ...MEMBER, token: 'new' });
+  for (const steps of [[failed], [again], [ended, again]])
+    assert.deepEqual(
+      pagingGroups(after(member(), ...steps)).map(({ name }) => name),
+      ['oncall'],
+    );
+  assert.deepEqual(pagingGroups(after(member(), become(null))), []);
+});
+
 test('an edit of the message that paged doesn’t pass a pause', () => {
   const edit = { ...paging(5, called), index: 6, message: 'm5' };
   const [model] = receive(SILENCED['a pause'](member()), ['message_edit', edit]);
@@ -108,11 +139,12 @@ test('the bar shows only the pages of the reader’s groups', () => {
 });
 
 /** Returns the ids that a command in #general takes, or the panel that it opens. */
-async function taken(typed, ...pages) {
-  const model = listing(member(), pages);
+const taken = (typed, ...pages) => takenIn(listing(member(), pages), typed);
+
+async function takenIn(model, typed, read = () => {}) {
   let result;
   const change = async ({ body }) => (result = body.pages);
-  run(parse(typed), model, { model: () => model, read() {}, change, set: ({ panel }) => (result = panel) });
+  run(parse(typed), model, { model: () => model, read, change, set: ({ panel }) => (result = panel) });
   await new Promise(setImmediate);
   return result;
 }
@@ -126,16 +158,27 @@ test('/take guesses no page, and /take all leaves those of other teams', async (
   assert.deepEqual(await taken('/take all', here, own, other, entry(8, 'general', true)), [6, 8]);
 });
 
+test('/take on a highlighted message or beside an open thread never takes another page', async () => {
+  const [model] = receive(listing(member(), [entry(5, 'general', true)]), ['chat', line(6)]);
+  const highlighted = { ...model, pane: { ...model.pane, jump: { id: 'm6' }, top: 0, bottom: 9 } };
+  assert.equal(await takenIn(highlighted, '/take'), undefined);
+  assert.equal(await takenIn(after(model, { type: 'open', chat: '#general', thread: 'm6' }), '/take'), undefined);
+  assert.deepEqual(await takenIn(highlighted, '/take all'), [5]);
+});
+
+test('/take asks a node unless the chat is known to have no paging', async () => {
+  const reads = [];
+  const start = opened({ me: MEMBER });
+  for (const model of [start, after(start, people(true)), after(start, people())])
+    await takenIn(model, '/take', ({ path }) => reads.push(path));
+  assert.deepEqual(reads, [PAGES, PAGES]);
+});
+
 test('the answer names who was faster', () => {
   const [bob, ann] = ['bob', 'ann'].map((takenBy) => ({ state: 'taken', takenBy }));
   assert.match(takenWords(member(), 1, [bob]), /^bob has already/);
   assert.match(takenWords(member(), 1, [{ state: 'waiting' }]), /can’t/);
   assert.match(takenWords(member(), 3, [bob, ann]), /1 of 3/);
-});
-
-test('a new call removes the confirmation of an earlier page', () => {
-  const notice = takenWords(member(), 1, [{ state: 'taken', takenBy: 'ann' }]);
-  assert.equal(receive({ ...member(), notice }, ['chat', paging(5, called)])[0].notice, '');
 });
 
 test('people in a paging group or its second group learn that pages get through', () => {
@@ -150,6 +193,29 @@ test('the question names the groups that the node lists, and a large audience to
   const question = questionFor('@oncall @here', { notified: 30, pages: ['oncall'] }, []);
   assert.equal(question, 'This pages @oncall until somebody takes it. This notifies 30 people.');
   assert.equal(questionFor('@oncall', { notified: 1 }, ['oncall']), '');
+});
+
+test('Enter confirms a large audience, but not a page', async () => {
+  Object.assign(globalThis, { CSS: { supports: () => true }, matchMedia: () => ({ matches: false }) });
+  const { Composer } = await import('./composer/composer.js');
+  function confirms(audience) {
+    const reason = questionFor('@oncall', audience, []);
+    const model = { ...member(), outbox: [{ id: 'x', chat: '#general', who: 'ann', state: 'asking', reason }] };
+    const sent = [];
+    const actions = { attached: () => [], dispatch: ({ type }) => sent.push(type) };
+    const props = { model, pane: model.pane, chat: model.chats['#general'], actions };
+    const completion = { takes: () => false, isInCode: () => false };
+    const enter = { key: 'Enter', currentTarget: { value: '' }, preventDefault() {} };
+    Composer.prototype.key.call({ props, completion, send() {} }, enter);
+    return sent.includes('confirm');
+  }
+  assert.equal(confirms({ notified: 30 }), true);
+  assert.equal(confirms({ notified: 30, pages: ['oncall'] }), false);
+});
+
+test('the commands of paging complete last', () => {
+  const first = (begun) => offerFor(member(), begun, '#general').values[0];
+  assert.deepEqual(['/t', '/pa', '/ta', '/pag'].map(first), ['threads', 'part', 'take', 'pages']);
 });
 
 test('without a node, the offline copy decides the question, but not for edits, code or direct messages', async () => {

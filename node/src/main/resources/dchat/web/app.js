@@ -39,7 +39,7 @@ import { following } from './rooms/sections.js';
 import { indicators } from './notifications/indicators.js';
 import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
-import { PAGES } from './paging/pages.js';
+import { hasPaging } from './paging/pages.js';
 import { loader } from './state/loader.js';
 
 // This restores the address from before the visit to the provider, so it comes first.
@@ -88,7 +88,7 @@ const watcher = new Watcher(world);
 const { ask, refresh } = requests(world);
 const push = pushes(world);
 const indicate = indicators(current);
-const accountCalls = () => [...(model.me?.token ? [api.me(), api.saved(), api.groups()] : []), api.policy(), ...(model.data[PAGES] ? [api.pages()] : [])];
+const accountCalls = () => [...(model.me?.token ? [api.me(), api.saved()] : []), api.policy(), ...(hasPaging(model) ? [api.groups(), api.pages()] : [])];
 const connection = new Connection(world, (complete) => {
   // Only after a failure do other pages ask at the same time.
   const turn = nodes.settledAt === Infinity ? connection.stagger() : 0;

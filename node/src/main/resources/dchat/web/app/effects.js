@@ -16,7 +16,6 @@ import { isOpen, openThread } from '../state/panes.js';
 import { PAGE, inLines, pageReader } from '../state/pages.js';
 import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
-import { GROUPS } from '../paging/pages.js';
 import { api } from '../api/calls.js';
 import { longBackoff } from '../api/retry.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
@@ -170,9 +169,9 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
       if (!model().data[PEOPLE]?.people) namesAt = now;
       else if (namesAt <= now) namesAt = Math.max(now + spread(), namesAt + NAMES_PAUSE);
       refresh(api.people(), namesAt - now);
-      if (model().data[GROUPS]) refresh(api.groups(), namesAt - now);
     },
 
+    groups: () => refresh(api.groups()),
     pages: ({ own }) => refresh(api.pages(), PAGES_PAUSE + (own ? 0 : spread())),
 
     deliver: () => outbox.deliver(),

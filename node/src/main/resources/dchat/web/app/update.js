@@ -18,7 +18,7 @@ import { QUOTES } from '../messages/quotes.js';
 import { withOpened } from '../threads/threads.js';
 import { homeOf, isLimited } from '../accounts/limited.js';
 import { PEOPLE } from '../accounts/directory.js';
-import { GROUPS, PAGES, reloadPages } from '../paging/pages.js';
+import { GROUPS, PAGES, hasPaging, pagingGroups, reloadPages } from '../paging/pages.js';
 import { adminApi } from '../api/admin-calls.js';
 
 /**
@@ -187,14 +187,18 @@ const HANDLERS = {
     const known = model.data[path];
     // Without the list of people, nobody would be marked as external.
     const lacksPeople = path === PEOPLE && !ok;
+    // Without the groups, a page could be sent without the question.
+    const lacksGroups = path === GROUPS && !ok && pagingGroups(model).length > 0;
     if (lacksPeople && !known) return model;
     // Health isn't part of the log, and matters most when nodes lag.
-    const keeps = known && !known.problem && (passing || lacksPeople || (isOlder && path !== adminApi.health().path));
+    const keeps = known && !known.problem && (passing || lacksPeople || lacksGroups || (isOlder && path !== adminApi.health().path));
     const found = keeps ? { ...known, outdated: reason || 'The node is catching up.' } : ok ? data : { problem: reason };
     const next = { ...model, data: { ...model.data, [path]: path === PAGES && found === data ? { ...data, asOf: applied } : found } };
     // A change of shift changes whose pages they are.
     if (path === GROUPS && JSON.stringify(found.groups) !== JSON.stringify(known?.groups)) return [next, reloadPages(next)];
-    return known?.people && !isLimited(model) && isLimited(next) ? { ...next, notice: 'Your account is now limited to the rooms in your list.' } : next;
+    const readsGroups = path === PEOPLE && ok && (hasPaging(next) || pagingGroups(next).length > 0);
+    const told = known?.people && !isLimited(model) && isLimited(next) ? { ...next, notice: 'Your account is now limited to the rooms in your list.' } : next;
+    return [told, readsGroups ? [{ do: 'groups' }] : []];
   },
 
   /** Unread messages, as a node has counted them. */

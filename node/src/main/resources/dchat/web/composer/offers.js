@@ -84,6 +84,8 @@ function rooms(model, begun, inCommand) {
 function commands(model, begun) {
   const all = commandsFor(model)
     .flatMap(({ names }) => names.find((name) => name === begun) ?? names.find((name) => name.startsWith(begun)) ?? [])
-    .sort();
+    .sort()
+    // A habitual abbreviation of another command must not take a page.
+    .sort((a, b) => Number(/^(take|pages)$/.test(a)) - Number(/^(take|pages)$/.test(b)));
   return { values: all, sure: !all.includes(begun) };
 }

@@ -23,7 +23,7 @@
  */
 
 import { PEOPLE, guestsWrite } from '../accounts/directory.js';
-import { GROUPS, pagingGroups } from '../paging/pages.js';
+import { pagingData } from '../paging/pages.js';
 import { isInRoom, replayed } from '../state/lines.js';
 import { conversations, isOther, numberOf } from '../state/model.js';
 import { inLines } from '../state/pages.js';
@@ -146,8 +146,7 @@ export function copyOf(model, parts, at) {
     (/** @type {{name: string, limited?: boolean}} */ { name, limited }) => limited || names.has(name),
   );
   // A message that is written offline must not page without the question.
-  const groups = pagingGroups(model).map(({ name, paging }) => ({ name, paging, members: [] }));
-  const data = { ...(people && { [PEOPLE]: { people } }), ...(groups.length && { [GROUPS]: { groups } }) };
+  const data = { ...(people && { [PEOPLE]: { people } }), ...pagingData(model) };
   // This tells webhooks from guests.
   const membersOnly = !guestsWrite(model);
   const { personal, unreadThreads, threadActivity } = model;

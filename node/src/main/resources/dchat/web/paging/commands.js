@@ -8,17 +8,18 @@
  * @import { Page } from './pages.js'
  */
 
-import { isName, shownName } from '../accounts/directory.js';
+import { PEOPLE, isName, shownName } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
+import { secondsFrom } from '../reminders/times.js';
 import { count } from '../rooms/questions.js';
 import { chatIn } from '../state/lines.js';
 import { openThread, targetOf } from '../state/panes.js';
-import { TAKEN, isTakeable, openPages, pageOf, reloadPages } from './pages.js';
+import { isTakeable, openPages, pageOf, pagingGroups, reloadPages } from './pages.js';
 
-/** @type {Record<string, number>} */ const SECONDS = { s: 1, m: 60, h: 3600 };
 export const DEFAULT_INTERVAL = 300;
 const MIN_INTERVAL = 10;
 const MAX_INTERVAL = 86_400;
+const PAGING = /^(\S+)(?:( off)|(?: then[ =]@?(\S+))?(?: every[ =](.+?))?(?: then[ =]@?(\S+))?)$/i;
 
 const NO_PAGE = 'No page is waiting for you.';
 export const PASSES = 'Pages pass notification levels, pauses and quiet hours.';
@@ -32,9 +33,9 @@ export function intervalWords(seconds) {
 /** Returns what a request to take some pages has achieved. @param {Model} model @param {number} asked @param {Page[]} pages */
 export function takenWords(model, asked, pages) {
   const own = pages.filter(({ takenBy }) => takenBy === model.me?.name).length;
-  if (asked > 1) return `${TAKEN} ${own < asked ? `${own} of ` : ''}${asked} pages.`;
+  if (asked > 1) return `You have taken ${own < asked ? `${own} of ` : ''}${asked} pages.`;
   const [page] = pages;
-  if (own) return `${TAKEN} the page.`;
+  if (own) return 'You have taken the page.';
   if (!page) return 'This page is already over.';
   if (isTakeable(page)) return 'You can’t take this page.';
   return `${page.takenBy ? shownName(model, page.takenBy) : 'Somebody'} has already taken this page.`;
@@ -46,18 +47,14 @@ export async function take(model, actions, pages) {
   if (ok) actions.set({ notice: takenWords(model, pages.length, data.pages) });
 }
 
-/** Returns the pages that /take may mean. Other teams' pages count only in the open room. @param {Model} model @param {boolean} all */
-export function candidates(model, all) {
-  const here = openPages(model).filter(({ message }) => chatIn(model, message) === model.pane.chat);
-  return here.length && !all ? here : openPages(model).filter(({ mine }) => mine);
-}
-
 /** The list may lack pages in rooms that the reader hasn't joined, so it is read first. @param {Actions} actions @param {boolean} all */
 async function takeListed(actions, all) {
   const { chat } = actions.model().pane;
   await actions.read(api.pages());
   const model = actions.model();
-  const pages = candidates({ ...model, pane: { ...model.pane, chat } }, all);
+  // Other teams' pages count only in the open room.
+  const here = openPages(model).filter(({ message }) => !all && chatIn(model, message) === chat);
+  const pages = here.length ? here : openPages(model).filter(({ mine }) => mine);
   if (!pages.length) actions.set({ notice: model.data[api.pages().path]?.problem ?? NO_PAGE });
   else if (all || pages.length === 1) take(model, actions, pages);
   else actions.set({ panel: 'pages', notice: 'Several pages are waiting. Choose one, or type /take all.' });
@@ -67,31 +64,29 @@ async function takeListed(actions, all) {
 export function takeCommand(typed, model, actions) {
   if (!model.me?.token) return 'Taking a page needs an account.';
   if (!/^(all)?$/i.test(typed)) return 'Write /take, or /take all.';
-  const target = actions.thread ? openThread(model)?.root : targetOf(model, false);
-  const isChosen = !typed && target && (actions.thread || target.id === model.pane.jump?.id);
-  const page = isChosen ? pageOf(model, target) : undefined;
-  if (page && (actions.thread || isTakeable(page))) return void take(model, actions, [page]);
-  if (actions.thread && !typed) return 'No page is waiting in this thread.';
-  return reloadPages(model).length ? void takeListed(actions, Boolean(typed)) : NO_PAGE;
+  const last = targetOf(model, false);
+  const highlighted = !actions.thread && last?.id === model.pane.jump?.id ? last : undefined;
+  if (!typed && (highlighted || openThread(model))) {
+    const chosen = highlighted ?? openThread(model)?.root;
+    const page = chosen ? pageOf(model, chosen) : undefined;
+    const place = highlighted ? 'The highlighted message' : 'The open thread';
+    return page ? void take(model, actions, [page]) : `${place} has no page. /pages lists the open ones.`;
+  }
+  const mayHavePages = !model.data[PEOPLE]?.people || pagingGroups(model).length || reloadPages(model).length;
+  return mayHavePages ? void takeListed(actions, Boolean(typed)) : NO_PAGE;
 }
-
-/** @param {string} name @param {{every: number, then?: string}} paging */
-export const pagingWords = (name, { every, then }) =>
-  `A mention of @${name} repeats every ${intervalWords(every)} until somebody takes it${then ? `, and calls @${then} too from the third round` : ''}.`;
 
 /** Runs what follows `/group paging`. Returns why it can't be done. @param {string} typed @param {Actions} actions */
 export function groupPaging(typed, actions) {
-  const [name, ...words] = typed.split(/\s+/).map((word) => word.replace(/^@/, ''));
-  const options = `${words.join(' ')} `;
-  const isOff = /^(--)?off $/i.test(options);
-  const isValid = isOff || !words.length || /^((--)?(every \d+[smh]|then [\w.-]+) )+$/i.test(options);
-  if (!isName(name) || !isValid) return 'Write /group paging NAME [every 5m] [then GROUP], or /group paging NAME off.';
-  const [, number, unit] = options.match(/every (\d+)([smh]) /i) ?? [];
-  const every = number ? Number(number) * SECONDS[unit.toLowerCase()] : DEFAULT_INTERVAL;
-  if (every < MIN_INTERVAL || every > MAX_INTERVAL) return 'Choose an interval between 10s and 24h.';
-  const paging = { every, then: options.match(/(?:^| |--)then (\S+)/i)?.[1] };
-  const notice = isOff ? `Paging is off for @${name}.` : `${pagingWords(name, paging)} ${PASSES}`;
-  const call = isOff ? api.endPaging(name) : api.setPaging(name, paging);
+  const words = typed.split(/\s+/).map((word) => word.replace(/^(@|--)/, ''));
+  const [, name = '', off, first, interval, then = first] = words.join(' ').match(PAGING) ?? [];
+  if (!isName(name)) return 'Write /group paging NAME [every 5m] [then GROUP], or /group paging NAME off.';
+  const every = interval ? secondsFrom(interval) : DEFAULT_INTERVAL;
+  if (!(every >= MIN_INTERVAL && every <= MAX_INTERVAL)) return 'Choose an interval between 10s and 24h, such as 5m.';
+  const second = then ? `, and calls @${then} too from the third round` : '';
+  const repeats = `A mention of @${name} repeats every ${intervalWords(every)} until somebody takes it${second}.`;
+  const notice = off ? `Paging is off for @${name}.` : `${repeats} ${PASSES}`;
+  const call = off ? api.endPaging(name) : api.setPaging(name, { every, then });
   actions.change(call, api.groups()).then(({ ok }) => ok && actions.set({ notice }));
   return '';
 }

@@ -9,19 +9,27 @@
  * @import { Command } from '../app/update.js'
  */
 
+import { PEOPLE } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { chatIn, summaryOf } from '../state/lines.js';
 
 export const GROUPS = api.groups().path;
 export const PAGES = api.pages().path;
 
-export const TAKEN = 'You have taken';
+/** The list of people says whether any group pages. @param {Model} model */
+export const hasPaging = (model) => Boolean(model.me?.token && model.data[PEOPLE]?.paging);
 
 /** @param {Model} model @returns {Group[]} */
 const groupsOf = (model) => model.data[GROUPS]?.groups ?? [];
 
 /** @param {Model} model */
 export const pagingGroups = (model) => groupsOf(model).filter(({ paging }) => paging);
+
+/** Returns the part of `model.data` that the question before sending needs. @param {Model} model */
+export function pagingData(model) {
+  const groups = pagingGroups(model).map(({ name, paging }) => ({ name, paging, members: [] }));
+  return groups.length ? { [GROUPS]: { groups } } : {};
+}
 
 /** Returns the groups whose pages reach the reader, at once or from the third round. @param {Model} model */
 export function callingGroups(model) {
@@ -64,11 +72,7 @@ export function isOver(model, id, calledAt) {
 }
 
 /** A chat without paging causes no requests. @param {Model} model @returns {Command[]} */
-export const reloadPages = (model) => (pagingGroups(model).length || listed(model).length ? [{ do: 'pages' }] : []);
-
-/** An earlier confirmation must not seem to be about a new call. @param {Model} model @param {Line} line @returns {Model} */
-export const withoutTakenNotice = (model, line) =>
-  line.paged && model.notice.startsWith(TAKEN) ? { ...model, notice: '' } : model;
+export const reloadPages = (model) => (hasPaging(model) || listed(model).length ? [{ do: 'pages' }] : []);
 
 /** Reads the list again if a new message has a page that it lacks. @param {Model} model @param {Line} line @returns {Command[]} */
 export function pagesAfter(model, line) {
@@ -81,7 +85,7 @@ export function pagesAfter(model, line) {
 /** Returns what a notification shows for a message that calls the reader, or null. @param {Model} model @param {Line} line */
 export function callIn(model, line) {
   const page = pageOf(model, line);
-  if (!line.paged || page?.state !== 'waiting') return null;
+  if (!line.paged || page?.state !== 'waiting' || page.id > line.index) return null;
   // A round's own text names nothing.
   const source = line.round ? (listed(model).find(({ id }) => id === page.id)?.message ?? line.root) : line;
   const { user, member, text } = /** @type {Line} */ (source);

@@ -46,10 +46,7 @@ export function timeFrom(typed, now) {
   const text = normalized(typed);
   // A number alone may mean minutes or a time of day.
   if (/^\d*$/.test(text) || questionAbout(typed)) return NaN;
-  if (!text.replace(AMOUNT, '')) {
-    const minutes = [...text.matchAll(AMOUNT)].map(([, count, unit]) => amount(count) * MINUTES[unit[0]]);
-    return minutes.reduce((sum, part) => sum + part * 60_000, now);
-  }
+  if (!text.replace(AMOUNT, '')) return now + sumOf(text) * 1000;
   const [, next, day = ''] = text.match(DAY) ?? [];
   if (WITH_OFFSET.test(text)) return onDate(day, 12, 0) && Date.parse(text.toUpperCase());
   const [hour, minute] = clockOf(text.replace(DAY, '').trim() || MORNING);
@@ -61,6 +58,16 @@ export function timeFrom(typed, now) {
   const days = [0, 1, 2, 3, 4, 5, 6, 7].slice(next ? 1 : 0).map(inDays);
   return days.find((date) => date.getTime() > now && WEEKDAYS[date.getDay()].startsWith(day))?.getTime() ?? NaN;
 }
+
+/** Reads a length of time, which may also be in seconds alone: "90s", "1h30m". Returns NaN for other texts. @param {string} typed */
+export function secondsFrom(typed) {
+  const text = normalized(typed);
+  return text.replace(AMOUNT, '') ? Number(text.match(/^(\d{1,5}) ?s(ec(ond)?s?)?$/)?.[1]) : sumOf(text);
+}
+
+/** Returns the seconds of all amounts. @param {string} text */
+const sumOf = (text) =>
+  [...text.matchAll(AMOUNT)].reduce((sum, [, count, unit]) => sum + amount(count) * MINUTES[unit[0]] * 60, 0);
 
 /** @param {string} count a number, "a" or "an" */
 const amount = (count) => (count.startsWith('a') ? 1 : Number(count));

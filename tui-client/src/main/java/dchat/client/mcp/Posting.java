@@ -110,6 +110,11 @@ final class Posting {
     require(
         audience.notified() <= MAX_NOTIFIED,
         "Not posted: it would notify " + audience.notified() + " people. Mention fewer.");
+    require(
+        audience.pages().isEmpty(),
+        "Not posted: it would page @"
+            + String.join(" and @", audience.pages())
+            + ". Put the name in backticks.");
     var meant =
         audience.misnamed().orElse(List.of()).stream().map(Audience.Misnamed::accounts).toList();
     require(meant.isEmpty(), "Not posted. Mention people by their account names: " + meant);

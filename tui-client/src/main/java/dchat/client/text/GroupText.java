@@ -5,10 +5,7 @@ import dchat.client.api.accounts.GroupCalls.Paging;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /** Describes the settings of groups, and reads the interval of paging. */
 public final class GroupText {
@@ -17,28 +14,14 @@ public final class GroupText {
 
   private static final Duration SHORTEST = Duration.ofSeconds(10);
   private static final Duration LONGEST = Duration.ofDays(1);
-  private static final Pattern AMOUNT =
-      Pattern.compile(
-          "(\\d{1,5}) ?(s(?:ec(?:ond)?s?)?|m(?:in(?:ute)?s?)?|h(?:(?:ou)?rs?)?|d(?:ay)?) ?");
 
   private GroupText() {}
 
   /** Returns the seconds of an allowed interval. A number alone could mean minutes or seconds. */
   public static Optional<Long> interval(String typed) {
-    String text = typed.strip().toLowerCase(Locale.ROOT);
-    return AMOUNT
-        .matcher(text)
-        .results()
-        .map(GroupText::duration)
-        .reduce(Duration::plus)
-        .filter(sum -> AMOUNT.matcher(text).replaceAll("").isEmpty())
+    return TypedTime.length(typed)
         .filter(sum -> sum.compareTo(SHORTEST) >= 0 && sum.compareTo(LONGEST) <= 0)
         .map(Duration::toSeconds);
-  }
-
-  private static Duration duration(MatchResult amount) {
-    char unit = amount.group(2).charAt(0);
-    return Duration.parse((unit == 'd' ? "P" : "PT") + amount.group(1) + unit);
   }
 
   /** Returns what there is to say about a group besides its members. */
@@ -54,10 +37,8 @@ public final class GroupText {
   }
 
   /** Confirms that paging is on. */
-  public static List<String> started(String group, Paging paging) {
-    return List.of(
-        describe(group, paging),
-        "pages notify at every notification level, and during pauses and quiet hours");
+  public static String started(String group, Paging paging) {
+    return describe(group, paging) + ". Pages pass notification levels, pauses and quiet hours";
   }
 
   public static String stopped(String group) {
@@ -65,14 +46,9 @@ public final class GroupText {
   }
 
   private static String describe(String group, Paging paging) {
-    String every = Duration.ofSeconds(paging.every()).toString().substring("PT".length());
-    return "@%s pages every %s until somebody takes the page; %s"
-        .formatted(
-            group,
-            every.toLowerCase(Locale.ROOT),
-            paging
-                .then()
-                .map(second -> "from the third round on, it also calls @" + second)
-                .orElse("it has no second group"));
+    String every = paging.every() % 60 == 0 ? paging.every() / 60 + "m" : paging.every() + "s";
+    String then =
+        paging.then().map(name -> "; from the third round on, it also calls @" + name).orElse("");
+    return "@" + group + " pages every " + every + " until somebody takes the page" + then;
   }
 }

@@ -2,53 +2,41 @@ package dchat.client.text;
 
 import dchat.client.api.threads.PageCalls;
 import dchat.client.api.threads.PageStatus;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.TreeMap;
 
 /** Describes pages, in the same words in the terminal client and on the command line. */
 public final class PageText {
-  public static final String NONE = "no page is open";
   public static final String NONE_MINE = "none of your pages is open";
-  public static final String ONLY_NEWEST =
-      "only the newest " + PageCalls.MAX_PAGES + " pages were checked; repeat this for older ones";
 
   private PageText() {}
 
-  /** Returns the badge of a page, with the name that {@code shown} gives to an account. */
-  public static String badge(PageStatus page, UnaryOperator<String> shown) {
-    return switch (page.state()) {
-      case WAITING -> "Paging";
-      case TAKEN -> page.takenBy().map(name -> "Taken by " + shown.apply(name)).orElse("Taken");
-      case UNANSWERED -> "Nobody answered";
-    };
+  public static List<String> list(PageCalls.Open open) {
+    return Formats.join(Formats.list(open.pages(), PageText::line, "no page is open"), more(open));
   }
 
-  /** Says what became of the pages that {@code me} wanted to take, with one line per outcome. */
-  public static List<String> taken(List<Long> wanted, List<PageStatus> answer, String me) {
-    Map<String, List<Long>> outcomes = new LinkedHashMap<>();
-    for (long id : wanted) {
-      Optional<PageStatus> page = answer.stream().filter(one -> one.id() == id).findAny();
-      String outcome = page.map(one -> outcome(one, me)).orElse("no longer open: ");
-      outcomes.computeIfAbsent(outcome, any -> new ArrayList<>()).add(id);
+  /** Returns a remark if the list is incomplete. */
+  public static List<String> more(PageCalls.Open open) {
+    return open.more() ? List.of("older pages appear when the newest are taken") : List.of();
+  }
+
+  public static String line(PageCalls.Item page) {
+    PageCalls.Message said = page.message();
+    String start = (page.mine() ? "* " : "  ") + page.id() + "  " + Formats.time(said.at());
+    return "%s  %s  #%s %s: %s"
+        .formatted(start, page.state(), said.room(), said.user(), said.text());
+  }
+
+  /** Counts the pages of each taker, because somebody else may have been faster. */
+  public static List<String> taken(PageCalls.Taken answer) {
+    Map<String, Integer> counts = new TreeMap<>();
+    for (PageStatus page : answer.pages()) {
+      String taker = "taken by " + page.takenBy().orElse("somebody");
+      counts.merge(page.isTaken() ? taker : "that you aren't allowed to take", 1, Integer::sum);
     }
-    return outcomes.entrySet().stream().map(one -> one.getKey() + count(one.getValue())).toList();
-  }
-
-  private static String outcome(PageStatus page, String me) {
-    if (page.state() != PageStatus.State.TAKEN) {
-      return "you aren't allowed to take ";
-    }
-    String taker = page.takenBy().orElse("somebody");
-    return page.takenBy().filter(me::equalsIgnoreCase).isPresent()
-        ? "you have taken "
-        : taker + " has already taken ";
-  }
-
-  private static String count(List<Long> ids) {
-    return ids.size() == 1 ? "page " + ids.getFirst() : ids.size() + " pages";
+    return counts.keySet().stream()
+        .map(outcome -> Formats.count(counts.get(outcome), "page", "pages") + " " + outcome)
+        .toList();
   }
 }

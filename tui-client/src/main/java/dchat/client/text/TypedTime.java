@@ -26,6 +26,7 @@ public final class TypedTime {
       Pattern.compile(
           "(\\d{1,5} ?|an? )(m(?:in(?:ute)?s?)?|h(?:(?:ou)?rs?)?|d(?:ays?)?|w(?:eeks?)?)"
               + "(?![a-z])(?: and)? ?");
+  private static final Pattern SECONDS = Pattern.compile("(\\d{1,5}) ?s(?:ec(?:ond)?s?)?");
   private static final Pattern DAY =
       Pattern.compile(
           "\\b(?:on )?(next )?"
@@ -72,13 +73,8 @@ public final class TypedTime {
     if (text.matches("\\d*") || question(typed).isPresent()) {
       return Optional.empty();
     }
-    if (AMOUNT.matcher(text).replaceAll("").isEmpty()) {
-      return AMOUNT
-          .matcher(text)
-          .results()
-          .map(TypedTime::duration)
-          .reduce(Duration::plus)
-          .map(now.toInstant()::plus);
+    if (sum(text).isPresent()) {
+      return sum(text).map(now.toInstant()::plus);
     }
     try {
       if (WITH_OFFSET.matcher(text).matches()) {
@@ -90,6 +86,20 @@ public final class TypedTime {
     } catch (DateTimeException e) {
       return Optional.empty();
     }
+  }
+
+  /** Reads a length of time, which may also be in seconds alone: {@code 90s}, {@code 1h30m}. */
+  static Optional<Duration> length(String typed) {
+    Matcher seconds = SECONDS.matcher(normalized(typed));
+    return seconds.matches()
+        ? Optional.of(Duration.ofSeconds(Long.parseLong(seconds.group(1))))
+        : sum(normalized(typed));
+  }
+
+  private static Optional<Duration> sum(String text) {
+    return AMOUNT.matcher(text).replaceAll("").isEmpty()
+        ? AMOUNT.matcher(text).results().map(TypedTime::duration).reduce(Duration::plus)
+        : Optional.empty();
   }
 
   private static String normalized(String typed) {

@@ -14,6 +14,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -31,6 +32,7 @@ final class StubChat implements AutoCloseable {
   final List<JsonNode> posts = new CopyOnWriteArrayList<>();
   final ArrayNode misnamed = Results.object().arrayNode();
   volatile int notified;
+  final ArrayNode pages = Results.object().arrayNode();
   volatile boolean confirmsPosts = true;
   volatile String token = "first";
   volatile String level = "mentions";
@@ -114,7 +116,9 @@ final class StubChat implements AutoCloseable {
               .put("displayName", "Gus Lee")
               .put("limited", true);
       case "audience" ->
-          json.put("notified", notified).put("confirm", false).set("misnamed", misnamed);
+          json.put("notified", notified)
+              .put("confirm", false)
+              .setAll(Map.of("misnamed", misnamed, "pages", pages));
       case "rooms", "unread" -> conversations(json, uri.getQuery().contains("archived"));
       case "search" -> json.putArray("messages").addAll(page(uri, json, any -> true).reversed());
       case "activity" -> {

@@ -254,6 +254,14 @@ class ToolsTest {
   }
 
   @Test
+  void a_post_that_would_page_is_refused() {
+    chat.pages.add("oncall");
+    assertThat(error("post", "conversation", "ops", "text", "> @oncall disk full"))
+        .contains("page @oncall", "backticks");
+    assertThat(chat.posts).isEmpty();
+  }
+
+  @Test
   void a_retry_keeps_its_id_but_a_periodic_report_does_not() {
     posting = Optional.of(new Posting(Duration.ofMillis(200), () -> now));
     Object[] args = {"conversation", "ops", "text", "done"};

@@ -1,7 +1,6 @@
 package dchat.client.api.messages;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.threads.PageStatus;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.ThreadSummary;
 import java.time.Instant;
@@ -191,7 +190,7 @@ public record ChatEvent(
         && details
             .threading()
             .page()
-            .filter(page -> page.state() == PageStatus.State.WAITING && page.id() <= index)
+            .filter(page -> "waiting".equals(page.state()) && page.id() <= index)
             .isPresent();
   }
 

@@ -2,48 +2,44 @@ package dchat.client.api.threads;
 
 import static dchat.client.api.transport.Json.object;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
-import dchat.client.api.common.Reply;
+import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /** Lists and takes pages. */
 public final class PageCalls {
-  /** The most pages that nodes list or take at once. */
-  public static final int MAX_PAGES = 500;
+  /** The waiting and unanswered pages that a person can read, newest first. */
+  public record Open(List<Item> pages, boolean more) {
+    /** Returns those that call the reader, now or in a later round. */
+    public List<Item> mine() {
+      return pages.stream().filter(Item::mine).toList();
+    }
+  }
+
+  /** An open page. */
+  public record Item(
+      long id, String state, boolean mine, @JsonSetter(nulls = Nulls.FAIL) Message message) {}
+
+  /** The message that started a page. */
+  public record Message(String room, String user, String text, Instant at) {}
+
+  /** The answer of {@link #take}. It lacks the pages that are over. */
+  public record Taken(List<PageStatus> pages) {}
 
   private PageCalls() {}
 
-  /** Reads the newest {@link OpenPages}, or those below an id. */
-  public static Call<Reply> list(Optional<Long> before) {
-    String cursor = before.map(id -> "&before=" + id).orElse("");
-    return Call.of("GET", "/v1/pages?limit=" + MAX_PAGES + cursor);
+  /** Reads as many pages as can be taken at once. */
+  public static Call<Open> list() {
+    return Call.get("/v1/pages?limit=500", Open.class);
   }
 
   /** Takes pages. Safe to repeat. */
-  public static Call<Reply> take(List<Long> ids) {
-    return Call.of("POST", "/v1/pages/take", pages(ids));
-  }
-
-  /** Reads the answer of {@link #take}. It lacks the pages that are over. */
-  public static List<PageStatus> taken(Reply reply) {
-    return reply
-        .body()
-        .path("pages")
-        .valueStream()
-        .flatMap(p -> PageStatus.of(p).stream())
-        .toList();
-  }
-
-  /** Returns the answer for no pages, which nodes don't accept. */
-  public static Reply nothingTaken() {
-    return new Reply(pages(List.of()), false);
-  }
-
-  private static ObjectNode pages(List<Long> ids) {
+  public static Call<Taken> take(List<Long> ids) {
     ObjectNode body = object();
     ids.forEach(body.putArray("pages")::add);
-    return body;
+    return Call.of("POST", "/v1/pages/take", body).returning(Taken.class);
   }
 }

@@ -8,26 +8,19 @@ import java.util.Optional;
  * How a page stands. A page repeats the mention of a group until somebody takes it.
  *
  * @param id the log index of the message that paged
+ * @param state "waiting", "taken" or "unanswered"
  * @param takenBy empty unless it is taken, and if that account is gone
  */
-public record PageStatus(long id, State state, Optional<String> takenBy) {
-  /** An unanswered page has no more rounds, but can still be taken. */
-  public enum State {
-    WAITING,
-    TAKEN,
-    UNANSWERED
+public record PageStatus(long id, String state, Optional<String> takenBy) {
+  /** Returns empty if the page is missing. */
+  public static Optional<PageStatus> of(JsonNode page) {
+    return Json.optional(page, "state")
+        .map(
+            state ->
+                new PageStatus(page.path("id").asLong(), state, Json.optional(page, "takenBy")));
   }
 
-  /** Returns empty if the page is missing, or has a state of a later version. */
-  public static Optional<PageStatus> of(JsonNode page) {
-    Optional<State> state =
-        switch (Json.raw(page, "state")) {
-          case "waiting" -> Optional.of(State.WAITING);
-          case "taken" -> Optional.of(State.TAKEN);
-          case "unanswered" -> Optional.of(State.UNANSWERED);
-          default -> Optional.empty();
-        };
-    return state.map(
-        known -> new PageStatus(page.path("id").asLong(), known, Json.optional(page, "takenBy")));
+  public boolean isTaken() {
+    return "taken".equals(state);
   }
 }

@@ -3,6 +3,7 @@ package dchat.client.cli.accounts;
 import dchat.client.api.accounts.GroupCalls;
 import dchat.client.api.accounts.GroupCalls.Group;
 import dchat.client.cli.common.ApiOptions;
+import dchat.client.local.Shell;
 import dchat.client.text.Formats;
 import dchat.client.text.GroupText;
 import java.util.List;
@@ -80,7 +81,8 @@ public final class GroupCommand implements Runnable {
       description = {
         "List the groups with their members.",
         "Standard error shows which groups page and, to moderators, who has no device that gets"
-            + " push notifications. With -o json, these are the fields paging and withoutPush."
+            + " push notifications (of other groups only on a terminal). With -o json, these are"
+            + " the fields paging and withoutPush."
       },
       footer = {"", "Example:", "  dchat group list"})
   static final class All implements Callable<Integer> {
@@ -93,9 +95,13 @@ public final class GroupCommand implements Runnable {
       return api.run(
           GroupCalls.list(),
           all -> Formats.list(all.groups(), GroupCommand::line, NONE),
-          all ->
-              api.remark(
-                  all.groups().stream().flatMap(one -> GroupText.notes(one).stream()).toList()));
+          all -> api.remark(all.groups().stream().flatMap(All::notes).toList()));
+    }
+
+    /** Cron mails standard error, so a group that doesn't page has notes only on a terminal. */
+    private static Stream<String> notes(Group group) {
+      return GroupText.notes(group).stream()
+          .filter(any -> group.paging().isPresent() || Shell.isTerminal(2));
     }
   }
 
@@ -229,7 +235,7 @@ public final class GroupCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "--every needs " + GroupText.INTERVALS);
       }
       var paging = new GroupCalls.Paging(seconds.get(), then.map(GroupCommand::bare));
-      return api.run(GroupCalls.startPaging(name, paging), done -> GroupText.started(name, paging));
+      return api.run(GroupCalls.startPaging(name, paging), GroupText.started(name, paging));
     }
   }
 

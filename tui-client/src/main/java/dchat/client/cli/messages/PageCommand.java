@@ -1,16 +1,12 @@
 package dchat.client.cli.messages;
 
-import dchat.client.api.common.Reply;
-import dchat.client.api.messages.ChatEvent;
-import dchat.client.api.threads.OpenPages;
 import dchat.client.api.threads.PageCalls;
 import dchat.client.api.threads.PageStatus;
+import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.cli.common.ExitCode;
-import dchat.client.text.Formats;
 import dchat.client.text.PageText;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,33 +41,9 @@ public final class PageCommand implements Runnable {
   static final class All implements Callable<Integer> {
     @Mixin private ApiOptions api;
 
-    @Option(names = "--before", paramLabel = "ID", description = "List the pages below this id.")
-    private Optional<Long> before = Optional.empty();
-
     @Override
     public Integer call() {
-      return api.asUser().run(PageCalls.list(before), reply -> lines(OpenPages.of(reply.body())));
-    }
-
-    private static List<String> lines(OpenPages pages) {
-      List<String> lines = Formats.list(pages.all(), All::line, PageText.NONE);
-      return pages.more()
-          ? Formats.join(
-              lines, List.of("for older ones, add --before " + pages.all().getLast().id()))
-          : lines;
-    }
-
-    private static String line(OpenPages.Item page) {
-      ChatEvent message = page.message();
-      return "%s %d  %s  %-15s  %s %s: %s"
-          .formatted(
-              page.mine() ? "*" : " ",
-              page.id(),
-              Formats.time(message.at()),
-              PageText.badge(page.status(), name -> name),
-              message.conversation().label(),
-              message.user(),
-              message.text());
+      return api.asUser().run(PageCalls.list(), PageText::list);
     }
   }
 
@@ -99,27 +71,22 @@ public final class PageCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "give either the ids of pages or --all");
       }
       api.asUser();
-      return all
-          ? api.with(PageCalls.list(Optional.empty()), this::takeMine)
-          : take(ids.stream().distinct().toList());
+      return all ? api.with(PageCalls.list(), this::takeMine) : take(ids);
     }
 
-    private int takeMine(Reply list) {
-      OpenPages pages = OpenPages.of(list.body());
-      if (pages.more()) {
-        api.remark(List.of(PageText.ONLY_NEWEST));
-      }
-      return pages.mine().isEmpty()
-          ? api.print(PageCalls.nothingTaken(), List.of(PageText.NONE_MINE))
-          : take(pages.mine().stream().map(OpenPages.Item::id).toList());
+    private int takeMine(PageCalls.Open open) {
+      api.remark(PageText.more(open));
+      return open.mine().isEmpty()
+          ? Answers.fail(spec, PageText.NONE_MINE, ExitCode.REJECTED)
+          : take(open.mine().stream().map(PageCalls.Item::id).toList());
     }
 
     private int take(List<Long> wanted) {
       return api.run(
-          PageCalls.take(wanted),
-          reply -> PageText.taken(wanted, PageCalls.taken(reply), api.reader()),
-          reply ->
-              PageCalls.taken(reply).stream().allMatch(one -> one.state() == PageStatus.State.TAKEN)
+          PageCalls.take(wanted.stream().distinct().toList()),
+          PageText::taken,
+          done ->
+              done.pages().stream().allMatch(PageStatus::isTaken)
                   ? ExitCode.OK
                   : ExitCode.REJECTED);
     }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Recent and upcoming notifications, and the pages that are open.
+ * Recent and upcoming notifications.
  *
  * @param rang the times of the latest ones, by what they are limited for
  */
-public record Alerts(Map<String, Instant> rang, List<Delayed> delayed, KnownPages pages) {
-  static final Alerts NONE = new Alerts(Map.of(), List.of(), KnownPages.NONE);
+public record Alerts(Map<String, Instant> rang, List<Delayed> delayed) {
+  static final Alerts NONE = new Alerts(Map.of(), List.of());
 
   /** A message on the screen, which notifies unless the user sees it in time. */
   public record Delayed(ChatEvent event, Instant due) {}
@@ -19,9 +19,5 @@ public record Alerts(Map<String, Instant> rang, List<Delayed> delayed, KnownPage
   public Alerts {
     rang = Map.copyOf(rang);
     delayed = List.copyOf(delayed);
-  }
-
-  public Alerts with(Map<String, Instant> nowRang, List<Delayed> nowDelayed) {
-    return new Alerts(nowRang, nowDelayed, pages);
   }
 }

@@ -81,7 +81,6 @@ public record Choices(List<Choice> all, int at) {
       case Entry.Called called -> "item " + called.item().index();
       case Entry.Followed thread -> "thread " + thread.target().place().key();
       case Entry.Saved saved -> "message " + saved.message().index();
-      case Entry.Paged paged -> "page " + paged.page().id();
       case Entry.Listed listed -> listed.id().label();
       case Entry.Found found -> "message " + found.message().index();
     };
@@ -100,7 +99,6 @@ public record Choices(List<Choice> all, int at) {
       }
       case Entry.Called called -> filter.rank(List.of(), words(chat, called.item().message()));
       case Entry.Saved saved -> filter.rank(List.of(), words(chat, saved.message()));
-      case Entry.Paged paged -> filter.rank(List.of(), words(chat, paged.page().message()));
       case Entry.Found found -> filter.rank(List.of(), words(chat, found.message()));
     };
   }

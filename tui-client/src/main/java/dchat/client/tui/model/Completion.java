@@ -2,6 +2,7 @@ package dchat.client.tui.model;
 
 import dchat.client.tui.text.Emoji;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -81,7 +82,9 @@ public record Completion(String head, List<String> candidates, int at) {
   private static Stream<String> words(
       String before, int start, String word, Chat chat, List<Usage> commands) {
     if (start == 0 && word.startsWith("/")) {
-      return fitting(commands.stream().map(Usage::name), "/", word, " ");
+      // A habitual abbreviation of another command must not take a page.
+      return fitting(commands.stream().map(Usage::name), "/", word, " ")
+          .sorted(Comparator.comparing(name -> name.matches("/(take|pages) ")));
     }
     String[] typed = before.split(" +");
     return switch (parameter(commands, typed[0], typed.length - 1)) {

@@ -5,7 +5,6 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Matches;
 import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.RoomCalls;
-import dchat.client.api.threads.OpenPages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -34,14 +33,6 @@ public sealed interface Entry {
 
   /** A message that is saved for later. */
   record Saved(ChatEvent message, Optional<Instant> remindAt) implements Entry {}
-
-  /** An open page. The reader's own are marked like unread entries. */
-  record Paged(OpenPages.Item page) implements Entry {
-    @Override
-    public boolean isUnread() {
-      return page.mine();
-    }
-  }
 
   /** A room of the directory. */
   record Listed(RoomCalls.RoomInfo room) implements Entry {

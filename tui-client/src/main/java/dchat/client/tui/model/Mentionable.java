@@ -47,11 +47,8 @@ public record Mentionable(Map<String, Status> statuses, Optional<List<Group>> gr
   /** Returns whether an account is in a paging group, or in the second group of one. */
   public boolean isOnCall(String account) {
     return pagingGroups().stream()
-        .flatMap(
-            one ->
-                Stream.concat(
-                    Stream.of(one),
-                    one.paging().flatMap(Paging::then).flatMap(this::group).stream()))
+        .flatMap(one -> Stream.of(one.name(), one.paging().flatMap(Paging::then).orElse("")))
+        .flatMap(name -> group(name).stream())
         .anyMatch(one -> one.members().contains(account));
   }
 

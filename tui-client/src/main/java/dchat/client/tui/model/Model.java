@@ -109,14 +109,6 @@ public record Model(
     return identity instanceof Identity.Member && chat.attention().kept();
   }
 
-  public KnownPages pages() {
-    return ui.alerts().pages();
-  }
-
-  public Model pages(KnownPages next) {
-    return ui(ui.alerts(new Alerts(ui.alerts().rang(), ui.alerts().delayed(), next)));
-  }
-
   /** Returns whether terms and log indexes are shown: to owners, and in the demo. */
   public boolean showsFigures() {
     return !extras().isEmpty() || identity instanceof Identity.Member && ui.role().isOwner();

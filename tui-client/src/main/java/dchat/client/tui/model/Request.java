@@ -17,8 +17,6 @@ import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SavedMessage;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.api.rooms.Room;
-import dchat.client.api.threads.OpenPages;
-import dchat.client.api.threads.PageCalls;
 import dchat.client.api.threads.ThreadPage;
 import dchat.client.local.FilePreview;
 import java.time.Duration;
@@ -158,17 +156,6 @@ public sealed interface Request<T> {
     @Override
     public Outcome<List<SavedMessage>> send(ClusterClient client) {
       return client.library().saved();
-    }
-  }
-
-  /** Reads the waiting and unanswered pages. Nodes before paging don't have the route. */
-  record Paged() implements Request<OpenPages> {
-    @Override
-    public Outcome<OpenPages> send(ClusterClient client) {
-      Outcome<Reply> list = client.library().current().send(PageCalls.list(Optional.empty()));
-      return list.isRejected("not-found")
-          ? new Outcome.Done<>(OpenPages.NONE)
-          : list.map(reply -> OpenPages.of(reply.body()));
     }
   }
 

@@ -27,13 +27,6 @@ public sealed interface Source {
   /** The saved messages, the last saved first. */
   record Saved() implements Source {}
 
-  /**
-   * The waiting and unanswered pages, newest first.
-   *
-   * @param isQuestion whether it is shown because {@code /take} could mean several
-   */
-  record Pages(boolean isQuestion) implements Source {}
-
   /** All rooms that the reader may read. */
   record Directory() implements Source {}
 

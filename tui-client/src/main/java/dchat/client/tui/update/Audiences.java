@@ -173,14 +173,12 @@ final class Audiences {
 
   /** Keeps the message like a rejected one, so that the sender can edit, send or drop it. */
   static Model refused(Model model, String id) {
-    return change(model, id, p -> isAsked(p) ? declined(p) : p)
-        .note("not sent: /edit changes it, /retry sends it, /drop discards it");
-  }
-
-  /** A page needs a yes, because a later {@code /retry} may be meant for another message. */
-  private static Pending declined(Pending pending) {
-    Review next = pending.waitingFor().contains(PAGES) ? Review.DUE : Review.DONE;
-    return pending.review(next).rejected(pending.waitingFor());
+    // A page needs a yes, because a later /retry may be meant for another message.
+    boolean pages = model.outbox().find(id).filter(p -> p.waitingFor().contains(PAGES)).isPresent();
+    Review next = pages ? Review.DUE : Review.DONE;
+    String retry = pages ? "asks again" : "sends it";
+    return change(model, id, p -> isAsked(p) ? p.review(next).rejected(p.waitingFor()) : p)
+        .note("not sent: /edit changes it, /retry " + retry + ", /drop discards it");
   }
 
   private static Model change(Model model, String id, UnaryOperator<Pending> change) {

@@ -11,11 +11,9 @@ import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,8 +24,10 @@ final class GroupCommand {
           + " Also: /group paging oncall";
   private static final String PAGING_USAGE =
       "/group paging oncall [every 5m] [then backup] turns paging on; /group paging oncall off";
-  private static final Pattern OPTION =
-      Pattern.compile("(?i) (?:--)?(every|then)[ =](.+?)(?= (?:--)?(?:every|then)[ =]|$)");
+  private static final String THEN = "(?: (?:--)?then[ =]@?(\\S+))?";
+  private static final Pattern PAGING =
+      Pattern.compile(
+          "(?i)(\\S+)(?:( (?:--)?off)|" + THEN + "(?: (?:--)?every[ =](.+?))?" + THEN + ")");
 
   private GroupCommand() {}
 
@@ -68,30 +68,19 @@ final class GroupCommand {
   }
 
   private static Step paging(Model model, List<String> words) {
-    if (words.isEmpty() || !Names.isValid(words.getFirst())) {
+    Matcher typed = PAGING.matcher(String.join(" ", words));
+    if (!typed.matches() || !Names.isValid(typed.group(1))) {
       return Step.of(model.error(PAGING_USAGE));
     }
-    String name = words.getFirst();
-    String rest = String.join(" ", words).substring(name.length());
-    if (rest.matches("(?i) (--)?off")) {
+    String name = typed.group(1);
+    if (typed.group(2) != null) {
       return ask(model, GroupCalls.stopPaging(name), GroupText.stopped(name));
     }
-    Map<String, String> options = new HashMap<>();
-    OPTION
-        .matcher(rest)
-        .results()
-        .forEach(one -> options.put(one.group(1).toLowerCase(Locale.ROOT), one.group(2)));
-    Optional<String> then = Optional.ofNullable(options.get("then"));
-    if (!OPTION.matcher(rest).replaceAll("").isEmpty() || !then.map(Names::isValid).orElse(true)) {
-      return Step.of(model.error(PAGING_USAGE));
-    }
-    return GroupText.interval(options.getOrDefault("every", GroupText.DEFAULT_INTERVAL))
-        .map(seconds -> new GroupCalls.Paging(seconds, then))
-        .map(
-            paging ->
-                new ApiAction<>(
-                    GroupCalls.startPaging(name, paging), done -> GroupText.started(name, paging)))
-        .map(action -> Actions.ask(model, action))
+    String every = typed.group(4) == null ? GroupText.DEFAULT_INTERVAL : typed.group(4);
+    String then = typed.group(5) == null ? typed.group(3) : typed.group(5);
+    return GroupText.interval(every)
+        .map(seconds -> new GroupCalls.Paging(seconds, Optional.ofNullable(then)))
+        .map(set -> ask(model, GroupCalls.startPaging(name, set), GroupText.started(name, set)))
         .orElseGet(() -> Step.of(model.error("'every' needs " + GroupText.INTERVALS)));
   }
 

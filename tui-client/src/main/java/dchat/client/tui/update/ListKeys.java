@@ -16,7 +16,6 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.model.ThreadTarget;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.ListPage;
 import dchat.client.tui.view.Timeline;
@@ -90,8 +89,6 @@ record ListKeys(Timeline timeline, Picker picker, Supplier<String> newId) {
       case Entry.Called(Activity.Item item) -> jump(model, item, picker);
       case Entry.Followed thread -> ThreadPanes.open(model, thread.target(), picker);
       case Entry.Saved saved -> picker.open(model, saved.message());
-      case Entry.Paged paged ->
-          ThreadPanes.open(model, ThreadTarget.of(paged.page().message()), picker);
       case Entry.Listed listed -> RoomCommands.go(model, listed.room().name());
       case Entry.Found found ->
           picker

@@ -236,9 +236,6 @@ final class Lists {
               all ->
                   Loaded.of(
                       all.stream().map(one -> new Entry.Saved(one.message(), one.remindAt()))));
-      case Source.Pages any ->
-          reading.of(
-              new Request.Paged(), open -> Loaded.of(open.all().stream().map(Entry.Paged::new)));
       case Source.Directory() ->
           reading.of(new Request.Api<>(RoomCalls.directory()), all -> rooms(model, all));
       case Source.Search one -> reading.of(new Request.Search(one.words(), cursor), Loaded::of);

@@ -1,9 +1,7 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ProfileCalls;
-import dchat.client.api.common.Reply;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
@@ -55,7 +53,10 @@ final class Notifications {
   static Step onEvent(Model before, Model model, ChatEvent event, Predicate<Model> isOnScreen) {
     // Being on call overrides every setting, and seeing a page doesn't answer it.
     if (event.pagesReader()) {
-      return ring(model, "PAGE: ", event);
+      Step rung = ring(model, "PAGE: ", event);
+      // The room may not be listed, and a round doesn't show outside its thread.
+      String hint = "you are paged in " + event.conversation().label() + ": /pages, /take";
+      return rung.commands().isEmpty() ? rung : rung.then(m -> Step.of(m.warning(hint)));
     }
     // The demo's sample chat mentions the reader while the account is being set up.
     if (model.identity() instanceof Identity.Joining
@@ -95,8 +96,7 @@ final class Notifications {
   }
 
   private static Model delaying(Model model, List<Alerts.Delayed> delayed) {
-    return model.ui(
-        model.ui().alerts(model.ui().alerts().with(model.ui().alerts().rang(), delayed)));
+    return model.ui(model.ui().alerts(new Alerts(model.ui().alerts().rang(), delayed)));
   }
 
   private static Step announce(Model model, ChatEvent event) {
@@ -194,7 +194,7 @@ final class Notifications {
     Cmd notification = notification(model, kind, event);
     boolean rings = rang.putIfAbsent("bell", model.now()) == null;
     return new Step(
-        model.ui(model.ui().alerts(model.ui().alerts().with(rang, model.ui().alerts().delayed()))),
+        model.ui(model.ui().alerts(new Alerts(rang, model.ui().alerts().delayed()))),
         rings ? List.of(new Cmd.Bell(), notification) : List.of(notification));
   }
 
@@ -242,11 +242,10 @@ final class Notifications {
           "/notify takes all, mentions, muted or nothing; /set notify is for this device";
       return Step.of(
           word.isEmpty()
-              ? exceptPages(
-                  model.note(
-                      describe(id, model.listing().level(id))
-                          + (isOff ? ", but this device is silent. " : ". ")
-                          + choices))
+              ? model.note(
+                  describe(id, model.listing().level(id))
+                      + (isOff ? ", but this device is silent. " : ". ")
+                      + choices)
               : model.error(choices));
     }
     return store(model, id, level.get())
@@ -268,22 +267,9 @@ final class Notifications {
 
   private static Step store(Model model, ConversationId id, Level level) {
     Settings settings = model.ui().settings();
-    return change(
+    return Actions.ask(
         model.ui(model.ui().settings(settings.muted(Settings.with(settings.muted(), id, false)))),
-        AttentionCalls.setLevel(id, level),
-        describe(id, level));
-  }
-
-  private static Step change(Model model, Call<Reply> call, String confirmation) {
-    return Actions.send(
-        model, call, (m, done) -> Step.of(exceptPages(Actions.show(m, List.of(confirmation)))));
-  }
-
-  /** Reminds those who are on call that the setting they have just seen doesn't apply to pages. */
-  static Model exceptPages(Model model) {
-    return model.me().filter(model.chat().presence().mentionable()::isOnCall).isPresent()
-        ? model.note("you are on call: pages ring at every level, in pauses and in quiet hours")
-        : model;
+        ApiAction.of(AttentionCalls.setLevel(id, level), describe(id, level)));
   }
 
   private static String describe(ConversationId id, Level level) {
@@ -304,15 +290,21 @@ final class Notifications {
       return Step.of(OwnRooms.unavailable(model));
     }
     if (word.isEmpty()) {
-      Optional<Instant> end = model.chat().attention().pause(model.now());
-      return Step.of(exceptPages(model.note(end.map(Notifications::paused).orElse(usage))));
+      return Step.of(
+          model.note(
+              model
+                  .chat()
+                  .attention()
+                  .pause(model.now())
+                  .map(Notifications::paused)
+                  .orElse(usage)));
     }
     if ("off".equalsIgnoreCase(word)) {
       return Actions.ask(
           model, ApiAction.of(ProfileCalls.resume(), "notifications are no longer paused"));
     }
     return TypedTime.end(word, model.now().atZone(ZoneId.systemDefault()))
-        .map(end -> change(model, ProfileCalls.pause(end), paused(end)))
+        .map(end -> Actions.ask(model, ApiAction.of(ProfileCalls.pause(end), paused(end))))
         .orElseGet(() -> Step.of(model.error(TypedTime.question(word).orElse(usage))));
   }
 

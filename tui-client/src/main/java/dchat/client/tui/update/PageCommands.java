@@ -1,26 +1,31 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ConversationId;
-import dchat.client.api.threads.OpenPages;
 import dchat.client.api.threads.PageCalls;
+import dchat.client.api.threads.PageCalls.Item;
+import dchat.client.api.threads.PageCalls.Open;
 import dchat.client.text.PageText;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Request;
-import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code /take}. Taking a page stops its rounds for everybody, so it never guesses. */
+/** {@code /pages} and {@code /take}. Taking a page stops its rounds, so it never guesses. */
 final class PageCommands {
-  private static final String AWAITED = "take";
+  private static final Request<Open> LIST = new Request.Api<>(PageCalls.list());
 
   private PageCommands() {}
 
+  static Step list(Model model, String argument) {
+    return Actions.send(model, LIST, (m, open) -> Step.of(Actions.show(m, PageText.list(open))));
+  }
+
   static Step take(Model model, String argument, Picker picker) {
     if ("all".equalsIgnoreCase(argument)) {
-      return Actions.send(model, new Request.Paged(), PageCommands::takeMine);
+      return Actions.send(
+          model, LIST, (m, open) -> takeListed(Actions.show(m, PageText.more(open)), open.mine()));
     }
     if (!argument.isEmpty()) {
       return argument.matches("\\d{1,18}")
@@ -36,47 +41,25 @@ final class PageCommands {
           .map(page -> send(model, List.of(page.id())))
           .orElseGet(() -> Step.of(model.error(what + " has no page; /pages lists the open ones")));
     }
-    ConversationId room = model.chat().current();
-    return Actions.send(
-        Moves.await(model, AWAITED), new Request.Paged(), (m, open) -> takeOnly(m, open, room));
+    return Actions.send(model, LIST, (m, open) -> takeOnly(m, open, model.chat().current().key()));
   }
 
-  private static Step takeMine(Model model, OpenPages open) {
-    Model told = open.more() ? model.warning(PageText.ONLY_NEWEST) : model;
-    return open.mine().isEmpty()
-        ? Step.of(told.error(PageText.NONE_MINE))
-        : send(told, ids(open.mine()));
+  private static Step takeOnly(Model model, Open open, String room) {
+    List<Item> here = open.pages().stream().filter(p -> p.message().room().equals(room)).toList();
+    List<Item> meant = here.isEmpty() ? open.mine() : here;
+    Model shown = Actions.show(model, meant.stream().map(PageText::line).toList());
+    return meant.size() > 1
+        ? Step.of(shown.error("several pages are open, so none was taken; use /take ID or all"))
+        : takeListed(shown, meant);
   }
 
-  private static Step takeOnly(Model model, OpenPages open, ConversationId room) {
-    List<OpenPages.Item> here =
-        open.all().stream().filter(page -> page.message().conversation().equals(room)).toList();
-    List<OpenPages.Item> meant = here.isEmpty() ? open.mine() : here;
-    if (meant.size() == 1) {
-      String which = Reminders.excerpt(model, meant.getFirst().message());
-      return send(model.note("taking the page from " + which), ids(meant));
-    }
-    if (meant.isEmpty()) {
-      return Step.of(model.error("no page is open in " + room.label() + " or for your groups"));
-    }
-    Model refused = model.error("several pages are open, so none was taken; /pages lists them");
-    return Moves.isAwaited(model, AWAITED)
-        ? Lists.open(refused, new Source.Pages(true), "")
-        : Step.of(refused);
-  }
-
-  static List<Long> ids(List<OpenPages.Item> pages) {
-    return pages.stream().map(OpenPages.Item::id).toList();
+  private static Step takeListed(Model model, List<Item> pages) {
+    return pages.isEmpty()
+        ? Step.of(model.error(PageText.NONE_MINE))
+        : send(model, pages.stream().map(Item::id).toList());
   }
 
   private static Step send(Model model, List<Long> ids) {
-    return Actions.send(
-        model,
-        PageCalls.take(ids),
-        (m, reply) ->
-            Step.of(
-                Actions.show(
-                    PageWatch.recheck(m),
-                    PageText.taken(ids, PageCalls.taken(reply), m.me().orElse("")))));
+    return Actions.ask(model, new ApiAction<>(PageCalls.take(ids), PageText::taken));
   }
 }

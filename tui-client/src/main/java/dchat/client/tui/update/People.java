@@ -12,6 +12,7 @@ import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Attention.PeopleRead;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Request;
@@ -47,11 +48,13 @@ final class People {
       return model;
     }
     return switch (outcome) {
-      case Outcome.Done(Request.People.Answer all) ->
-          PageWatch.reload(
-              model.chat(
-                  chat.presence(
-                      chat.presence().names(all.names()).mentionable(all.mentionable()))));
+      case Outcome.Done(Request.People.Answer(var names, Mentionable read)) -> {
+        // If only the groups couldn't be read, the old ones still cause the question about a page.
+        var old =
+            model.identity().signedIn().flatMap(any -> chat.presence().mentionable().groups());
+        var next = new Mentionable(read.statuses(), read.groups().or(() -> old));
+        yield model.chat(chat.presence(chat.presence().names(names).mentionable(next)));
+      }
       case Outcome.Rejected<?> refusal -> model;
       case Outcome.Failed<?> failed ->
           model.attention(old -> old.people(new PeopleRead(number, true)));

@@ -21,7 +21,6 @@ final class Preferences {
     Optional<Settings.Ringing> value = Settings.value(Settings.Ringing.class, word);
     return value
         .map(v -> use(model, settings.ringing(v), "notify", v))
-        .map(used -> used.then(m -> Step.of(Notifications.exceptPages(m))))
         .orElseGet(() -> which(model, word, "notify", settings.ringing()));
   }
 

@@ -49,7 +49,7 @@ final class QuietCommand {
     String rooms = stored.rooms().stream().map(one -> "#" + one.room()).collect(joining(", "));
     String state = describe(stored.timeZone(), stored.hours());
     Model told = model.note(rooms.isEmpty() ? state : state + "; breaking through: " + rooms);
-    return Step.of(Notifications.exceptPages(Actions.show(told, notified(stored))).note(USAGE));
+    return Step.of(Actions.show(told, notified(stored)).note(USAGE));
   }
 
   private static List<String> notified(QuietHours stored) {
@@ -87,10 +87,7 @@ final class QuietCommand {
     return Actions.send(
         model,
         ProfileCalls.setQuietHours(zone, hours),
-        (m, stored) ->
-            Actions.mention(
-                Notifications.exceptPages(m.note(describe(stored.timeZone(), stored.hours()))),
-                times));
+        (m, stored) -> Actions.mention(m.note(describe(stored.timeZone(), stored.hours())), times));
   }
 
   private static String describe(String zone, String hours) {

@@ -96,7 +96,7 @@ final class Reminders {
     return new Request.Message(new MessageLink(Optional.empty(), index));
   }
 
-  static String excerpt(Model model, ChatEvent message) {
+  private static String excerpt(Model model, ChatEvent message) {
     return "%s in %s: %s"
         .formatted(
             model.chat().displayNames().of(message.user()),

@@ -90,22 +90,28 @@ final class SlashCommands {
         "put this conversation at the top of the list",
         onRoom((m, id) -> OwnRooms.star(m, id, true)));
     add("/unstar [ROOM]", "undo that", onRoom((m, id) -> OwnRooms.star(m, id, false)));
-    add("/notify [LEVEL]", "what rings here: all, mentions, muted, nothing", Notifications::level);
+    add(
+        "/notify [LEVEL]",
+        "what rings here: all, mentions, muted, nothing",
+        exceptPages(Notifications::level));
     add(
         "/mute [NAME]",
         "show only mentions and replies here; mute NAME",
         muteOr(true, restrict("mute")));
     add("/unmute [NAME]", "undo that", muteOr(false, lift("mute")));
-    add("/pause [END or off]", "pause notifications: /pause 2h, /pause 9:00", Notifications::pause);
-    add("/quiet [HOURS or off]", "quiet hours: /quiet daily 22:00-7:00", QuietCommand::run);
+    add(
+        "/pause [END or off]",
+        "pause notifications: /pause 2h, /pause 9:00",
+        exceptPages(Notifications::pause));
+    add(
+        "/quiet [HOURS or off]",
+        "quiet hours: /quiet daily 22:00-7:00",
+        exceptPages(QuietCommand::run));
     add(
         "/take [ID or all]",
         "take a page, which ends its rounds; or all of yours",
         member((m, a) -> PageCommands.take(m, a, picker)));
-    add(
-        "/pages",
-        "list the pages that nobody has taken",
-        member((m, a) -> Lists.open(m, new Source.Pages(false), "")));
+    add("/pages", "list the pages that nobody has taken", member(PageCommands::list));
   }
 
   private void addThreads(Picker picker) {
@@ -305,7 +311,7 @@ final class SlashCommands {
   static boolean navigates(String command) {
     return command.matches(
         "(?s)/(\\d+|room|buffer|rooms|j|join|create|dm|query|close|part|leave|logout|quit"
-            + "|next|more|return|open|search|activity|threads|pins|saved|pages)(\\s.*)?");
+            + "|next|more|return|open|search|activity|threads|pins|saved)(\\s.*)?");
   }
 
   /** Returns all commands, those of the surrounding program first. */
@@ -395,6 +401,17 @@ final class SlashCommands {
         model.identity() instanceof Identity.Member
             ? handler.run(model, argument)
             : Step.of(model.error("sign in first: /login or /register"));
+  }
+
+  /** Reminds those who are on call that a setting doesn't apply to pages. */
+  private static Handler exceptPages(Handler handler) {
+    String note = "you are on call: pages ring at every level, in pauses and in quiet hours";
+    return (m, a) ->
+        handler.run(
+            m.me().filter(m.chat().presence().mentionable()::isOnCall).isPresent()
+                ? m.note(note)
+                : m,
+            a);
   }
 
   /** With "here" among its arguments, a command acts in the current room. */

@@ -102,7 +102,6 @@ public final class Update {
             .then(after -> position.update(model, after))
             .then(Marks::update)
             .then(Badges::update)
-            .then(PageWatch::update)
             .then(after -> Step.of(RoomsPane.follow(model, after, msg)))
             .then(after -> Typing.report(model, after))
             .then(after -> Preferences.keepList(model, after));
@@ -239,8 +238,7 @@ public final class Update {
       case StreamEvent.PreferencesChanged(long index) ->
           // Another event with the same index may follow.
           Lists.reload(
-              Badges.stale(PageWatch.recheck(model.chat(model.chat().passed(index - 1)))),
-              Source.Saved.class);
+              Badges.stale(model.chat(model.chat().passed(index - 1))), Source.Saved.class);
       case StreamEvent.Reminded(long index, long message) ->
           Reminders.onDue(Badges.stale(model.chat(model.chat().passed(index))), message);
       case StreamEvent.SessionOver over -> SessionEnd.onSessionOver(model, over);
@@ -330,8 +328,7 @@ public final class Update {
   private static Step onSnapshot(Model model, StreamEvent.Snapshot snapshot) {
     // Private rooms are only hidden while the reader isn't signed in.
     boolean seesAll = model.identity().maySend();
-    Model after =
-        PageWatch.reload(model.chat(Reports.snapshot(model.chat(), snapshot, model.me(), seesAll)));
+    Model after = model.chat(Reports.snapshot(model.chat(), snapshot, model.me(), seesAll));
     for (ChatEvent line : snapshot.lines()) {
       after = after.outbox(after.outbox().without(line.id()));
     }

@@ -8,7 +8,6 @@ import dchat.client.api.messages.Matches;
 import dchat.client.api.messages.Matches.Range;
 import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.RoomCalls;
-import dchat.client.api.threads.OpenPages;
 import dchat.client.tui.model.Choices.Choice;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.DisplayNames;
@@ -66,7 +65,6 @@ final class EntryRows {
       case Entry.Called(Activity.Item item) -> activity(item, mark, tone);
       case Entry.Followed thread -> thread(thread, mark, tone);
       case Entry.Saved saved -> saved(saved, isChosen);
-      case Entry.Paged(OpenPages.Item page) -> page(page, tone);
       case Entry.Listed room -> List.of(room(room, tone));
       case Entry.Found(ChatEvent hit, Optional<Matches> matches) -> found(hit, matches, isChosen);
     };
@@ -150,21 +148,6 @@ final class EntryRows {
                 new Row.Span(author(message), isChosen ? Tone.SELECTED : Tone.of(message.user())),
                 new Row.Span(about, isChosen ? Tone.SELECTED : Tone.QUIET))),
         Row.of(Grapheme.fit("  " + Sanitizer.line(message.text()), width), Tone.NORMAL));
-  }
-
-  private List<Row> page(OpenPages.Item page, Tone tone) {
-    ChatEvent message = page.message();
-    String head =
-        "%s page %d from %s in %s, %s "
-            .formatted(
-                page.mine() ? "*" : " ",
-                page.id(),
-                author(message),
-                where(message, false),
-                timeline.dayAndTime(message.at()));
-    return List.of(
-        new Row(List.of(new Row.Span(head, tone), ThreadRows.badge(model, page.status()))),
-        Row.of(Grapheme.fit("    " + Sanitizer.line(message.text()), width), Tone.NORMAL));
   }
 
   private String author(ChatEvent message) {

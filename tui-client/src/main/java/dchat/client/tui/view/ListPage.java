@@ -1,7 +1,6 @@
 package dchat.client.tui.view;
 
 import dchat.client.api.common.Outcome;
-import dchat.client.text.PageText;
 import dchat.client.tui.model.Choices;
 import dchat.client.tui.model.Loaded;
 import dchat.client.tui.model.Mode;
@@ -107,8 +106,6 @@ public final class ListPage {
           (onlyUnread ? "UNREAD THREADS" : "THREADS") + range + filter;
       case Source.Forward any -> "FORWARD TO" + range + filter;
       case Source.Saved() -> "SAVED" + range + filter;
-      case Source.Pages(boolean isQuestion) ->
-          (isQuestion ? "NOTHING TAKEN, WHICH PAGE?" : "PAGES") + range + filter;
       case Source.Directory() -> "ROOMS" + range + filter;
       case Source.Search(String words, var isPins) ->
           "SEARCH " + words + (filter.isEmpty() ? "" : "," + range + filter);
@@ -148,7 +145,6 @@ public final class ListPage {
               ? "nothing here; you follow the threads that you start, write in or are mentioned in"
               : "nothing here; sign in to follow threads: /login";
       case Source.Saved() -> "nothing is saved; ^X chooses a message, and b saves it";
-      case Source.Pages any -> PageText.NONE;
       case Source.Search any ->
           "nothing found; a message must contain all words\n" + SEARCH_FILTERS;
       default -> "nothing here";
@@ -174,7 +170,6 @@ public final class ListPage {
           case Source.Threads(boolean onlyUnread) ->
               Stream.of("Enter opens", tab(onlyUnread), "Delete unfollows");
           case Source.Saved() -> Stream.of("Enter opens", "Tab sets a reminder", "Delete removes");
-          case Source.Pages any -> Stream.of("Enter opens it for /take");
           case Source.Directory() -> Stream.of("Enter opens", "Tab joins or leaves a public room");
           case Source.Search search when search.isPins() -> Stream.of("Enter opens");
           case Source.Search any -> Stream.of("Enter opens", "Alt-/ returns here");

@@ -4,7 +4,6 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.common.ClusterStatus;
 import dchat.client.api.common.Survey;
 import dchat.client.api.events.StreamEvent;
-import dchat.client.text.Formats;
 import dchat.client.tui.model.Board;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.DisplayNames;
@@ -196,15 +195,7 @@ public final class StatusLine {
     Listing listing = model.listing();
     int badges = listing.badges() + listing.threads().size();
     String unread = badges > 0 ? "(" + badges + ") " : listing.unread().isEmpty() ? "" : "* ";
-    String page = pages(model, true).isEmpty() ? "" : "PAGE ";
-    return page + unread + model.chat().displayNames().label(model.chat().current()) + " - DChat";
-  }
-
-  /** Counts the open pages that call the reader. */
-  static String pages(Model model, boolean narrow) {
-    int count = model.identity().signedIn().isPresent() ? model.pages().open().mine().size() : 0;
-    String command = count == 1 ? " (/take)" : " (/pages)";
-    return count == 0 ? "" : Formats.count(count, "PAGE", "PAGES") + (narrow ? "" : command);
+    return unread + model.chat().displayNames().label(model.chat().current()) + " - DChat";
   }
 
   /** Shows what isn't committed yet. */

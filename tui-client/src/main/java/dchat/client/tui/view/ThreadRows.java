@@ -4,7 +4,6 @@ import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.threads.PageStatus;
 import dchat.client.api.threads.ThreadSummary;
 import dchat.client.text.Formats;
-import dchat.client.text.PageText;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
@@ -85,10 +84,13 @@ public final class ThreadRows {
     return spans;
   }
 
-  static Row.Span badge(Model model, PageStatus page) {
-    return new Row.Span(
-        "[" + PageText.badge(page, model.chat().displayNames()::of) + "] ",
-        page.state() == PageStatus.State.TAKEN ? Tone.GOOD : Tone.ERROR);
+  private static Row.Span badge(Model model, PageStatus page) {
+    String taker =
+        page.takenBy().map(name -> " by " + model.chat().displayNames().of(name)).orElse("");
+    String open = "unanswered".equals(page.state()) ? "[Nobody answered] " : "[Paging] ";
+    return page.isTaken()
+        ? new Row.Span("[Taken" + taker + "] ", Tone.GOOD)
+        : new Row.Span(open, Tone.ERROR);
   }
 
   private static Optional<Row.Span> state(Line line) {

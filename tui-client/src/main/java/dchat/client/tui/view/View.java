@@ -228,10 +228,9 @@ public final class View {
                 model.identity().expiresSoon() ? "SESSION EXPIRES (/login)" : "")
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("  "));
-    String pages = StatusLine.pages(model, layout.isNarrow());
-    int start = pages.isEmpty() ? 0 : canvas.put(row, 0, end, " " + pages + " ", Tone.BAR_ERROR);
-    String fitting = start + state.length() < limit ? state : StatusLine.withoutNodes(state);
-    int at = canvas.put(row, start + 1, limit, fitting, tone);
+    int at =
+        canvas.put(
+            row, 1, limit, state.length() < limit ? state : StatusLine.withoutNodes(state), tone);
     String typing = StatusLine.typing(model);
     boolean typingFits = !typing.isEmpty() && at + 3 + Grapheme.width(typing) <= limit;
     int space = end - at - 3 - (typingFits ? Grapheme.width(typing) + 2 : 0);

@@ -86,11 +86,13 @@ class PageCommandsTest {
         "/v1/groups",
         """
         {"groups":[{"name":"oncall","members":["ann","bob"],"paging":{"every":90},\
-        "withoutPush":["bob"]}]}\
+        "withoutPush":["bob"]},{"name":"crew","members":["carl"],"withoutPush":["carl"]}]}\
         """);
     assertThat(dchat("group list")).isZero();
-    assertThat(out.toString()).isEqualTo("@oncall: ann, bob\n");
-    assertThat(err.toString()).contains("pages every 1m30s", "push notifications for: bob");
+    assertThat(out.toString()).isEqualTo("@oncall: ann, bob\n@crew: carl\n");
+    assertThat(err.toString())
+        .contains("pages every 90s", "push notifications for: bob")
+        .doesNotContain("carl");
   }
 
   @Test
@@ -99,15 +101,15 @@ class PageCommandsTest {
     assertThat(dchat("page list")).isZero();
     assertThat(out.toString().lines())
         .satisfiesExactly(
-            line -> assertThat(line).startsWith("* 8 ").contains("Paging", "#ops bob: disk"),
-            line -> assertThat(line).startsWith("  7 ").contains("Nobody answered"));
+            line -> assertThat(line).startsWith("* 8 ").contains("waiting", "#ops bob: disk"),
+            line -> assertThat(line).startsWith("  7 ").contains("unanswered"));
   }
 
   @Test
   void taking_all_leaves_the_pages_of_other_groups() {
     serve(page(7, "waiting", false));
-    assertThat(dchat("page take --all -o json")).isZero();
-    assertThat(out.toString()).isEqualToIgnoringWhitespace("{\"pages\":[]}");
+    assertThat(dchat("page take --all")).isEqualTo(ExitCode.REJECTED);
+    assertThat(err.toString()).contains("none of your pages is open");
     assertThat(node.requests()).noneMatch(request -> "POST".equals(request.method()));
   }
 
@@ -121,10 +123,7 @@ class PageCommandsTest {
         """);
     assertThat(dchat("page take 7 8 9")).isEqualTo(ExitCode.REJECTED);
     assertThat(out.toString().lines())
-        .containsExactly(
-            "carl has already taken page 7",
-            "you aren't allowed to take page 8",
-            "no longer open: page 9");
+        .containsExactly("1 page taken by carl", "1 page that you aren't allowed to take");
   }
 
   @Test

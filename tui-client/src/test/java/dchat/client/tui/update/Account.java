@@ -18,7 +18,6 @@ import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
-import dchat.client.api.threads.OpenPages;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
@@ -228,8 +227,6 @@ final class Account {
           change(call);
         }
       }
-      case Cmd.Query<?> query when query.request() instanceof Request.Paged ->
-          c.reply(query, OpenPages.NONE);
       case Cmd.Query<?> query -> reply(query);
 
       default -> {}
@@ -255,6 +252,7 @@ final class Account {
     return switch (parts[2]) {
       case "unread" -> unread();
       case "activity" -> activity(path);
+      case "pages" -> Json.object();
       case "accounts" -> Json.object().put("role", role).put("limited", isLimited);
       default -> path.contains("?") ? directory() : room(parts[3]);
     };

@@ -12,7 +12,6 @@ import dchat.client.api.common.Reply;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.EventJson;
-import dchat.client.api.threads.OpenPages;
 import dchat.client.api.threads.PageCalls;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Key;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pages in the terminal: who is woken, what is asked, and which page is taken. */
@@ -38,6 +38,8 @@ class PagingTest {
           List.of("bob"));
   private static final Audience PAGES =
       new Audience(1, List.of(), Optional.empty(), Optional.empty(), List.of("oncall"));
+
+  private static final Request<PageCalls.Open> LIST = new Request.Api<>(PageCalls.list());
 
   private final Account ann = new Account(120, 24, "ops", "dev").connect().enter("/room ops");
   private final TestClient c = ann.c;
@@ -93,15 +95,15 @@ class PagingTest {
   private TestClient list(ObjectNode... pages) {
     ObjectNode body = Json.object();
     body.putArray("pages").addAll(List.of(pages));
-    return c.answer(new Request.Paged(), new Outcome.Done<>(OpenPages.of(body)));
+    return c.answer(LIST, PageCalls.list().read(new Reply(body, false)));
   }
 
   private List<Call<?>> takes() {
     return c.actions().stream().filter(call -> call.path().endsWith("/take")).toList();
   }
 
-  private int listRequests() {
-    return c.requests(Request.Paged.class).size();
+  private long listRequests() {
+    return c.requests(Request.Api.class).stream().filter(LIST::equals).count();
   }
 
   @Test
@@ -173,39 +175,24 @@ class PagingTest {
   }
 
   @Test
-  void the_status_line_shows_only_the_readers_pages_until_they_end() {
+  void a_burst_of_pages_rings_once_says_where_and_causes_no_requests() {
     groups(ONCALL);
-    list(open(100, "dev", true), open(90, "dev", false));
-    assertThat(c.statusLine()).startsWith(" 1 PAGE (/take)");
-    assertThat(c.lastNote()).contains("page 100", "bob in #dev: @oncall disk 100 is full");
-
-    c.pass(Duration.ofSeconds(1)).stream(new StreamEvent.PreferencesChanged(101));
-    assertThat(listRequests()).isEqualTo(2);
-    assertThat(list(open(90, "dev", false)).statusLine()).doesNotContain("PAGE");
-  }
-
-  @Test
-  void a_page_whose_end_no_event_reports_is_checked_again() {
-    groups(ONCALL);
-    list(open(100, "elsewhere", true)).pass(Duration.ofMinutes(2));
-    assertThat(listRequests()).isEqualTo(2);
-    list().pass(Duration.ofHours(1));
-    assertThat(listRequests()).isEqualTo(2);
-  }
-
-  @Test
-  void nothing_is_asked_without_paging_and_a_burst_shares_its_requests() {
-    groups(new Group("crew", List.of("ann")));
-    ann.chatter("ops", 3).enter("/pause 2h");
-    assertThat(listRequests()).isZero();
-
     for (int id = 100; id < 300; id++) {
       receive(paged(root(id, "dev", "waiting")));
     }
-    list().pass(Duration.ofSeconds(1));
-    list().pass(Duration.ofSeconds(1));
-    assertThat(listRequests()).isEqualTo(2);
+    assertThat(c.pass(Duration.ofMinutes(2)).screen()).containsOnlyOnce("you are paged in #dev");
+    assertThat(listRequests()).isZero();
     assertThat(ann.bells()).isOne();
+  }
+
+  @Test
+  void pages_are_listed_with_the_ids_that_take_accepts() {
+    c.enter("/pages");
+    assertThat(list(open(100, "dev", true)).lastNote())
+        .startsWith("* 100 ")
+        .endsWith("#dev bob: @oncall disk 100 is full");
+    c.enter("/take 100");
+    assertThat(takes()).containsExactly(PageCalls.take(List.of(100L)));
   }
 
   @Test
@@ -219,10 +206,9 @@ class PagingTest {
 
   @Test
   void take_does_not_choose_among_several_pages() {
-    ObjectNode[] both = {open(100, "ops", true), open(90, "ops", true)};
     c.enter("/take");
-    list(both);
-    assertThat(list(both).screen()).contains("NOTHING TAKEN", "* page 100 from bob in #ops");
+    assertThat(list(open(100, "ops", true), open(90, "ops", true)).screen())
+        .contains("none was taken", "* 100 ", "* 90 ");
     assertThat(takes()).isEmpty();
   }
 
@@ -253,8 +239,8 @@ class PagingTest {
                     .put("state", "taken")
                     .put("takenBy", name));
     var take = new Request.Action<>(PageCalls.take(List.of(4L, 2L, 1L)));
-    c.answer(take, new Outcome.Done<>(new Reply(answer, false)));
-    assertThat(c.texts("ops")).endsWith("you have taken 2 pages", "carl has already taken page 1");
+    c.answer(take, take.call().read(new Reply(answer, false)));
+    assertThat(c.texts("ops")).endsWith("2 pages taken by ann", "1 page taken by carl");
   }
 
   @Test
@@ -268,9 +254,18 @@ class PagingTest {
   @Test
   void retrying_everything_asks_again_about_a_page_that_was_declined() {
     c.enter("@oncall help").answerLast(Request.Reach.class, new Outcome.Done<>(PAGES));
-    assertThat(c.enter("n").enter("/retry all").sent()).isEmpty();
+    assertThat(c.enter("n").lastNote()).contains("/retry asks again");
+    assertThat(c.enter("/retry all").sent()).isEmpty();
     assertThat(c.answerLast(Request.Reach.class, new Outcome.Done<>(PAGES)).enter("y").sent())
         .hasSize(1);
+  }
+
+  @Test
+  void the_groups_stay_known_when_reading_them_fails() {
+    groups(ONCALL);
+    c.stream(new StreamEvent.PeopleChanged()).people(DisplayNames.NONE);
+    c.enter("@oncall help").answerLast(Request.Reach.class, new Outcome.Unavailable<>("no leader"));
+    assertThat(c.screen()).contains("This pages @oncall");
   }
 
   @Test
@@ -301,19 +296,15 @@ class PagingTest {
       strings = {"/pause 2h", "/pause", "/notify nothing", "/notify", "/notify none", "/quiet"})
   void only_people_on_call_are_reminded_that_pages_still_ring(String typed) {
     groups(ONCALL, new Group("backup", List.of("carl")));
-    assertThat(answered(typed).screen()).doesNotContain("on call");
+    assertThat(c.enter(typed).screen()).doesNotContain("on call");
     groups(ONCALL, new Group("backup", List.of("ann")));
-    assertThat(answered(typed).screen()).contains("you are on call");
+    assertThat(c.enter(typed).screen()).contains("you are on call");
   }
 
-  private TestClient answered(String typed) {
-    int before = c.actions().size();
-    List<Call<?>> calls = c.enter(typed).actions();
-    calls.stream()
-        .skip(before)
-        .forEach(
-            call -> c.reply(c.query(new Request.Action<>(call)), new Reply(Json.object(), false)));
-    return c;
+  @ParameterizedTest
+  @CsvSource({"/t,/theme", "/p,/pair", "/pa,/pair", "/ta,/take", "/pag,/pages"})
+  void the_commands_of_paging_complete_last(String begun, String completed) {
+    assertThat(c.type(begun).press(Key.Name.TAB).screen()).contains("ann> " + completed);
   }
 
   @Test
