@@ -154,6 +154,7 @@ public final class Schema {
               .with(OF_EVENT, "root")
               .with(OF_ERASED_TEXT, "message")
               .with(OF_ACCOUNT, "taker")
+              .with(KEY, "state")
               .with(TIME, "changed_at", "resolved_at"),
           table("chat_page_group", "paging").with(OF_EVENT, "root").with(KEY, "name"),
           table("chat_imported_person", "imports").with(KEY, "id"),
