@@ -22,7 +22,9 @@ final class ProxyOptions {
   @Option(
       names = "--proxy-address",
       paramLabel = "IP",
-      description = "The address from which the proxy connects. Default: this machine's.")
+      description =
+          "The address from which the proxy connects, or its network if that address changes, such"
+              + " as 172.18.0.0/16. Default: this machine's.")
   private Optional<String> address = Optional.empty();
 
   @Option(
@@ -49,7 +51,7 @@ final class ProxyOptions {
       return Optional.empty();
     }
     String from = numeric(address.or(() -> present.map(SetupProxy::address)).orElse(ownAddress));
-    if (Subnet.isLoopback(from) && !Subnet.isLoopback(ownAddress)) {
+    if (Subnet.isLoopback(from.split("/")[0]) && !Subnet.isLoopback(ownAddress)) {
       throw new BadSettings(
           "The proxy will connect to %s, so it won't come from %s. Give its machine's IP address with --proxy-address."
               .formatted(ownAddress, from));
@@ -75,7 +77,23 @@ final class ProxyOptions {
                             .formatted(typed))));
   }
 
+  private static String network(String typed) {
+    try {
+      if (Subnet.parse(typed).isWiderThan(8, 7)) {
+        throw new BadSettings(
+            "Anyone in %s could forge a client's address. Give only the proxy's network with --proxy-address."
+                .formatted(typed));
+      }
+      return typed.replaceAll("\\s", "");
+    } catch (IllegalArgumentException e) {
+      throw new BadSettings("--proxy-address: " + e.getMessage() + ".", e);
+    }
+  }
+
   private static String numeric(String host) {
+    if (host.contains("/")) {
+      return network(host);
+    }
     try {
       return Subnet.address(host).isPresent()
           ? host.strip()

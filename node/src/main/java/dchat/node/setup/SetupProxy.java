@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
  * A reverse proxy that serves the chat's name, and its configuration. It connects to the nodes over
  * TLS, so the same lines work when further servers join.
  *
- * @param address from which it connects
+ * @param address from which it connects, or a network
  * @param port at which people reach it
  */
 record SetupProxy(Kind kind, String address, int port) {
@@ -173,7 +173,7 @@ record SetupProxy(Kind kind, String address, int port) {
     """
         .formatted(
             kind.file,
-            address,
+            address.contains("/") ? "the proxy's machine" : address,
             intro,
             kind.template.formatted(host, port, ca, servers, check).indent(2),
             host,

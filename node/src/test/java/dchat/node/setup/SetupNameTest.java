@@ -14,6 +14,7 @@ import dchat.tls.Credentials.Use;
 import dchat.tls.TlsFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -125,7 +126,22 @@ class SetupNameTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"172.18.0.0/16, 172.18.3.4, 172.19.0.1", "fd00:1::/64, fd00:1::7, fd00:2::7"})
+  void a_proxy_whose_address_changes_is_trusted_by_its_network(
+      String network, String inside, String outside) throws Exception {
+    assertThat(setup("--name", NAME, "--proxy", "caddy", "--proxy-address", network))
+        .as("%s", err)
+        .isZero();
+    assertThat(out.toString()).contains("on the proxy's machine", "--proxy-address " + network);
+    assertThat(setup("--proxy", "nginx")).as("%s", err).isZero();
+    assertThat(settings().clients().isProxy(InetAddress.getByName(inside))).isTrue();
+    assertThat(settings().clients().isProxy(InetAddress.getByName(outside))).isFalse();
+  }
+
+  @ParameterizedTest
   @CsvSource({
+    "--name chat.example.org --proxy caddy --proxy-address 10.0.0.0/33, isn't an address",
+    "--name chat.example.org --proxy caddy --proxy-address 0.0.0.0/0, could forge",
     "--proxy caddy, need --name",
     "--name chat.example.org --proxy traefik, adapt its lines",
     "--name chat.example.org --proxy caddy --acme, --proxy off",
