@@ -7,6 +7,7 @@ import dchat.lifecycle.JoinedCluster;
 import dchat.lifecycle.Lifecycle;
 import dchat.node.config.HostPort;
 import dchat.node.config.NodeSettings;
+import dchat.node.config.OwnAddress;
 import dchat.node.config.StartException;
 import dchat.node.config.StartException.InTheWay;
 import dchat.node.join.JoinLookup;
@@ -83,6 +84,7 @@ public final class Node {
     refuseIfBusy("http", settings.http());
     refuseIfBusy("raft", settings.raftBind());
     refuseIfBusy("presence", settings.presenceBind());
+    OwnAddress.warning(settings).ifPresent(log::warn);
     Lifecycle lifecycle = Lifecycle.resume(new RepairablePlace(settings));
     Optional<JoinedCluster> found =
         lifecycle

@@ -36,6 +36,21 @@ class NodeSettingsTest {
     assertThat(settings.raftBind()).isEqualTo(settings.raft());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "host = 203.0.113.77, true",
+    "host = 127.0.0.2, false",
+    "host = chat-0, false",
+    "'host = 203.0.113.77, nat = true', false",
+    "'host = 203.0.113.77, bind-host = 127.0.0.1', false",
+    "'host = 203.0.113.77, bind-port = 31000', false"
+  })
+  void an_address_that_the_machine_lacks_is_reported_unless_it_is_translated(
+      String raft, boolean warns) throws Exception {
+    String config = "dchat.raft { bind-host = 0.0.0.0, insecure = yes, " + raft + " }";
+    assertThat(OwnAddress.warning(load(valid(config))).isPresent()).isEqualTo(warns);
+  }
+
   @Test
   void peers_can_be_a_string_or_a_list_with_or_without_ids() throws Exception {
     assertThat(load(valid("dchat.node.peers = \"a:1, b:2,127.0.0.1:10000\"")).peers())
