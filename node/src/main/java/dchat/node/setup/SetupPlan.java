@@ -1,6 +1,7 @@
 package dchat.node.setup;
 
 import dchat.http.api.AdminToken;
+import dchat.node.config.OwnAddress;
 import dchat.node.setup.SetupFiles.Content;
 import dchat.node.setup.SetupFiles.Reader;
 import dchat.tls.CertificateAuthority;
@@ -147,7 +148,7 @@ record SetupPlan(
       raft {
         host = "%s"
         port = %d
-        bind-host = 0.0.0.0
+        bind-host = 0.0.0.0%s
         tls {
           enabled = true
           certificate = "%s"
@@ -177,6 +178,7 @@ record SetupPlan(
             join(),
             address,
             raftPort,
+            OwnAddress.isForeign(address) ? "\n    nat = true" : "",
             folder.resolve(CERTIFICATE),
             folder.resolve(KEY),
             folder.resolve(AUTHORITY),

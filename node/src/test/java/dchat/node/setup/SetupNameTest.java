@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.node.NodeTls;
 import dchat.node.config.CommandRunner;
 import dchat.node.config.NodeSettings;
+import dchat.node.config.OwnAddress;
 import dchat.process.CapturedLog;
 import dchat.process.FreePorts;
 import dchat.tls.Authority;
@@ -153,6 +154,12 @@ class SetupNameTest {
     assertThat(setup(options.split(" "))).isEqualTo(2);
     assertThat(err.toString()).contains(why);
     assertThat(root.resolve("etc")).doesNotExist();
+  }
+
+  @Test
+  void a_node_behind_nat_doesnt_warn_about_its_address() {
+    assertThat(setup("--address", "203.0.113.77", "--nat")).as("%s", err).isZero();
+    assertThat(OwnAddress.warning(settings())).isEmpty();
   }
 
   @Test
