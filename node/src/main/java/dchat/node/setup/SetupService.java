@@ -107,7 +107,7 @@ final class SetupService {
   }
 
   /** Returns what a command prints, or nothing if it fails. */
-  private static Optional<String> output(String... command) {
+  static Optional<String> output(String... command) {
     try {
       Process process =
           new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
