@@ -53,7 +53,7 @@ final class ProxyOptions {
     String from = numeric(address.or(() -> present.map(SetupProxy::address)).orElse(ownAddress));
     if (Subnet.isLoopback(from.split("/")[0]) && !Subnet.isLoopback(ownAddress)) {
       throw new BadSettings(
-          "The proxy will connect to %s, so it won't come from %s. Give its machine's IP address with --proxy-address."
+          "The proxy will connect to %s, so it won't come from %s. Give its machine's IP address with --proxy-address. To join a server whose own address is %2$s, change that address first: see 'dchat manual operate/membership'."
               .formatted(ownAddress, from));
     }
     int at = port.or(() -> present.map(SetupProxy::port)).orElse(SetupName.HTTPS);

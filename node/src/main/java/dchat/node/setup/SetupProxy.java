@@ -14,127 +14,25 @@ import java.util.stream.Collectors;
  * @param port at which people reach it
  */
 record SetupProxy(Kind kind, String address, int port) {
-  // The templates take the name, the port, the CA's file, the servers and the health check.
-
-  private static final String CADDY_LINES =
-      """
-      # The paths of webhooks contain secrets, and Caddy logs the path of a failed request.
-      # To prevent that, put "exclude http.log.error" into the global option "log".
-      %1$s:%2$d {
-        reverse_proxy {
-      %4$s
-          lb_try_duration 5s%5$s
-          transport http {
-            tls_trusted_ca_certs "%3$s"
-          }
-        }
-      }
-      """;
-
-  private static final String NGINX_LINES =
-      """
-      upstream dchat {
-      %4$s
-        keepalive 64;
-      }
-      server {
-        listen %2$d ssl http2;
-        server_name %1$s;
-        ssl_certificate /etc/letsencrypt/live/%1$s/fullchain.pem;
-        ssl_certificate_key /etc/letsencrypt/live/%1$s/privkey.pem;
-        proxy_ssl_verify on;
-        proxy_ssl_name %1$s;
-        proxy_ssl_trusted_certificate "%3$s";
-        proxy_http_version 1.1;
-        proxy_set_header Connection "";
-        proxy_set_header Host $host;
-        proxy_set_header X-Forwarded-For $remote_addr;
-        proxy_connect_timeout 1s;
-        proxy_request_buffering off;
-        client_max_body_size 0;
-        location / {
-          proxy_pass https://dchat;
-        }
-        # The paths of webhooks contain secrets.
-        location ~ ^/v1/hooks/ {
-          access_log off;
-          error_log /dev/null;
-          proxy_pass https://dchat;
-        }
-      }
-      """;
-
-  private static final String HAPROXY_LINES =
-      """
-      # If you have a frontend for this port, leave this one out. Add the certificate there, and:
-      #   use_backend dchat_nodes if { hdr(host),field(1,:) -i %1$s }
-      frontend dchat
-        mode http
-        bind :%2$d ssl crt /etc/haproxy/%1$s.pem alpn h2,http/1.1
-        default_backend dchat_nodes
-      backend dchat_nodes
-        mode http
-        # The paths of webhooks contain secrets.
-        http-request set-log-level silent if { path_beg /v1/hooks/ }
-        option forwardfor
-        option redispatch 1%5$s
-        default-server ssl ca-file "%3$s" verifyhost %1$s
-      %4$s
-      """;
-
-  private static final String APACHE_LINES =
-      """
-      # Needs: a2enmod ssl http2 proxy_http proxy_balancer lbmethod_byrequests
-      # and "Listen %2$d", which ports.conf has for 443.
-      <VirtualHost *:%2$d>
-        ServerName %1$s
-        Protocols h2 http/1.1
-        # The paths of webhooks contain secrets.
-        CustomLog /dev/null common
-        SSLEngine on
-        SSLCertificateFile /etc/letsencrypt/live/%1$s/fullchain.pem
-        SSLCertificateKeyFile /etc/letsencrypt/live/%1$s/privkey.pem
-        SSLProxyEngine on
-        SSLProxyVerify require
-        SSLProxyCACertificateFile "%3$s"
-        ProxyPreserveHost on
-        AllowEncodedSlashes NoDecode
-        <Proxy balancer://dchat>
-      %4$s
-        </Proxy>
-        ProxyPass / balancer://dchat/ nocanon
-      </VirtualHost>
-      """;
 
   /** The proxies whose lines are known. */
   enum Kind {
-    CADDY(
-        "/etc/caddy/Caddyfile",
-        CADDY_LINES,
-        "    to https://%s",
-        "\n    health_uri /ready\n    health_interval 1s\n    health_timeout 2s"),
-    NGINX("/etc/nginx/conf.d/dchat.conf", NGINX_LINES, "  server %s;", ""),
-    HAPROXY(
-        "/etc/haproxy/haproxy.cfg",
-        HAPROXY_LINES,
-        "  server %2$s %1$s",
-        "\n  option httpchk GET /ready\n  default-server check on-marked-down shutdown-sessions"),
+    CADDY("/etc/caddy/Caddyfile", "", ""),
+    NGINX("/etc/nginx/conf.d/dchat.conf", ProxyLines.NGINX_PORT_80, ProxyLines.NGINX_LIMIT),
+    HAPROXY("/etc/haproxy/haproxy.cfg", ProxyLines.HAPROXY_PORT_80, ProxyLines.HAPROXY_LIMIT),
     APACHE(
         "/etc/apache2/sites-enabled/dchat.conf",
-        APACHE_LINES,
-        "    BalancerMember https://%s connectiontimeout=1 retry=5",
-        "");
+        ProxyLines.APACHE_PORT_80,
+        ProxyLines.APACHE_LIMIT);
 
     private final String file;
-    private final String template;
-    private final String server;
-    private final String check;
+    private final String redirect;
+    private final String limit;
 
-    Kind(String file, String template, String server, String check) {
+    Kind(String file, String redirect, String limit) {
       this.file = file;
-      this.template = template;
-      this.server = server;
-      this.check = check;
+      this.redirect = redirect;
+      this.limit = limit;
     }
 
     @Override
@@ -151,15 +49,6 @@ record SetupProxy(Kind kind, String address, int port) {
 
   /** Returns the proxy's configuration for these nodes, with an explanation. */
   String instructions(String host, List<URI> nodes, Path ca) {
-    String servers =
-        nodes.stream()
-            .map(URI::getAuthority)
-            .distinct()
-            .sorted()
-            .map(node -> kind.server.formatted(node, node.replaceAll("\\W+", "_")))
-            .collect(Collectors.joining("\n"));
-    // A check would only keep people from reading, if there is no other server to turn to.
-    String check = nodes.size() > 1 ? kind.check : "";
     String intro =
         nodes.size() > 1
             ? "They replace those printed earlier, and must list every server."
@@ -169,14 +58,75 @@ record SetupProxy(Kind kind, String address, int port) {
     %s
 
     %s
-    %s must resolve to the proxy. If that runs on another machine, copy %s there.
+    %s%s must resolve to the proxy. If that runs on another machine, copy %s there.
     """
         .formatted(
             kind.file,
             address.contains("/") ? "the proxy's machine" : address,
             intro,
-            kind.template.formatted(host, port, ca, servers, check).indent(2),
+            lines(host, nodes, ca, ProxyMachine.of(this)).indent(2),
+            kind.limit.isEmpty() ? "" : kind.limit + "\n",
             host,
             ca);
+  }
+
+  String lines(String host, List<URI> nodes, Path ca, ProxyMachine machine) {
+    List<String> servers = nodes.stream().map(URI::getAuthority).distinct().sorted().toList();
+    String site =
+        switch (kind) {
+          case CADDY -> caddy(servers, machine.isAtLeast(2, 8, 0));
+          case NGINX -> nginx(servers, machine.isAtLeast(1, 25, 1));
+          case HAPROXY -> haproxy(servers);
+          case APACHE ->
+              ProxyLines.APACHE.replace(
+                  "$SERVERS",
+                  each(servers, "    BalancerMember https://%s connectiontimeout=1 retry=5"));
+        };
+    // A proxy on another port may be there because another program has ports 80 and 443.
+    String all = site + (port == SetupName.HTTPS ? kind.redirect : "");
+    String note = all.contains("[::]") ? "# Without IPv6, delete the lines with [::].\n" : "";
+    return (machine.hasIpv6() ? note + all : all.replaceAll(".*\\[::].*\n", ""))
+        .replace("$NAME", host)
+        .replace("$PORT", String.valueOf(port))
+        .replace("$CA", ca.toString());
+  }
+
+  private static String caddy(List<String> servers, boolean isRecent) {
+    String trust =
+        isRecent
+            ? "# Before Caddy 2.8, write: tls_trusted_ca_certs \"$CA\"\n    tls_trust_pool file"
+            : "# From Caddy 2.8 on, write: tls_trust_pool file \"$CA\"\n    tls_trusted_ca_certs";
+    return ProxyLines.CADDY
+        .replace("$ROUTES", servers.size() > 1 ? ProxyLines.CADDY_SEVERAL : ProxyLines.CADDY_ONE)
+        .replace("$SERVERS", each(servers, "  to https://%s"))
+        .replace("$TRUST", trust + " \"$CA\"");
+  }
+
+  private static String nginx(List<String> servers, boolean isRecent) {
+    return ProxyLines.NGINX
+        .replace("$SERVERS", each(servers, "  server %s;"))
+        .replace("$OLD_HTTP2", isRecent ? "" : " http2")
+        .replace(
+            "$HTTP2",
+            isRecent
+                ? "http2 on;  # Before nginx 1.25.1, write \"ssl http2\" above instead."
+                : "# From nginx 1.25.1 on, remove http2 above, and write: http2 on;");
+  }
+
+  private static String haproxy(List<String> servers) {
+    String server = "  server %2$s %1$s";
+    String ready = " check on-marked-down shutdown-sessions on-marked-up shutdown-backup-sessions";
+    return ProxyLines.HAPROXY
+        .replace("$ROUTES", servers.size() > 1 ? ProxyLines.HAPROXY_SEVERAL : "$SERVERS")
+        .replace("$READY", each(servers, server + ready))
+        .replace("$BACKUPS", each(servers, "  server %2$s_live %1$s backup track dchat_live/%2$s"))
+        .replace("$SERVERS", each(servers, server));
+  }
+
+  /** The format takes a server's address with its port, and a name made from both. */
+  private static String each(List<String> servers, String format) {
+    return servers.stream()
+        .map(server -> format.formatted(server, server.replaceAll("\\W+", "_")))
+        .collect(Collectors.joining("\n"));
   }
 }

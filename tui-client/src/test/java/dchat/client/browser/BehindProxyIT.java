@@ -160,7 +160,7 @@ class BehindProxyIT {
     String site =
         printed.lines().filter(line -> line.startsWith("  ")).collect(Collectors.joining("\n"));
     return (kind == Kind.CADDY
-            ? site.replace("reverse_proxy", "tls %s %1$s\nreverse_proxy".formatted(pem))
+            ? site.replaceFirst("reverse_proxy", "tls %s %1$s\nreverse_proxy".formatted(pem))
             : site.replaceAll("/etc/(letsencrypt|haproxy)/[\\w./]+", pem.toString()))
         + "\n";
   }

@@ -60,11 +60,13 @@ final class ReverseProxy implements AutoCloseable {
     assertThat(process.isAlive()).as(log()).isTrue();
   }
 
-  private static String configuration(Kind kind, String site, boolean compresses, int port) {
+  private static String configuration(Kind kind, String lines, boolean compresses, int port) {
+    // These tests stay on 127.0.0.1. PrintedLinesTest covers IPv6.
+    String site = lines.replaceAll(".*\\[::].*\n", "");
     return switch (kind) {
       case CADDY ->
           "{\nadmin off\nauto_https off\ndefault_bind 127.0.0.1\n}\n"
-              + site.replace(
+              + site.replaceFirst(
                   "reverse_proxy", (compresses ? "encode zstd gzip\n" : "") + "reverse_proxy");
       case APACHE ->
           Stream.of(APACHE_MODULES.split(" "))
