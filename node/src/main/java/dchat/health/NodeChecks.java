@@ -63,8 +63,8 @@ final class NodeChecks {
           "The disk of %s is nearly full: %s of %s are free."
               .formatted(node.name(), size(disk.freeBytes()), size(disk.totalBytes())),
           withAsideAdvice(
-              "A node with a full disk stops working. Enlarge the disk, or keep messages and"
-                  + " files for a shorter time.",
+              "A node with a full disk stops working. Enlarge the disk, or, while it still has"
+                  + " space, keep messages and files for a shorter time.",
               node),
           true);
     }
