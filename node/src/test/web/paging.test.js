@@ -166,6 +166,17 @@ test('/take on a highlighted message or beside an open thread never takes anothe
   assert.deepEqual(await takenIn(highlighted, '/take all'), [5]);
 });
 
+test('/take beside a page that is already taken confirms nothing, and a new call ends a confirmation', async () => {
+  const [model] = receive(member(), ['chat', paging(5)], reply(6, 'taken'));
+  assert.equal(await takenIn(after(model, { type: 'open', chat: '#general', thread: 'm5' }), '/take'), undefined);
+  assert.equal(receive({ ...model, notice: 'You have taken the page.' }, ['chat', paging(7, called)])[0].notice, '');
+});
+
+test('pages are read if the groups arrive before the people', () => {
+  const early = after(opened({ me: MEMBER }), loaded(GROUPS, { groups: [ONCALL] }));
+  assert.deepEqual(update(early, people(true))[1], [{ do: 'groups' }, { do: 'pages' }]);
+});
+
 test('/take asks a node unless the chat is known to have no paging', async () => {
   const reads = [];
   const start = opened({ me: MEMBER });

@@ -44,8 +44,8 @@ public final class ProxyWarnings {
         "If %s is your proxy, add `dchat.http.trusted-proxies += \"%1$s\"` to each node's"
             + " configuration. Until then, its clients share one rate limit."),
     SHARED(
-        "Many people seem to share the address %s, so one visitor's wrong passwords can lock them"
-            + " all out. If it belongs to a tunnel or CDN, add that to"
+        "Many people seem to share one address, so one visitor's wrong passwords can lock them all"
+            + " out. The log has that address. Only if it belongs to your tunnel or CDN, add it to"
             + " `dchat.http.trusted-proxies`. Every proxy must append to X-Forwarded-For."),
     LOCKED_OUT(
         "Sign-ins from a private or shared address were refused after too many wrong passwords."

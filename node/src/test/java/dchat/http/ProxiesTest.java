@@ -274,7 +274,7 @@ class ProxiesTest extends HttpTest {
     assertThat(warnings())
         .as(situation)
         .hasSize(shared.isEmpty() ? 0 : 1)
-        .allMatch(text -> text.contains("share the address " + shared));
+        .allMatch(text -> text.contains("share one address") && !text.contains(shared));
   }
 
   @Test

@@ -75,7 +75,7 @@ final class PageEndings {
                 Optional.of(room.name()),
                 now.atMillis());
     if (restriction.isEmpty()) {
-      tables.end(page.root(), State.TAKEN, account, now);
+      tables.end(page.root(), State.TAKEN, account, batch.clockMillis());
       ended(page, now);
     }
     return restriction;
@@ -106,7 +106,7 @@ final class PageEndings {
   void resolved(long root, Moment now) throws SQLException {
     Optional<StoredPage> page = tables.inThread(root).filter(found -> !found.isResolved());
     if (page.isPresent() && isResolvedFor(page.get(), now)) {
-      tables.setResolved(root, now.atMillis());
+      tables.setResolved(root, batch.clockMillis());
       ended(page.get(), now);
       new ReplyRules(batch).summaryChanged(root, now.index());
     }
@@ -133,7 +133,7 @@ final class PageEndings {
       } else if (page.state().lacksAnswer()) {
         Optional<State> stop = reasonToStop(page, room.get(), message.get());
         if (stop.isPresent()) {
-          tables.end(page.root(), stop.get(), 0, now);
+          tables.end(page.root(), stop.get(), 0, batch.clockMillis());
           ended(page, now);
         }
       }

@@ -27,6 +27,7 @@ import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.moderation.AuditLog;
 import dchat.chat.paging.PageTables.Group;
+import dchat.chat.retention.LogTime;
 import dchat.chat.thread.ReplyRules;
 import dchat.chat.thread.Threading;
 import java.sql.SQLException;
@@ -203,7 +204,7 @@ public final class PageRules {
         isByProgram
             && earlier.isPresent()
             && tables.everPaged(root).containsAll(groups.stream().map(Group::name).toList());
-    if (isRepeat && absorbsRepeat(earlier.get(), now)) {
+    if (isRepeat && absorbsRepeat(earlier.get())) {
       if (earlier.get().isResolved()) {
         tables.setResolved(root, 0);
         new ReplyRules(batch).summaryChanged(root, now.index());
@@ -213,7 +214,7 @@ public final class PageRules {
 
     if (earlier.filter(StoredPage::isWaiting).isEmpty()) {
       // Only a group that has answered is spared the alert's next repeats.
-      if (earlier.filter(StoredPage::isTakenAndUnresolved).isEmpty()) {
+      if (earlier.filter(StoredPage::isTakenAndUnresolved).filter(this::absorbsRepeat).isEmpty()) {
         tables.remove(root);
       }
       tables.start(root, now.index(), batch.clockMillis());
@@ -227,12 +228,17 @@ public final class PageRules {
     rounds.call(rounds.onCall(groups, 0, added.place(), added.author()), root, now);
   }
 
-  private static boolean absorbsRepeat(StoredPage page, Moment now) {
+  private boolean absorbsRepeat(StoredPage page) {
     if (page.state().isStopped()
-        || page.isResolved() && now.atMillis() - page.resolvedAtMillis() >= FLAPPING.toMillis()) {
+        || page.isResolved() && !isRecent(page.resolvedAtMillis(), FLAPPING)) {
       return false;
     }
-    return page.state() == StoredPage.State.WAITING
-        || now.atMillis() - page.changedAtMillis() < SILENCE.toMillis();
+    return page.state() == StoredPage.State.WAITING || isRecent(page.changedAtMillis(), SILENCE);
+  }
+
+  /** If the clocks have gone back, one page too many is better than a silent alert. */
+  private boolean isRecent(long millis, Duration period) {
+    long clock = batch.clockMillis();
+    return clock - millis < period.toMillis() && !LogTime.wentBack(millis, clock);
   }
 }

@@ -1,6 +1,5 @@
 package dchat.chat.paging;
 
-import dchat.chat.Moment;
 import dchat.chat.paging.StoredPage.State;
 import dchat.storage.Statements;
 import java.sql.SQLException;
@@ -117,7 +116,7 @@ public record PageTables(Statements sql) {
         root);
   }
 
-  void end(long root, State state, long taker, Moment now) throws SQLException {
+  void end(long root, State state, long taker, long clockMillis) throws SQLException {
     sql.update(
         """
         UPDATE chat_page SET state = ?, taker = nullif(?, 0), changed_at = ?,
@@ -126,7 +125,7 @@ public record PageTables(Statements sql) {
         """,
         state.code(),
         taker,
-        now.atMillis(),
+        clockMillis,
         root);
   }
 

@@ -73,10 +73,12 @@ final class RoundRules {
       }
     }
     tables.advance(page.root(), State.WAITING, round, now.index(), clock);
+    boolean timeStandsStill = now.atMillis() != clock;
+    long waited = timeStandsStill ? round * interval : clock - page.startedAtMillis();
     boolean isEscalated = !onCall.equals(onCall(groups, 0, place, page.sender()));
     String text =
         "No answer for "
-            + inWords(now.atMillis() - page.startedAtMillis())
+            + inWords(waited)
             + (onCall.isEmpty() ? ", and nobody else on call can read this room." : ".")
             + (isEscalated ? " The second group is called too." : "")
             + " Type /take, or react with ✅.";

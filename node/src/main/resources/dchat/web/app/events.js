@@ -17,7 +17,7 @@ import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js'
 import { withArchived } from '../rooms/archiving.js';
 import { withEditedReply, withReply, withSummary } from '../threads/threads.js';
 import { PEOPLE } from '../accounts/directory.js';
-import { pagesAfter, reloadPages } from '../paging/pages.js';
+import { pagesAfter, reloadPages, withoutTakenNotice } from '../paging/pages.js';
 import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from '../state/conversation.js' */
 /** @import { StreamEvent } from '../api/stream.js' */
@@ -231,7 +231,7 @@ function cluster(model, { leader, term, node, nodes: members, publicNodes, clust
 function arrived(model, message) {
   const [key, line] = [chatIn(model, message), asLine(message)];
   const [next, commands] = withReply(isInRoom(line) ? arrivedInRoom(model, key, line) : [withoutKnown(model, [line]), []], key, line);
-  return [next, [...commands, ...pagesAfter(next, line)]];
+  return [withoutTakenNotice(next, line), [...commands, ...pagesAfter(next, line)]];
 }
 
 /** @param {Model} model @param {Key} key @param {Line} line @returns {Result} */

@@ -198,7 +198,9 @@ const HANDLERS = {
     if (path === GROUPS && JSON.stringify(found.groups) !== JSON.stringify(known?.groups)) return [next, reloadPages(next)];
     const readsGroups = path === PEOPLE && ok && (hasPaging(next) || pagingGroups(next).length > 0);
     const told = known?.people && !isLimited(model) && isLimited(next) ? { ...next, notice: 'Your account is now limited to the rooms in your list.' } : next;
-    return [told, readsGroups ? [{ do: 'groups' }] : []];
+    // The groups may have arrived first, and then won't change.
+    const lacksPages = readsGroups && !hasPaging(model) && pagingGroups(model).length > 0;
+    return [told, readsGroups ? [{ do: 'groups' }, ...(lacksPages ? reloadPages(next) : [])] : []];
   },
 
   /** Unread messages, as a node has counted them. */

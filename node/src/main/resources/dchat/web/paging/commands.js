@@ -70,7 +70,8 @@ export function takeCommand(typed, model, actions) {
     const chosen = highlighted ?? openThread(model)?.root;
     const page = chosen ? pageOf(model, chosen) : undefined;
     const place = highlighted ? 'The highlighted message' : 'The open thread';
-    return page ? void take(model, actions, [page]) : `${place} has no page. /pages lists the open ones.`;
+    if (page && isTakeable(page)) return void take(model, actions, [page]);
+    return `${place} has no open page. /pages lists the open ones.`;
   }
   const mayHavePages = !model.data[PEOPLE]?.people || pagingGroups(model).length || reloadPages(model).length;
   return mayHavePages ? void takeListed(actions, Boolean(typed)) : NO_PAGE;

@@ -74,6 +74,10 @@ export function isOver(model, id, calledAt) {
 /** A chat without paging causes no requests. @param {Model} model @returns {Command[]} */
 export const reloadPages = (model) => (hasPaging(model) || listed(model).length ? [{ do: 'pages' }] : []);
 
+/** An earlier confirmation must not seem to be about a new call. @param {Model} model @param {Line} line @returns {Model} */
+export const withoutTakenNotice = (model, line) =>
+  line.paged && model.notice.startsWith('You have taken') ? { ...model, notice: '' } : model;
+
 /** Reads the list again if a new message has a page that it lacks. @param {Model} model @param {Line} line @returns {Command[]} */
 export function pagesAfter(model, line) {
   const page = pageOf(model, line);

@@ -118,6 +118,14 @@ class PageRulesTest {
     assertThat(after(4)).isEmpty();
     assertThat(after(1)).containsExactly("waiting, calls ann");
     assertThat(lastEvent().atMillis()).isEqualTo(stopped);
+    assertThat(lastEvent().text().orElseThrow()).startsWith("No answer for 10 minutes.");
+
+    take("ann", people.accepted(alert("db", FIRING)));
+    people.accepted(alert("db", RESOLVED));
+    after(31);
+    people.accepted(alert("db", FIRING));
+    assertThat(last()).isEqualTo("waiting, calls ann");
+    assertThat(lastEvent().atMillis()).isEqualTo(stopped);
   }
 
   @Test
