@@ -223,13 +223,13 @@ final class ClusterChecks {
           ? Finding.of(
               kind(),
               "The last backup is from %s.".formatted(Finding.time(last.atMillis())),
-              "Find out why no newer one was made: `journalctl -u dchat-backup` on a server, or the"
-                  + " CronJob's log on Kubernetes.",
+              "Find out why no newer one was made: `journalctl -u dchat-backup` on a server,"
+                  + " `docker compose logs` for a container, or the CronJob's log on Kubernetes.",
               true)
           : Finding.of(
               kind(),
               "No backup of this chat is known. Replication doesn't protect against mistakes.",
-              "Make one every night, for example with `sudo dchat setup --backups FOLDER`: see"
+              "Make one every night, for example with `dchat setup --backups FOLDER`: see"
                   + " `dchat manual operate/backup`.",
               true);
     }

@@ -188,8 +188,8 @@ final class NameChecks {
       return Finding.of(
           kind() + ":" + node.name(),
           "%s can't get a new certificate: %s".formatted(node.name(), name.renewalTrouble()),
-          "Check the DNS records, and that port 80 is open on all nodes. To retry now, run `sudo"
-              + " dchat setup --acme` on that server. See `dchat manual install/certificates`.",
+          "Check the DNS records, and that port 80 is open on all nodes. To retry now, run `dchat"
+              + " setup --acme` on that server. See `dchat manual install/certificates`.",
           name.keepsFailing());
     }
 

@@ -23,7 +23,7 @@ import { momentOf, spanWords } from '../messages/text.js';
 /** @import { Actions } from '../app/actions.js' */
 
 const REFRESH_MILLIS = 4000;
-const BACKUP_ADVICE = ' Make one every night, for example with `sudo dchat setup --backups FOLDER` on a server.';
+const BACKUP_ADVICE = ' Make one every night, for example with `dchat setup --backups FOLDER` on a server.';
 const GIB = 2 ** 30;
 
 /** @extends {Component<Props>} */
