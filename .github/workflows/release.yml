@@ -52,8 +52,38 @@ jobs:
           path: target/release/upload
           retention-days: 1
 
+  image:
+    needs: [gate, extended]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    strategy:
+      matrix:
+        include:
+          - architecture: amd64
+            runner: ubuntu-24.04
+          - architecture: arm64
+            runner: ubuntu-24.04-arm
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Build the image, and check that it starts
+        shell: bash
+        env:
+          ARCHITECTURE: ${{ matrix.architecture }}
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          printf '%s\n' DCHAT_PUBLIC_HOST=chat.example.org DCHAT_PROXY=caddy "DCHAT_IMAGE=dchat:$version" > .env
+          docker compose -f compose.proxy.yaml up --build --detach --wait
+          docker save "dchat:$version" | gzip > "dchat-$version-image-$ARCHITECTURE.tar.gz"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: part-image-${{ matrix.architecture }}
+          path: dchat-*-image-*.tar.gz
+          retention-days: 1
+
   collect:
-    needs: build
+    needs: [build, image]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:

@@ -74,7 +74,7 @@ class ComposeTest {
           NodeSettings settings = settings(name);
           assertThat(service.keySet()).isSubsetOf(SERVICE_KEYS);
           assertThat(service.get("command"))
-              .isEqualTo(List.of("node", "--config", "/etc/dchat/" + name + ".conf"));
+              .isEqualTo(List.of("node", "--config", "/etc/trial/" + name + ".conf"));
           assertThat(settings.id().value()).isEqualTo(name);
           assertThat(settings.peers()).hasSize(services.size() - 1);
           String url = settings.clientUrl();
@@ -82,7 +82,7 @@ class ComposeTest {
               .isEqualTo(List.of(url.replace("http://", "") + ":" + settings.http().port()));
           published.add(url);
           assertThat((List<String>) service.get("volumes"))
-              .contains(name + ":/var/lib/dchat", ".:/etc/dchat:ro");
+              .contains(name + ":/var/lib/dchat", ".:/etc/trial:ro");
           assertThat((Map<String, Object>) file.get("volumes")).containsKey(name);
         });
     assertThat(published).hasSize(3);
@@ -136,7 +136,9 @@ class ComposeTest {
   void the_image_has_the_version_of_the_project() throws IOException {
     String pom = Files.readString(Path.of("..", "pom.xml"));
     String version = pom.replaceAll("(?s).*?<version>(.*?)</version>.*", "$1");
-    assertThat(Files.readString(FOLDER.resolve("Dockerfile"))).contains("ARG VERSION=" + version);
+    assertThat(FOLDER.resolveSibling("container/service.yaml"))
+        .content()
+        .contains("dchat:" + version + "}");
     assertThat(compose().toString()).contains("image=dchat:" + version);
     assertThat(Path.of("..", "CHANGELOG.md")).content().contains("\n## " + version + "\n");
   }

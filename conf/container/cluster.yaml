@@ -1,0 +1,8 @@
+# Add this to compose.yaml or compose.proxy.yaml on each host of a cluster. The nodes use TLS with their own CA.
+services:
+  dchat:
+    environment:
+      DCHAT_ADDRESS: ${DCHAT_ADDRESS:?set it in .env to the IP address at which the other hosts reach this one}
+    ports:
+      - 0.0.0.0:10000:10000
+      - 0.0.0.0:11000:11000
