@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        area: [kubernetes, disks, network, operations, upgrades, package, browser, scenarios, load, seeds]
+        area: [kubernetes, disks, network, operations, upgrades, package, container, browser, scenarios, load, seeds]
     uses: ./.github/workflows/run.yml
     with:
       arguments: extended ${{ matrix.area }}
