@@ -1,5 +1,6 @@
 package dchat.net;
 
+import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -87,6 +88,11 @@ public final class Subnet {
    */
   public boolean isWiderThan(int v4, int v6) {
     return bits < (address.length == 4 ? v4 : v6);
+  }
+
+  /** Returns whether it was written with one of its later addresses, as in 10.0.0.30/24. */
+  public boolean hasHostBits() {
+    return new BigInteger(1, address).mod(BigInteger.TWO.pow(8 * address.length - bits)).signum() > 0;
   }
 
   public boolean contains(InetAddress other) {

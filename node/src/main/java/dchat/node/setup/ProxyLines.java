@@ -4,7 +4,8 @@ package dchat.node.setup;
  * The templates of the proxies' configurations. {@link SetupProxy} fills in the words in capitals.
  *
  * <p>All four append to {@code X-Forwarded-For}. The node reads it from the end, and stops at the
- * first address that it doesn't trust, so a visitor can't forge it.
+ * first address that it doesn't trust, so only a visitor who arrives from a trusted address can
+ * forge it.
  */
 final class ProxyLines {
   static final String CADDY =
@@ -93,11 +94,13 @@ final class ProxyLines {
   static final String NGINX_PORT_80 =
       """
       # Leave this out if port 80 already serves this name, or belongs to another program.
+      # Mark another site as default_server, and correct the root if certbot uses another.
       server {
         listen 80;
         listen [::]:80;
         server_name $NAME;
         access_log off;
+        if ($host != $NAME) { return 404; }
         location /.well-known/acme-challenge/ { root /var/www/html; }
         location / { return 301 https://$NAME$request_uri; }
       }
@@ -192,12 +195,15 @@ final class ProxyLines {
 
   static final String APACHE_PORT_80 =
       """
-      # Leave this out if port 80 already serves this name.
+      # Leave this out if port 80 already serves this name. The first site in the configuration is
+      # the default, so put this after yours. Correct the root if certbot uses another.
       <VirtualHost *:80>
         ServerName $NAME
         CustomLog /dev/null common
         DocumentRoot /var/www/html
-        RedirectMatch 301 ^/(?!\\.well-known/acme-challenge/)(.*) https://$NAME/$1
+        <If "%{SERVER_NAME} == '$NAME'">
+          RedirectMatch 301 ^/(?!\\.well-known/acme-challenge/)(.*) https://$NAME/$1
+        </If>
       </VirtualHost>
       """;
 

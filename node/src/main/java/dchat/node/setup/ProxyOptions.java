@@ -3,6 +3,7 @@ package dchat.node.setup;
 import dchat.net.Subnet;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.setup.SetupProxy.Kind;
+import dchat.service.ProxyWarnings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -79,7 +80,15 @@ final class ProxyOptions {
 
   private static String network(String typed) {
     try {
-      if (Subnet.parse(typed).isWiderThan(8, 7)) {
+      Subnet network = Subnet.parse(typed);
+      if (network.hasHostBits()) {
+        // As "ip address" prints it, which would trust the proxy's whole network.
+        throw new BadSettings(
+            "'%s' is an address with a network's size. Give --proxy-address either the address alone, or the network."
+                .formatted(typed));
+      }
+      boolean isPrivate = ProxyWarnings.isPrivate(typed.split("/")[0]);
+      if (isPrivate ? network.isWiderThan(8, 7) : network.isWiderThan(24, 48)) {
         throw new BadSettings(
             "Anyone in %s could forge a client's address. Give only the proxy's network with --proxy-address."
                 .formatted(typed));

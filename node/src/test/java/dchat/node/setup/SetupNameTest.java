@@ -143,6 +143,8 @@ class SetupNameTest {
   @CsvSource({
     "--name chat.example.org --proxy caddy --proxy-address 10.0.0.0/33, isn't an address",
     "--name chat.example.org --proxy caddy --proxy-address 0.0.0.0/0, could forge",
+    "--name chat.example.org --proxy caddy --proxy-address 203.0.0.0/8, could forge",
+    "--name chat.example.org --proxy caddy --proxy-address 10.0.0.30/24, the address alone",
     "--proxy caddy, need --name",
     "--name chat.example.org --proxy traefik, adapt its lines",
     "--name chat.example.org --proxy caddy --acme, --proxy off",
