@@ -49,6 +49,8 @@ final class ComparedNodes {
           "two-factor",
           "subscriptions",
           "savedMessages",
+          "takenPages",
+          "session",
           "threads",
           "conversationId");
 
