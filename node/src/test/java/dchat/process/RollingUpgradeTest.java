@@ -108,8 +108,11 @@ class RollingUpgradeTest {
     NodeProcess old = mixed.node(0);
     NodeProcess upgraded = mixed.node(1);
     NodeProcess leader = mixed.node(2);
-    old.useJar(OldJar.PREVIOUS);
-    leader.useJar(OldJar.PREVIOUS);
+    // A first leader of this version would begin the log in a format that the others can't read.
+    mixed.nodes().forEach(node -> node.useJar(OldJar.PREVIOUS));
+    mixed.startAll();
+    upgraded.kill();
+    upgraded.useThisVersion();
     replaceLeader(leader, old, upgraded);
     leader.useThisVersion();
     replaceLeader(leader, upgraded, old);
