@@ -14,7 +14,7 @@ services:
       DCHAT_PUBLIC_HOST: ${DCHAT_PUBLIC_HOST:?copy .env.example to .env, and enter the name of the chat there}
       DCHAT_PROXY: ${DCHAT_PROXY:?set it in .env to caddy, nginx, haproxy or apache}
     ports:
-      - ${DCHAT_ADDRESS:-127.0.0.1}:9000:9000
+      - ${DCHAT_BIND:-${DCHAT_ADDRESS:-127.0.0.1}}:9000:9000
     volumes:
       - data:/var/lib/dchat
       # A folder of the host, because "docker compose down --volumes" would delete a volume.

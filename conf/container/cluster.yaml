@@ -4,5 +4,5 @@ services:
     environment:
       DCHAT_ADDRESS: ${DCHAT_ADDRESS:?set it in .env to the IP address at which the other hosts reach this one}
     ports:
-      - 0.0.0.0:10000:10000
-      - 0.0.0.0:11000:11000
+      - ${DCHAT_BIND:-${DCHAT_ADDRESS:-127.0.0.1}}:10000:10000
+      - ${DCHAT_BIND:-${DCHAT_ADDRESS:-127.0.0.1}}:11000:11000

@@ -44,6 +44,8 @@ make_mistakes() {
   fails 1 "docker run --rm $IMAGE" 'DCHAT_PUBLIC_HOST=chat.example.org'
   fails 1 "docker run --rm --env-file .env $IMAGE" 'DCHAT_ACCEPT_TERMS=yes'
   fails 1 "docker run --rm --volume $WORK/of-root:/var/lib/dchat $IMAGE" 'chown -R 10001'
+  mkdir -m 700 "$WORK/private"
+  fails 1 "docker run --rm --volume $WORK/private:/backups $IMAGE" "can't look for backups"
 }
 
 start_before_dns() {
@@ -87,6 +89,9 @@ recreate() {
   step 'Stop and re-create the container'
   on 1 'docker compose stop'
   inspect 1 '{{.State.ExitCode}} {{.State.OOMKilled}} {{.RestartCount}}' '0 false 0'
+  on 1 'docker compose run --rm --entrypoint install dchat -m 444 /dev/null /etc/dchat/read-only'
+  on 1 "docker compose run --rm --entrypoint sh dchat -c 'echo dchat.typo = 1 >> /etc/dchat/dchat.conf'"
+  page 1 "docker compose run --rm --entrypoint sed dchat -i '/^KEY/d' /etc/dchat/dchat.conf" KEY dchat.typo
   on 1 "docker compose down && $UP"
   check_chat 1
   post 1 'after the re-creation'
@@ -100,6 +105,7 @@ back_up_at_night() {
   on 1 'docker compose restart'
   logs 1 'backups of this chat: 1'
   post 1 'after the nightly backup'
+  on 1 "$EXEC backup once.backup && rm backups/once.backup"
   page 1 "$EXEC backup --into /backups"
   inspect 1 '{{.State.OOMKilled}} {{.RestartCount}}' 'false 0'
 }
@@ -114,6 +120,7 @@ restore_lost_volume() {
   check_chat 1
 
   step 'Restore over a running chat'
+  fails 1 "$EXEC setup --restore typo.backup" 'Backups must be in /backups'
   as_owner 1 /v1/rooms/general/messages/mistake --request PUT --json '{"text":"a mistake"}' --output /dev/null
   page 1 "$restore"
   await sign_in
@@ -185,6 +192,13 @@ grow() {
   await inside 1 "$EXEC cluster status | grep '3 of 3 voters up'"
   page 1 "$EXEC cluster status"
   for host in 1 2 3; do check_chat $host; done
+
+  step 'Lose the volume of the third host'
+  on 3 'docker compose down --volumes && docker compose up --detach'
+  logs 3 'add: --replace n3'
+  on 3 "$join --replace n3 && $UP"
+  await inside 3 "$EXEC cluster status | grep '3 of 3 voters up'"
+  check_chat 3
 
   step 'Lose the first host'
   on 1 'docker compose kill'
