@@ -92,7 +92,8 @@ public final class Subnet {
 
   /** Returns whether it was written with one of its later addresses, as in 10.0.0.30/24. */
   public boolean hasHostBits() {
-    return new BigInteger(1, address).mod(BigInteger.TWO.pow(8 * address.length - bits)).signum() > 0;
+    return new BigInteger(1, address).mod(BigInteger.TWO.pow(8 * address.length - bits)).signum()
+        > 0;
   }
 
   public boolean contains(InetAddress other) {

@@ -84,7 +84,11 @@ record SetupProxy(Kind kind, String address, int port) {
         };
     // A proxy on another port may be there because another program has ports 80 and 443.
     String all = site + (port == SetupName.HTTPS ? kind.redirect : "");
-    String note = all.contains("[::]") ? "# Without IPv6, or if your other sites listen only on IPv4, delete the lines with [::].\n" : "";
+    String note =
+        all.contains("[::]")
+            ? "# Without IPv6, or if your other sites listen only on IPv4, delete the lines with"
+                  + " [::].\n"
+            : "";
     return (machine.hasIpv6() ? note + all : all.replaceAll(".*\\[::].*\n", ""))
         .replace("$NAME", host)
         .replace("$PORT", String.valueOf(port))
