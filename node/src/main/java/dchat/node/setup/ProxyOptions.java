@@ -25,7 +25,7 @@ final class ProxyOptions {
       paramLabel = "IP",
       description =
           "The address from which the proxy connects, or its network if that address changes, such"
-              + " as 172.18.0.0/16. Default: this machine's.")
+              + " as 172.18.1.0/24. Default: this machine's.")
   private Optional<String> address = Optional.empty();
 
   @Option(
