@@ -87,7 +87,7 @@ record SetupProxy(Kind kind, String address, int port) {
     String note =
         all.contains("[::]")
             ? "# Without IPv6, or if your other sites listen only on IPv4, delete the lines with"
-                  + " [::].\n"
+                + " [::].\n"
             : "";
     return (machine.hasIpv6() ? note + all : all.replaceAll(".*\\[::].*\n", ""))
         .replace("$NAME", host)
