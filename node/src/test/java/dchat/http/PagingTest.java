@@ -69,9 +69,10 @@ class PagingTest extends HttpTest {
     assertThat(service.received.getLast().headers().getFirst("TTL")).isEqualTo("600");
 
     JsonNode reply = ask("ann", "GET /v1/rooms/general/messages/m1/replies", "").at("/messages/0");
-    assertThat(List.of("/round", "/paged", "/cause", "/root/page/state", "/member"))
-        .map(field -> reply.at(field).asText())
-        .containsExactly("true", "true", "group", "waiting", "true");
+    assertThat(List.of("round", "paged", "cause", "member"))
+        .map(field -> reply.path(field).asText())
+        .containsExactly("true", "true", "group", "true");
+    assertThat(reply.path("root").at("/page/state").asText()).isEqualTo("waiting");
   }
 
   @Test

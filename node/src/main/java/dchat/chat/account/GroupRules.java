@@ -133,7 +133,8 @@ public final class GroupRules {
     return announce(actor, isNew ? "group-add" : "group-change", name, change, now);
   }
 
-  private ChatResult announce(Actor actor, String action, String name, String reason, Moment now)
+  /** Accepts a change of a group, audits it, and makes clients read the groups again. */
+  public ChatResult announce(Actor actor, String action, String name, String reason, Moment now)
       throws SQLException {
     batch.tell(new PersonalEvent.PeopleChanged(now.index()));
     batch.audit(actor, new AuditLog.Act(action, 0, "@" + name, reason, Optional.empty()), now);

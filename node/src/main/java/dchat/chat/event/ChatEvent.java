@@ -1,6 +1,8 @@
 package dchat.chat.event;
 
+import dchat.chat.Moment;
 import dchat.chat.attention.Mentioned;
+import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.SessionRef;
 import dchat.chat.message.MessageDetails;
@@ -94,6 +96,21 @@ public record ChatEvent(
       Optional<String> text,
       long atMillis) {
     this(index, type, id, user, room, text, atMillis, Standing.GUEST);
+  }
+
+  /** Creates a message that the cluster itself sends. */
+  public static ChatEvent fromCluster(
+      String id, Conversation where, String text, MessageDetails details, Moment now) {
+    return new ChatEvent(
+        now.index(),
+        Type.CHAT,
+        id,
+        ChatSyntax.CLUSTER_SENDER,
+        where,
+        Optional.of(text),
+        now.atMillis(),
+        Standing.MEMBER,
+        details);
   }
 
   /** The kind of event. The names are part of the API and of the stored format. */

@@ -4,7 +4,6 @@ import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
-import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.HealthCommand;
 import dchat.chat.command.HealthCommand.Ending;
@@ -147,16 +146,7 @@ public final class OwnerWarningRules {
         batch.tables().directs().open(new Conversation.With(owner, ""), sender, now.index());
     batch.remember(RequestIds.direct(sender, id), now.index());
     batch.addEvent(
-        new ChatEvent(
-            now.index(),
-            ChatEvent.Type.CHAT,
-            id,
-            ChatSyntax.CLUSTER_SENDER,
-            place.where(),
-            Optional.of(text),
-            now.atMillis(),
-            ChatEvent.Standing.MEMBER,
-            MessageDetails.NONE),
+        ChatEvent.fromCluster(id, place.where(), text, MessageDetails.NONE, now),
         place,
         Optional.of(new SessionRef(sender, 0)));
   }

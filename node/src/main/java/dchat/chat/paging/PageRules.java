@@ -3,6 +3,7 @@ package dchat.chat.paging;
 import dchat.chat.Actor;
 import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
+import dchat.chat.account.GroupRules;
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
@@ -24,8 +25,6 @@ import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
-import dchat.chat.event.PersonalEvent;
-import dchat.chat.moderation.AuditLog;
 import dchat.chat.paging.PageTables.Group;
 import dchat.chat.retention.LogTime;
 import dchat.chat.thread.ReplyRules;
@@ -75,7 +74,7 @@ public final class PageRules {
             + command.everySeconds()
             + " s"
             + command.then().map(", then @"::concat).orElse("");
-    return announce(actor, "group-paging-on", group.name(), how, now);
+    return new GroupRules(batch).announce(actor, "group-paging-on", group.name(), how, now);
   }
 
   /** Turns paging off. */
@@ -84,7 +83,7 @@ public final class PageRules {
       return new Rejected(Reason.UNKNOWN_GROUP);
     }
     return removeGroup(command.group(), now)
-        ? announce(actor, "group-paging-off", command.group(), "", now)
+        ? new GroupRules(batch).announce(actor, "group-paging-off", command.group(), "", now)
         : new Accepted(now.index(), true);
   }
 
@@ -94,13 +93,6 @@ public final class PageRules {
       endings.check(tables.open(), now);
     }
     return paged;
-  }
-
-  private ChatResult announce(Actor actor, String action, String group, String how, Moment now)
-      throws SQLException {
-    batch.tell(new PersonalEvent.PeopleChanged(now.index()));
-    batch.audit(actor, new AuditLog.Act(action, 0, "@" + group, how, Optional.empty()), now);
-    return new Accepted(now.index(), false);
   }
 
   /** Takes pages for the sender. */

@@ -4,7 +4,6 @@ import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
 import dchat.chat.attention.Cause;
 import dchat.chat.attention.Mentioned;
-import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Place;
@@ -145,18 +144,11 @@ final class RoundRules {
     String id = "page-" + now.index() + "-" + now.atMillis();
     long sender = batch.tables().accounts().clusterSender(now.index());
     batch.remember(id, now.index());
+    var marked =
+        new MessageDetails(
+            Optional.empty(), OptionalLong.empty(), Map.of(), List.of(), List.of(mark));
     batch.addEvent(
-        new ChatEvent(
-            now.index(),
-            ChatEvent.Type.CHAT,
-            id,
-            ChatSyntax.CLUSTER_SENDER,
-            place.where(),
-            Optional.of(text),
-            now.atMillis(),
-            ChatEvent.Standing.MEMBER,
-            new MessageDetails(
-                Optional.empty(), OptionalLong.empty(), Map.of(), List.of(), List.of(mark))),
+        ChatEvent.fromCluster(id, place.where(), text, marked, now),
         place,
         Optional.of(new SessionRef(sender, 0)));
     batch.tables().mark(now.index(), mark);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pages in the terminal: who is woken, what is asked, and which page is taken. */
+/** Pages in the terminal: notifications, the confirmation before sending, and /take. */
 class PagingTest {
   private static final Group ONCALL =
       new Group(
