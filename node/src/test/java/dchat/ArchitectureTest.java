@@ -86,6 +86,7 @@ class ArchitectureTest {
           "dchat.storage.journal",
           "dchat.storage",
           "dchat.tls",
+          "dchat.manual",
           "dchat.audit",
           "dchat.slack",
           "dchat.backup",
@@ -315,10 +316,12 @@ class ArchitectureTest {
   static final ArchRule what_the_client_compiles_too_needs_only_jackson =
       classes()
           .that()
-          .resideInAnyPackage("dchat.audit", "dchat.slack", "dchat.backup", "dchat.net", "dchat.io")
+          .resideInAnyPackage(
+              "dchat.manual", "dchat.audit", "dchat.slack", "dchat.backup", "dchat.net", "dchat.io")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
+              "dchat.manual",
               "dchat.audit",
               "dchat.slack",
               "dchat.backup",

@@ -1,15 +1,14 @@
 package dchat.client.cli;
 
 import dchat.client.cli.common.ExitCode;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import dchat.manual.Manual;
+import dchat.manual.ManualSearch;
+import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -17,73 +16,82 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Prints a page of the manual from the client's jar. Messages name this command instead of a file,
+ * Prints or searches the manual in the client's jar. Messages name this command instead of a file,
  * because the manual's folder depends on how DChat was installed.
  */
 @Command(
     name = "manual",
-    description = "Print a page of the manual, or the list of pages.",
+    description = "Print a page of the manual, list the pages, or search them.",
     footer = {
+      "",
+      "Every node also serves the manual to browsers, at /help/.",
       "",
       "Examples:",
       "  dchat manual",
       "  dchat manual backup | less",
-      "  dchat manual changelog"
+      "  dchat manual reset password"
     })
 final class ManualCommand implements Callable<Integer> {
-  private static final List<String> FOLDERS_WITH_INDEX = List.of("", "develop/decisions/");
-  private static final Pattern LINK = Pattern.compile("]\\((?:\\.\\./)*([\\w/-]+)\\.md");
+  private static final int MAX_HITS = 5;
 
   @Spec private CommandSpec spec;
 
   @Parameters(
-      arity = "0..1",
-      paramLabel = "PAGE",
-      description = "A name or path from the list of pages.")
-  private String page = "README";
+      arity = "0..*",
+      paramLabel = "WORDS",
+      description = "A name or path from the list of pages, or words to search for.")
+  private List<String> words = List.of();
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() {
+    String asked = words.isEmpty() ? "README" : String.join(" ", words);
     // Also accepts a path that was copied from a link, or from an earlier version's message.
-    String name = page.replaceAll("^(\\.\\./)*((node/)?docs/)?|(\\.md)?(#.*)?$", "");
+    String name = asked.replaceAll("^(\\.\\./)*((node/)?docs/)?|(\\.md)?(#.*)?$", "");
     List<String> matches = pagesNamed(name);
     if (matches.size() > 1) {
       throw new ParameterException(
           spec.commandLine(),
-          "'" + page + "' is ambiguous; choose " + String.join(" or ", matches));
+          "'" + asked + "' is ambiguous; choose " + String.join(" or ", matches));
     }
-    Optional<String> text = matches.isEmpty() ? Optional.empty() : read(matches.getFirst());
-    if (text.isEmpty()) {
+    Optional<String> text = matches.stream().findFirst().flatMap(Manual::read);
+    if (text.isPresent()) {
+      spec.commandLine().getOut().print(text.get());
+    } else if (isPath(asked) || !printHits(asked)) {
       throw new ParameterException(
-          spec.commandLine(), "there is no page '" + page + "'; 'dchat manual' lists the pages");
+          spec.commandLine(), "there is no page '" + asked + "'; 'dchat manual' lists the pages");
     }
-    spec.commandLine().getOut().print(text.get());
     return ExitCode.OK;
   }
 
-  /** Returns the page with this path, or otherwise all pages whose path ends with it. */
-  private static List<String> pagesNamed(String name) throws IOException {
-    // Resources can't be listed, but ManualTest ensures that an index links to every page.
-    List<String> pages = new ArrayList<>(List.of("README"));
-    for (String folder : FOLDERS_WITH_INDEX) {
-      String index = read(folder + "README").orElseThrow();
-      LINK.matcher(index).results().forEach(link -> pages.add(folder + link.group(1)));
+  private static boolean isPath(String asked) {
+    return asked.matches("\\S+\\.md(#\\S*)?")
+        || pages()
+            .anyMatch(page -> page.contains("/") && asked.startsWith(page.split("/")[0] + "/"));
+  }
+
+  /** Returns whether there were any. */
+  private boolean printHits(String question) {
+    PrintWriter out = spec.commandLine().getOut();
+    List<ManualSearch.Hit> hits = new ManualSearch().find(question);
+    for (ManualSearch.Hit hit : hits.stream().limit(MAX_HITS).toList()) {
+      out.printf("%s  (dchat manual %s)%n", hit.section().title(), hit.section().page());
+      out.printf("    %s%n%n", hit.excerpt());
     }
+    return !hits.isEmpty();
+  }
+
+  /** Returns the page with this path, or otherwise all pages whose path ends with it. */
+  private static List<String> pagesNamed(String name) {
     String suffix = "/" + name.toLowerCase(Locale.ROOT);
-    List<String> exact = pages.stream().filter(name::equalsIgnoreCase).distinct().toList();
+    List<String> exact = pages().filter(name::equalsIgnoreCase).toList();
     return exact.isEmpty()
-        ? pages.stream()
-            .filter(path -> path.toLowerCase(Locale.ROOT).endsWith(suffix))
-            .distinct()
-            .toList()
+        ? pages().filter(path -> path.toLowerCase(Locale.ROOT).endsWith(suffix)).toList()
         : exact;
   }
 
-  private static Optional<String> read(String path) throws IOException {
-    try (InputStream text = ManualCommand.class.getResourceAsStream("/manual/" + path + ".md")) {
-      return text == null
-          ? Optional.empty()
-          : Optional.of(new String(text.readAllBytes(), StandardCharsets.UTF_8));
-    }
+  private static Stream<String> pages() {
+    return Stream.of(List.of("README"), Manual.pagesIn(""), Manual.pagesIn("develop/decisions/"))
+        .flatMap(List::stream)
+        .distinct();
   }
 }

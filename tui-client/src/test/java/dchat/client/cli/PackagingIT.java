@@ -84,6 +84,17 @@ class PackagingIT {
     assertThat(manual("browser").output()).contains("using/browser", "admin/browser");
   }
 
+  @Test
+  void the_client_searches_for_words_that_name_no_page() {
+    Result found = manual("reset", "password");
+    assertThat(found.code()).isZero();
+    assertThat(found.output()).contains("> Accounts and rooms  (dchat manual admin/moderation)");
+    assertThat(manual("Reset password")).isEqualTo(found);
+    assertThat(manual("kubernetes").output()).contains("(dchat manual k8s/README)");
+    assertThat(manual("/mute").output()).contains("(dchat manual using/notifications)");
+    assertThat(manual("#general").code()).isZero();
+  }
+
   private static void assertPrints(String page, String file) throws IOException {
     assertThat(manual(page)).isEqualTo(new Result(0, Files.readString(Path.of("..", file))));
   }
