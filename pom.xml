@@ -64,6 +64,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <scala.version>2.13.18</scala.version>
     <kotlin.version>2.1.21</kotlin.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <closure-compiler.version>v20261118</closure-compiler.version>
 
     <!-- A JUnit tag expression. The profiles at the end select other tests. -->

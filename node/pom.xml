@@ -19,6 +19,7 @@
     <!-- The client's files for the image. Packaging the client writes them. Jib fails without them. -->
     <dchat.image.client>${project.basedir}/../tui-client/target/image</dchat.image.client>
     <bundler.directory>${project.build.directory}/bundler</bundler.directory>
+    <commonmark.jars>${bundler.directory}/commonmark</commonmark.jars>
   </properties>
 
   <dependencies>
@@ -227,6 +228,21 @@
                   <artifactId>closure-compiler</artifactId>
                   <version>${closure-compiler.version}</version>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.commonmark</groupId>
+                  <artifactId>commonmark</artifactId>
+                  <version>${commonmark.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.commonmark</groupId>
+                  <artifactId>commonmark-ext-gfm-tables</artifactId>
+                  <version>${commonmark.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.commonmark</groupId>
+                  <artifactId>commonmark-ext-heading-anchor</artifactId>
+                  <version>${commonmark.version}</version>
+                </artifactItem>
               </artifactItems>
               <outputDirectory>${bundler.directory}</outputDirectory>
             </configuration>
@@ -286,6 +302,24 @@
                 <argument>${project.build.outputDirectory}/dchat/web</argument>
                 <argument>src/build</argument>
                 <argument>../pom.xml</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>manual</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>--class-path=${commonmark.jars}-${commonmark.version}.jar${path.separator}${commonmark.jars}-ext-gfm-tables-${commonmark.version}.jar${path.separator}${commonmark.jars}-ext-heading-anchor-${commonmark.version}.jar</argument>
+                <argument>src/build/RenderManual.java</argument>
+                <argument>..</argument>
+                <argument>${project.build.outputDirectory}/manual</argument>
               </arguments>
             </configuration>
           </execution>

@@ -27,11 +27,13 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 import org.apache.pekko.japi.function.Function;
 
 /**
- * Serves the browser client at {@code /}. A page from one node may send requests to all nodes, so
- * that it keeps working when its own node fails. Pages from other websites may not.
+ * Serves the browser client at {@code /}, and the manual at {@code /help/}. A page from one node
+ * may send requests to all nodes, so that it keeps working when its own node fails. Pages from
+ * other websites may not.
  */
 public final class WebEndpoint {
   /** Where an OpenID provider sends people back to. The page itself reads the query. */
@@ -57,6 +59,8 @@ public final class WebEndpoint {
   /** Loaded when the first browser connects, to keep the node's start short. */
   private final AtomicReference<CompletableFuture<WebFiles>> files = new AtomicReference<>();
 
+  private final AtomicReference<CompletableFuture<HelpSite>> help = new AtomicReference<>();
+
   /**
    * @param encrypted whether clients use HTTPS
    */
@@ -77,8 +81,11 @@ public final class WebEndpoint {
   public Function<HttpRequest, CompletionStage<HttpResponse>> before(
       Function<HttpRequest, CompletionStage<HttpResponse>> api) {
     return request -> {
-      if (isForPage(request)) {
-        return files().thenApply(loaded -> page(request, loaded));
+      if (isRead(request) && isForPage(request.getUri().path())) {
+        return once(files, WebFiles::load).thenApply(loaded -> page(request, loaded));
+      }
+      if (isRead(request) && HelpSite.covers(request.getUri().path())) {
+        return once(help, HelpSite::new).thenApply(site -> helpPage(request, site));
       }
       Optional<String> origin =
           request
@@ -96,13 +103,15 @@ public final class WebEndpoint {
     };
   }
 
-  private static boolean isForPage(HttpRequest request) {
-    String path = request.getUri().path();
-    return (request.method().equals(HttpMethods.GET) || request.method().equals(HttpMethods.HEAD))
-        && (path.equals("/")
-            || path.equals(RETURN_PATH)
-            || path.equals("/worker.js")
-            || path.startsWith("/web/"));
+  private static boolean isRead(HttpRequest request) {
+    return request.method().equals(HttpMethods.GET) || request.method().equals(HttpMethods.HEAD);
+  }
+
+  private static boolean isForPage(String path) {
+    return path.equals("/")
+        || path.equals(RETURN_PATH)
+        || path.equals("/worker.js")
+        || path.startsWith("/web/");
   }
 
   /**
@@ -136,14 +145,30 @@ public final class WebEndpoint {
         RawHeader.create("Vary", "Origin"));
   }
 
-  private CompletionStage<WebFiles> files() {
-    if (files.get() == null) {
-      var loading = new CompletableFuture<WebFiles>();
-      if (files.compareAndSet(null, loading)) {
-        loading.completeAsync(WebFiles::load, blocking);
+  private <T> CompletionStage<T> once(
+      AtomicReference<CompletableFuture<T>> kept, Supplier<T> load) {
+    if (kept.get() == null) {
+      var loading = new CompletableFuture<T>();
+      if (kept.compareAndSet(null, loading)) {
+        loading.completeAsync(load, blocking);
       }
     }
-    return files.get();
+    return kept.get();
+  }
+
+  private HttpResponse helpPage(HttpRequest request, HelpSite site) {
+    Optional<WebFile> found = site.find(request.getUri().path(), questionIn(request));
+    WebFile file = found.orElseGet(site::notFound);
+    return withContent(withHeaders(file, HelpSite.POLICY), request, file)
+        .withStatus(found.isPresent() ? StatusCodes.OK : StatusCodes.NOT_FOUND);
+  }
+
+  private static String questionIn(HttpRequest request) {
+    try {
+      return request.getUri().query().getOrElse("q", "");
+    } catch (IllegalUriException e) {
+      return "";
+    }
   }
 
   private HttpResponse page(HttpRequest request, WebFiles loaded) {
@@ -167,25 +192,34 @@ public final class WebEndpoint {
 
   private HttpResponse answer(HttpRequest request, WebFile file, WebFiles loaded) {
     String tag = '"' + loaded.version() + '"';
+    HttpResponse response =
+        withHeaders(file, policy(loaded))
+            .addHeader(RawHeader.create("ETag", tag))
+            // Open pages look for upgrades here. Proxies may change or remove an ETag.
+            .addHeader(RawHeader.create("X-DChat-Page", loaded.version()));
+    // Never answer 304 for the page itself, because its headers depend on the members.
+    return file.lasting() && has(request, "If-None-Match", tag)
+        ? response.withStatus(StatusCodes.NOT_MODIFIED)
+        : withContent(response, request, file);
+  }
+
+  private HttpResponse withHeaders(WebFile file, String policy) {
     var headers = new ArrayList<HttpHeader>();
-    headers.add(RawHeader.create("ETag", tag));
-    // Open pages look for upgrades here. Proxies may change or remove an ETag.
-    headers.add(RawHeader.create("X-DChat-Page", loaded.version()));
     headers.add(
         RawHeader.create(
             "Cache-Control", file.lasting() ? "public, max-age=31536000, immutable" : "no-cache"));
     headers.add(RawHeader.create("Vary", "Accept-Encoding"));
-    headers.add(RawHeader.create("Content-Security-Policy", policy(loaded)));
+    headers.add(RawHeader.create("Content-Security-Policy", policy));
     headers.add(RawHeader.create("X-Content-Type-Options", "nosniff"));
     headers.add(RawHeader.create("Referrer-Policy", "no-referrer"));
     headers.add(RawHeader.create("Cross-Origin-Opener-Policy", "same-origin"));
     headers.add(RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"));
     StrictTransport.header(encrypted, status.get()).ifPresent(headers::add);
-    HttpResponse response = HttpResponse.create().addHeaders(headers);
-    // Never answer 304 for the page itself, because its headers depend on the members.
-    if (file.lasting() && has(request, "If-None-Match", tag)) {
-      return response.withStatus(StatusCodes.NOT_MODIFIED);
-    }
+    return HttpResponse.create().addHeaders(headers);
+  }
+
+  private static HttpResponse withContent(
+      HttpResponse response, HttpRequest request, WebFile file) {
     return has(request, "Accept-Encoding", "gzip")
         ? response
             .addHeader(RawHeader.create("Content-Encoding", "gzip"))

@@ -57,6 +57,8 @@ final class WebFiles {
       Map.of(
           "html",
           ContentTypes.TEXT_HTML_UTF8,
+          "css",
+          MediaTypes.TEXT_CSS.toContentType(HttpCharsets.UTF_8),
           "js",
           MediaTypes.APPLICATION_JAVASCRIPT.toContentType(HttpCharsets.UTF_8),
           "map",
@@ -65,15 +67,20 @@ final class WebFiles {
           MediaTypes.IMAGE_SVG_XML.toContentType(),
           "png",
           MediaTypes.IMAGE_PNG.toContentType(),
-          "txt",
-          ContentTypes.TEXT_PLAIN_UTF8,
           "webmanifest",
           ContentTypes.APPLICATION_JSON);
 
   /**
    * @param lasting whether the content at this path never changes
    */
-  record WebFile(ContentType type, byte[] plain, byte[] compressed, boolean lasting) {}
+  record WebFile(ContentType type, byte[] plain, byte[] compressed, boolean lasting) {
+    /** A file of an unknown type is plain text. */
+    static WebFile of(String name, byte[] content, boolean lasting) {
+      String extension = name.substring(name.lastIndexOf('.') + 1);
+      ContentType type = TYPES.getOrDefault(extension, ContentTypes.TEXT_PLAIN_UTF8);
+      return new WebFile(type, content, gzip(content), lasting);
+    }
+  }
 
   private final Map<String, WebFile> files = new HashMap<>();
   private final WebFile loopbackPage;
@@ -96,7 +103,7 @@ final class WebFiles {
     String page = filled(text("index.html"), Map.of("style", style, "watchdog", watchdog));
     put("/", "index.html", bytes(page), false);
     byte[] marked = bytes(page.replaceFirst("<html ", "<html data-loopback "));
-    loopbackPage = new WebFile(TYPES.get("html"), marked, compressed(marked), false);
+    loopbackPage = WebFile.of("index.html", marked, false);
 
     String base = "/web/" + version + "/";
     String paths = ASSETS.stream().map(base::concat).collect(Collectors.joining(" "));
@@ -121,8 +128,7 @@ final class WebFiles {
   }
 
   private void put(String path, String name, byte[] content, boolean lasting) {
-    ContentType type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
-    files.put(path, new WebFile(type, content, compressed(content), lasting));
+    files.put(path, WebFile.of(name, content, lasting));
   }
 
   Optional<WebFile> find(String path) {
@@ -149,22 +155,21 @@ final class WebFiles {
   }
 
   private static byte[] read(String name) {
-    try (InputStream file = resource(FOLDER + name)) {
+    return resource(FOLDER + name);
+  }
+
+  static byte[] resource(String path) {
+    try (InputStream file = WebFiles.class.getResourceAsStream(path)) {
+      if (file == null) {
+        throw new IOException(path + " isn't on the class path");
+      }
       return file.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static InputStream resource(String path) throws IOException {
-    InputStream file = WebFiles.class.getResourceAsStream(path);
-    if (file == null) {
-      throw new IOException(path + " isn't on the class path");
-    }
-    return file;
-  }
-
-  private static byte[] compressed(byte[] content) {
+  private static byte[] gzip(byte[] content) {
     var bytes = new ByteArrayOutputStream();
     try (var gzip = new GZIPOutputStream(bytes)) {
       gzip.write(content);

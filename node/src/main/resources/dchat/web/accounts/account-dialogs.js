@@ -17,6 +17,7 @@ import { NotificationChoice } from '../notifications/notification-dialogs.js';
 import { momentOf } from '../messages/text.js';
 import { unsentOf } from '../composer/writing.js';
 import { api } from '../api/calls.js';
+import { guideLink } from '../page/help.js';
 
 const WEB_NAME = { name: 'name', pattern: NAME, title: NAME_HINT, autocomplete: 'username', autofocus: true };
 const NEW_PASSWORD = { type: 'password', minLength: 8, autocomplete: 'new-password' };
@@ -131,6 +132,7 @@ export const ACCOUNT_DIALOGS = {
         ],
     h('p', { class: 'buttons more' },
       h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Help'),
+      guideLink(),
       model.me?.token && (usesPassword(model) || roleOf(model) === 'owner') && h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, passwordWords(model)),
       !model.me?.token && h('button', { onClick: actions.signOut }, 'Use another name')),
   ],

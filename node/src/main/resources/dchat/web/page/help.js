@@ -1,5 +1,5 @@
 // @ts-check
-/** The list of keys and commands. */
+/** The list of keys and commands, and the link to the manual. */
 
 import { h } from '../preact.js';
 import { commandsFor, usageOf } from '../composer/slash.js';
@@ -26,8 +26,12 @@ const KEYS = [
 /** @param {string} title @param {string[][]} rows */
 const list = (title, rows, translate = true) => [h('h3', null, title), h('dl', { class: 'keys', tabIndex: 0 }, rows.flatMap(([what, does]) => [h('dt', { translate }, what), h('dd', null, does)]))];
 
+export const guideLink = () => h('a', { class: 'button', href: '/help/using/browser.html', target: '_blank' }, 'User guide');
+
 export const Help = ({ model }) => [
-  h('h2', null, 'Keys and commands'),
+  // Otherwise the link would get the focus, and a second Enter after /help would open it.
+  h('h2', { tabIndex: -1, autofocus: true }, 'Keys and commands'),
+  h('p', null, guideLink()),
   list('Keys', KEYS),
   list('Commands', [...commandsFor(model).map((command) => [usageOf(command), command.does]), ['//text', 'send a text that begins with a slash']], false),
 ];
