@@ -186,6 +186,17 @@ test('a page learns of earlier and new pushes, and closes only the notification 
   assert.equal(phone.shown.size, 0);
 });
 
+test('a tab with the manual neither silences a notification nor gets a tap', async () => {
+  const laptop = browser();
+  const send = laptop.start();
+  const manual = { id: 'manual', url: 'https://chat.example.org/help/using/browser.html', focused: true, postMessage() {}, focus() {} };
+  laptop.pages.push(manual);
+  await send('message', { data: { news: news('m1') }, source: { id: 'chat' } });
+  assert.deepEqual(laptop.heard, ['ann: text of m1']);
+  await send('notificationclick', { notification: laptop.shown.get('@ann') });
+  assert.deepEqual(laptop.opened, ['/#/@ann/7-m1']);
+});
+
 test('a tap on an unreadable push opens the chat', async () => {
   const phone = browser();
   const send = phone.start();

@@ -56,6 +56,9 @@ async function fetchPage(request) {
   return answer;
 }
 
+/** The open windows, without those that show the manual. */
+const chats = async () => (await clients.matchAll({ type: 'window' })).filter(({ url }) => !/^\w+:\/\/[^/]+\/help\b/.test(url));
+
 /** A message of which nobody knows yet: from an open tab, or from the nodes if there is none. */
 addEventListener('message', (event) => {
   if (event.data.news) event.waitUntil(notify(event.data.news, event.source ?? {}));
@@ -136,7 +139,7 @@ async function raiseBadge({ chat, cause = 'thread', index }) {
 
 /** A push has no `tab`. */
 async function show({ chat, user, reminder, text, id, index, thread, cause, revisedAt, page: paged }, tab) {
-  const pages = await clients.matchAll({ type: 'window' });
+  const pages = await chats();
   // The focused tab gets the message too, and only it knows whether anybody has seen it.
   const focused = pages.filter((page) => page.focused);
   if (tab && !paged && focused.length && !focused.some((page) => page.id === tab.id)) return;
@@ -198,7 +201,7 @@ async function revise({ tag, line, text, revisedAt }) {
   const data = { ...shown.data, revisedAt };
   if (!REPLACES) shown.close();
   await registration.showNotification(shown.title, { body: bodyOf(text), tag, icon: ICON, data, requireInteraction: Boolean(data.page), silent: true });
-  for (const page of await clients.matchAll({ type: 'window' })) page.postMessage({ shown: [{ ...data, tag }] });
+  for (const page of await chats()) page.postMessage({ shown: [{ ...data, tag }] });
 }
 
 addEventListener('notificationclick', (event) => {
@@ -208,7 +211,7 @@ addEventListener('notificationclick', (event) => {
   const tap = new Response(JSON.stringify({ open: chat, line, thread, at: Date.now() }));
   event.waitUntil(inTurn(async () => (await caches.open(SHOWN)).put('/tap', tap)));
   event.waitUntil((async () => {
-    const [open] = await clients.matchAll({ type: 'window' });
+    const [open] = await chats();
     if (expiry) open?.postMessage({ expiry });
     if (!chat) return open ? open.focus() : clients.openWindow('/');
     if (!open && thread) return clients.openWindow(`/#/message/${line.index}`);
