@@ -52,6 +52,8 @@ class LauncherTest {
     Files.copy(Path.of("../conf/package/java-search.sh"), search);
     Files.createFile(home.resolve("pom.xml"));
     Files.createDirectories(home.resolve("node/src/shared"));
+    Files.createDirectories(home.resolve("node/src/build"));
+    Files.createDirectories(home.resolve("node/docs"));
     for (String module : List.of("node", "tui-client")) {
       Files.createDirectories(home.resolve(module).resolve("src/main"));
       Files.createDirectories(home.resolve(module).resolve("target"));
