@@ -1,12 +1,12 @@
 package dchat.manual;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reduces English text to the stems that the search compares. Not thread-safe. */
 final class Stems {
@@ -15,7 +15,7 @@ final class Stems {
   /** Also takes the second of two equal consonants, as in "stopped". */
   private static final Pattern ENDING =
       Pattern.compile(
-          "(?<=\\p{L}{3})(?:(?<=([^sl]))\\1)?(?:at(?:ions?|e[sd]?)|ings?|ed|ly|ies|es|e|y|(?<!s)s)$");
+          "(?<=\\p{L}{3})(?:(?<=([^sl]))\\1)?(?:at(?:ions?|e[sd]?|ing)|y?ings?|i?e[sd]|(?<!p)ly|e|y|(?<!s)s)$");
 
   private static final Set<String> FILLERS =
       Set.of(
@@ -35,13 +35,13 @@ final class Stems {
   /** Lets an index keep only one copy of each stem. */
   private final Map<String, String> known = new HashMap<>();
 
-  List<String> of(String text) {
+  Set<String> of(String text) {
     return WORD.matcher(text.toLowerCase(Locale.ROOT))
         .results()
         .map(MatchResult::group)
         .filter(word -> !FILLERS.contains(word))
         .map(word -> known.computeIfAbsent(word, Stems::stem))
-        .toList();
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   private static String stem(String word) {

@@ -50,6 +50,8 @@ class ManualSearchTest {
   @Test
   void capitals_punctuation_and_endings_make_no_difference() {
     assertThat(places("  RESETTING Passwords?! ")).isEqualTo(places("reset password"));
+    assertThat(new Stems().of("reply replies replied replying")).hasSize(1);
+    assertThat(new Stems().of("create creates created creating creation")).hasSize(1);
   }
 
   @Test

@@ -56,9 +56,10 @@ final class ManualCommand implements Callable<Integer> {
     Optional<String> text = matches.stream().findFirst().flatMap(Manual::read);
     if (text.isPresent()) {
       spec.commandLine().getOut().print(text.get());
-    } else if (isPath(asked) || !printHits(asked)) {
-      throw new ParameterException(
-          spec.commandLine(), "there is no page '" + asked + "'; 'dchat manual' lists the pages");
+    } else if (isPath(asked)) {
+      throw notFound("there is no page '" + asked + "'");
+    } else {
+      printHits(asked);
     }
     return ExitCode.OK;
   }
@@ -69,15 +70,20 @@ final class ManualCommand implements Callable<Integer> {
             .anyMatch(page -> page.contains("/") && asked.startsWith(page.split("/")[0] + "/"));
   }
 
-  /** Returns whether there were any. */
-  private boolean printHits(String question) {
+  private ParameterException notFound(String what) {
+    return new ParameterException(spec.commandLine(), what + "; 'dchat manual' lists the pages");
+  }
+
+  private void printHits(String question) {
     PrintWriter out = spec.commandLine().getOut();
     List<ManualSearch.Hit> hits = new ManualSearch().find(question);
+    if (hits.isEmpty()) {
+      throw notFound("nothing was found for '" + question + "'");
+    }
     for (ManualSearch.Hit hit : hits.stream().limit(MAX_HITS).toList()) {
       out.printf("%s  (dchat manual %s)%n", hit.section().title(), hit.section().page());
       out.printf("    %s%n%n", hit.excerpt());
     }
-    return !hits.isEmpty();
   }
 
   /** Returns the page with this path, or otherwise all pages whose path ends with it. */
