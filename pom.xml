@@ -175,12 +175,6 @@
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>
-        <artifactId>preact</artifactId>
-        <!-- 10.28.0 leaves out messages: see rendering.test.js. 10.28.1 doesn't, but has no WebJar. -->
-        <version>10.27.2</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
         <artifactId>prismjs</artifactId>
         <version>1.30.0</version>
       </dependency>

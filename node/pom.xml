@@ -124,10 +124,6 @@
     </dependency>
     <dependency>
       <groupId>org.webjars.npm</groupId>
-      <artifactId>preact</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.webjars.npm</groupId>
       <artifactId>prismjs</artifactId>
     </dependency>
 
@@ -297,7 +293,7 @@
                 <argument>--class-path=${bundler.directory}/closure-compiler-${closure-compiler.version}.jar</argument>
                 <argument>src/build/Bundle.java</argument>
                 <argument>src/main/resources/dchat/web</argument>
-                <argument>${org.webjars.npm:preact:jar}</argument>
+                <argument>src/vendor/preact</argument>
                 <argument>${org.webjars.npm:prismjs:jar}</argument>
                 <argument>${project.build.outputDirectory}/dchat/web</argument>
                 <argument>src/build</argument>

@@ -23,6 +23,7 @@ import java.util.zip.ZipFile;
 final class Notices {
   private static final String LIST = "conf/package/licenses/libraries.txt";
   private static final String EMOJI = "node/src/main/resources/dchat/web/emoji.txt";
+  private static final String PREACT = "node/src/vendor/preact";
   private static final String IN_JAR = "jar";
   private static final Pattern LEGAL_FILE =
       Pattern.compile("(?i)(.*/)?[^/]*(licen[cs]e|notice|copying)[^/]*");
@@ -32,8 +33,8 @@ final class Notices {
 
       DChat is under the Apache License 2.0. It comes with the works of others that are listed here.
       The numbers refer to the licences and notices below the list. Each library's source code is on
-      Maven Central, under the listed coordinates. DChat changes no library's code, but its archive
-      and its Debian package leave out files that they never load.
+      Maven Central under the listed coordinates, or in the named npm package. DChat changes no
+      library's code, but its archive and its Debian package leave out files that they never load.
 
       """;
 
@@ -91,6 +92,9 @@ final class Notices {
       notices.addLibrary(jar);
     }
     notices.addEmoji();
+    if (Files.exists(Path.of(args[1], "dchat/web/bundle.js"))) {
+      notices.addPreact();
+    }
     if (!notices.problems.isEmpty()) {
       notices.problems.forEach(System.err::println);
       System.exit(1);
@@ -142,6 +146,14 @@ final class Notices {
             .map(line -> line.substring(2).strip())
             .toList();
     add("emojibase-data (emoji.txt)", "MIT", "", List.of(String.join("\n", header)));
+  }
+
+  /** The browser client's bundle contains Preact, which isn't a Maven dependency. */
+  private void addPreact() throws IOException {
+    Path folder = repository.resolve(PREACT);
+    String name = Files.readAllLines(folder.resolve("README.txt")).get(0) + " (npm)";
+    String licence = Files.readString(folder.resolve("LICENSE"));
+    add(name, "MIT", "The node sends it to browsers, with its licence.", List.of(licence));
   }
 
   private void add(String name, String licence, String remark, List<String> found) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Bundles the browser client's modules and Preact with Closure Compiler, and joins Prism's grammars
  * with the worker that uses them.
  *
- * <p>{@code java Bundle.java SOURCE_FOLDER PREACT_JAR PRISM_JAR OUTPUT_FOLDER [OTHER_INPUT...]}
+ * <p>{@code java Bundle.java SOURCE_FOLDER PREACT_FOLDER PRISM_JAR OUTPUT_FOLDER [OTHER_INPUT...]}
  *
  * <p>Does nothing if the bundle is newer than the sources and the other inputs.
  */
@@ -38,10 +38,9 @@ final class Bundle {
     List<Path> inputs = new ArrayList<>(Stream.of(args).map(Path::of).toList());
     Path output = Files.createDirectories(inputs.remove(3));
     if (hasChanged(inputs, output.resolve("bundle.js").toFile().lastModified())) {
-      try (FileSystem preact = FileSystems.newFileSystem(inputs.get(1));
-          FileSystem prism = FileSystems.newFileSystem(inputs.get(2))) {
+      try (FileSystem prism = FileSystems.newFileSystem(inputs.get(2))) {
         joinHighlighter(inputs.get(0), packageIn(prism, "prismjs"), output);
-        bundle(inputs.get(0), packageIn(preact, "preact"), output);
+        bundle(inputs.get(0), inputs.get(1), output);
       }
     }
   }
@@ -76,7 +75,7 @@ final class Bundle {
 
   private static void bundle(Path sources, Path preact, Path output) throws IOException {
     List<SourceFile> modules = modulesIn(sources);
-    String library = Files.readString(preact.resolve("dist/preact.module.js"));
+    String library = Files.readString(preact.resolve("preact.module.js"));
     modules.add(SourceFile.fromCode("preact.js", library));
     var compiler = new Compiler(System.err);
     if (!compiler.compile(List.of(), modules, options()).success) {

@@ -48,7 +48,7 @@ class WebLogicTest extends HttpTest {
   @Test
   void the_browser_clients_logic_passes_its_tests() throws Exception {
     copyScripts(TESTS);
-    copyPackage("preact", "dist/preact.module.js", "preact.js");
+    copyPreact("preact.module.js", "preact.js");
     assertThat(node("--test", "--test-reporter=tap"))
         .contains("# fail 0")
         .doesNotContain("# pass 0");
@@ -59,7 +59,7 @@ class WebLogicTest extends HttpTest {
   @Test
   void the_simulated_page_keeps_its_invariants() throws Exception {
     copyScripts(TESTS);
-    copyPackage("preact", "dist/preact.module.js", "preact.js");
+    copyPreact("preact.module.js", "preact.js");
     String seeds = System.getProperty("dchat.web.seeds");
     assertThat(
             seeds == null
@@ -72,7 +72,7 @@ class WebLogicTest extends HttpTest {
   @Test
   void the_page_adds_no_load_to_a_failing_cluster() throws Exception {
     copyScripts(TESTS);
-    copyPackage("preact", "dist/preact.module.js", "preact.js");
+    copyPreact("preact.module.js", "preact.js");
     assertThat(node("simulation/load.js", System.getProperty("dchat.web.seeds", "1-50")))
         .contains("seeds failed");
   }
@@ -81,7 +81,7 @@ class WebLogicTest extends HttpTest {
   @Test
   void every_failure_has_its_recorded_outcome() throws Exception {
     copyScripts(TESTS);
-    copyPackage("preact", "dist/preact.module.js", "preact.js");
+    copyPreact("preact.module.js", "preact.js");
     Path golden = TESTS.resolve("simulation/failover-outcomes.txt");
     String table = node("simulation/outcomes.js");
     if (Boolean.getBoolean("dchat.golden.write")) {
@@ -107,9 +107,9 @@ class WebLogicTest extends HttpTest {
   /** Checks the scripts that begin with {@code // @ts-check}. */
   @Test
   void types_are_right() throws Exception {
-    copyPackage("preact", "src/index.d.ts", "preact.d.ts");
-    copyPackage("preact", "src/jsx.d.ts", "jsx.d.ts");
-    copyPackage("preact", "src/dom.d.ts", "dom.d.ts");
+    copyPreact("index.d.ts", "preact.d.ts");
+    copyPreact("jsx.d.ts", "jsx.d.ts");
+    copyPreact("dom.d.ts", "dom.d.ts");
     copyPackage("typescript", "lib", "typescript");
     Files.writeString(scripts.resolve("typescript/package.json"), "{\"type\":\"commonjs\"}");
     Files.copy(TESTS.resolve("tsconfig.json"), scripts.resolve("tsconfig.json"));
@@ -124,6 +124,10 @@ class WebLogicTest extends HttpTest {
         Files.copy(file, copy);
       }
     }
+  }
+
+  private void copyPreact(String from, String to) throws IOException {
+    Files.copy(Path.of("src/vendor/preact", from), scripts.resolve(to));
   }
 
   /** Copies a file, or all files of a folder, from an npm package on the class path. */

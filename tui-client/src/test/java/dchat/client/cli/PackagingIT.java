@@ -43,7 +43,7 @@ class PackagingIT {
         .contains("com.googlecode.lanterna:lanterna:", "info.picocli:picocli:")
         .contains(licence("LGPL-3.0.txt"), licence("GPL-3.0.txt"), licence("Apache-2.0.txt"))
         .contains("Jackson JSON processor", "Gil Tene", "Miles Johnson")
-        .doesNotContain("org.apache.pekko", "org.junit");
+        .doesNotContain("org.apache.pekko", "org.junit", "preact");
   }
 
   @Test
@@ -117,7 +117,7 @@ class PackagingIT {
               library -> assertThat(listed).contains(library.replaceAll("^lib/|\\.jar$", "")));
     }
     assertThat(notices)
-        .contains("Jason Miller", "Legion of the Bouncy Castle", licence("slick.txt"));
+        .contains("preact 10.", "Jason Miller", "Legion of the Bouncy Castle", licence("slick.txt"));
   }
 
   @Test
