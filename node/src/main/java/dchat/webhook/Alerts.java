@@ -6,6 +6,7 @@ import static dchat.slack.Values.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.NamedThread;
+import dchat.service.MentionSyntax;
 import dchat.service.Tokens;
 import dchat.slack.State;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ final class Alerts {
     commonLabels.removeIf(label -> label.startsWith(INSTANCE));
     Set<String> commonDetails = common(alerts, Alerts::details);
     List<String> lines = new ArrayList<>();
-    alerts.forEach(alert -> lines.add(line(alert, commonLabels)));
+    alerts.forEach(alert -> lines.add(silencedIfOver(line(alert, commonLabels), alert, alerts)));
     int truncated = group.path("truncatedAlerts").asInt();
     lines.add(truncated > 0 ? "… " + truncated + " more alerts" : "");
     lines.add(String.join(", ", commonLabels));
@@ -59,12 +60,19 @@ final class Alerts {
       String own = joined("\n", details(alert).filter(one -> !commonDetails.contains(one)));
       if (!own.isEmpty()) {
         Stream<String> labels = labels(alert).filter(one -> !commonLabels.contains(one));
-        lines.add("\n" + joined(" ", name(alert), bracketed(labels)) + ":\n" + own);
+        String heading = joined(" ", name(alert), bracketed(labels));
+        lines.add(silencedIfOver("\n" + heading + ":\n" + own, alert, alerts));
       }
     }
     lines.add(text(group, "externalURL"));
     return new ProgramMessage(
         joined("\n", lines.stream()), Optional.empty(), Optional.empty(), thread(group, alerts));
+  }
+
+  /** While another alert fires, so does the message, and a resolved alert's mention would page. */
+  private static String silencedIfOver(String text, JsonNode alert, List<JsonNode> sorted) {
+    boolean anotherFires = !isResolved(sorted.getFirst());
+    return isResolved(alert) && anotherFires ? MentionSyntax.withoutMarks(text) : text;
   }
 
   /** Alerts that the sender has left out may be firing, so the group's status counts, too. */

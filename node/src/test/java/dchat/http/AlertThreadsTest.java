@@ -147,6 +147,23 @@ class AlertThreadsTest extends HttpTest {
   }
 
   @Test
+  void a_resolved_alert_does_not_page_while_its_group_fires() {
+    asMona("PUT", "/v1/groups/oncall", "{\"members\":[\"olga\"]}");
+    asMona("PUT", "/v1/groups/oncall/paging", "{}");
+    String group =
+        """
+        {'groupKey':'db','alerts':[{'status':'firing','labels':{'alertname':'Slow'}},
+        {'status':'%s','labels':{'alertname':'Down','team':'@oncall'},
+        'annotations':{'summary':'@oncall no answer','runbook':'ask @oncall'}}]}\
+        """;
+
+    post(hook, group.formatted("resolved"));
+    assertThat(asMona("GET", "/v1/pages", "").path("pages")).isEmpty();
+    post(hook, group.formatted("firing"));
+    assertThat(asMona("GET", "/v1/pages", "").path("pages")).hasSize(1);
+  }
+
+  @Test
   void a_new_alert_is_news_in_a_group_of_any_size() {
     List<String> alerts =
         new ArrayList<>(IntStream.range(0, 300).mapToObj(i -> "db" + i + ":00").toList());
