@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { listed, marked } from './composer/excerpts.js';
 import { candidatesIn, isTooLong, offerFor, withoutBlock } from './composer/long-text.js';
-import { FileOffer } from './composer/notes.js';
-import { fenceFor } from './composer/paste.js';
+import { FileOffer, FormatOffer } from './composer/notes.js';
+import { fenceFor, formsOf, switchOf } from './composer/paste.js';
 import { writable } from './messages/text.js';
 import { wordsIn } from './sample.js';
 
@@ -47,6 +47,30 @@ test('names that no message could hold are listed as silent', () => {
   const names = Array.from({ length: 3000 }, (_, at) => `@user${at}`);
   const offer = offerFor(withoutBlock(afterPaste('see', names.join('\n'), '')));
   assert.deepEqual([offer.people.length, offer.silent.length, offer.message], [0, 3000, 'see']);
+});
+
+test('a long paste that is shortened to fit warns that its names are silent, and its fences can be removed', () => {
+  globalThis.matchMedia = () => ({ matches: true });
+  const filler = 'Copied a file.\n'.repeat(1200);
+  for (const words of ['Notes\n@tom please check', 'Notes\n(@Tom)', 'tom: please check']) {
+    const text = `${words}\n${filler}Bye`;
+    const whole = afterPaste('', text, '');
+    const lastPaste = formsOf({ value: '', selectionStart: 0, selectionEnd: 0 }, text, text, whole);
+    const short = whole.replace(filler, '');
+    // The closing fence may be deleted too, and a reload forgets the paste.
+    for (const [forms, value] of [
+      [lastPaste, short],
+      [lastPaste, short.replace(/\n```\n$/, '')],
+      [undefined, short],
+    ]) {
+      const offer = switchOf(forms, value);
+      assert.match(wordsIn(FormatOffer({ offer })), /Mentions in code notify nobody/);
+      assert.equal((value.slice(0, offer.from) + offer.text + value.slice(offer.to)).trim(), `${words}\nBye`);
+    }
+    assert.equal(switchOf(lastPaste, `${whole}more`), undefined);
+  }
+  for (const value of ['```plain\nNo names\n```', '```\n@tom\n```'])
+    assert.equal(switchOf(undefined, value), undefined);
 });
 
 const DRAFT = afterPaste('see', `@Override\n@tom.\n@here\n${'int a;\n'.repeat(3000)}`, '');

@@ -49,11 +49,11 @@ export function Question({ model, pane, actions }) {
   );
 }
 
-/** @param {{offer?: {isCode: boolean, text: string}, onClick: () => void}} props */
+/** @param {{offer?: {isCode: boolean, text: string, hasNames?: boolean}, onClick: () => void}} props */
 export function FormatOffer({ offer, onClick }) {
   if (!offer) return null;
   const code =
-    !isTooLong(offer.text) && /(^|\s)@[a-z]/.test(offer.text)
+    offer.hasNames || (!isTooLong(offer.text) && /(^|\s)@[a-z]/.test(offer.text))
       ? 'Formatted as code. Mentions in code notify nobody.'
       : 'Formatted as code.';
   const key = !isTouch() && h('small', null, ` ${commandKey()} E`);

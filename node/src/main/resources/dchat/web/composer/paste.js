@@ -3,8 +3,9 @@
 
 import { firstLines, parts } from '../messages/text.js';
 import { languageOf } from './code-detection.js';
+import { missing } from './excerpts.js';
 import { LONG_PASTE, hasSentence, isTooLong } from './long-text.js';
-import { blockAt, fenced } from './markup.js';
+import { blockAt, blocksIn, fenced } from './markup.js';
 import { formatsIn } from './rich-text.js';
 import { parse } from './writing.js';
 
@@ -138,12 +139,25 @@ export function formsOf({ value, selectionStart: from, selectionEnd: to }, text,
   return { before, after, prose: formatted, block };
 }
 
+/**
+ * Returns the edit that removes the fences of a long paste that was shortened to fit, if they silence names.
+ *
+ * @param {string} value
+ */
+function unfenced(value) {
+  if (isTooLong(value.trim())) return undefined;
+  const block = blocksIn(value).find(({ language, code }) => language === LONG_PASTE && missing(code, '').length);
+  if (!block) return undefined;
+  const end = block.from + block.code.length;
+  return { from: block.from, to: block.to, text: block.code, start: end, end, isCode: true, hasNames: true };
+}
+
 /** Returns the edit that gives a paste its other form, until the input has changed. @param {ReturnType<typeof formsOf>} forms @param {string} value */
 export function switchOf(forms, value) {
-  if (!forms) return undefined;
+  if (!forms) return unfenced(value);
   const { before, after, prose, block } = forms;
   const isCode = value === before + block + after;
-  if (!isCode && value !== before + prose + after) return undefined;
+  if (!isCode && value !== before + prose + after) return unfenced(value);
   const text = isCode ? prose : block;
   const end = before.length + text.length;
   return { from: before.length, to: value.length - after.length, text, start: end, end, isCode };

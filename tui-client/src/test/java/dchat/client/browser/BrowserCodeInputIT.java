@@ -46,6 +46,7 @@ class BrowserCodeInputIT {
       assertThat(lines(page).last().locator("a")).hasText(new String[] {"README.md", "the plan"});
       assertThat(lines(page).last().locator(".host")).hasAttribute("data-host", "a.test");
       assertFormatOffer(page);
+      assertShortenedPasteWarns(page);
       assertOnlyTheBlockBecomesAFile(page, demo.member("omar"));
       assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
       assertThat(demo.browser.errors()).isEmpty();
@@ -112,6 +113,18 @@ class BrowserCodeInputIT {
     page.keyboard().type("!");
     assertThat(input).hasValue(standup + "!");
     assertThat(page.locator(".offered")).hasCount(0);
+    input.clear();
+  }
+
+  private static void assertShortenedPasteWarns(Page page) {
+    Locator input = page.locator("#line");
+    paste(page, "Notes\n@omar please check\n" + "copied a file\n".repeat(1_400) + "Bye");
+    assertThat(page.locator(".too-long")).isVisible();
+    input.evaluate("e => e.setSelectionRange(e.value.indexOf('copied'), e.value.indexOf('Bye'))");
+    page.keyboard().press("Backspace");
+    assertThat(page.getByText("Mentions in code notify nobody")).isVisible();
+    page.locator(".offered button").click();
+    assertThat(input).hasValue("Notes\n@omar please check\nBye\n");
     input.clear();
   }
 

@@ -211,6 +211,13 @@ class AttachmentsTest {
   }
 
   @Test
+  void a_long_paste_that_is_declined_as_a_file_gets_no_fences_that_would_silence_its_names() {
+    String frame = "\tat a.B.c(B.java:1)\n";
+    c.send(new Msg.Pasted(frame.repeat(450) + "@bob look\n" + frame.repeat(450))).enter("n");
+    assertThat(c.model.pane().editor().text()).contains("@bob look").doesNotContain("```");
+  }
+
+  @Test
   void a_text_above_a_lower_limit_of_the_node_can_be_sent_as_a_file() {
     String text = "x".repeat(6_000);
     c.enter(text);
