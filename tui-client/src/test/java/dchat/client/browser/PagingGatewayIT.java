@@ -35,7 +35,8 @@ class PagingGatewayIT {
   private static final String RECIPE =
       """
       dchat tail -o json |
-        jq --unbuffered -c 'select(.round == true and .root.page.state == "waiting") | {text: .root.text}' |
+        jq --unbuffered -c 'select(.round and .paged) | .root | select(.page.state == "waiting")
+          | {page: .page.id, text: (if .page.id == .index then .text else "A reply to: " + .text end)}' |
         while IFS= read -r page; do
           curl -fsS --max-time 10 -H 'Content-Type: application/json' --data-raw "$page" "$GATEWAY"
         done
@@ -47,12 +48,15 @@ class PagingGatewayIT {
 
   private static final String AWKWARD = "@oncall $(touch a) `touch b` '; touch c; \" \\n %s\nGrüße";
 
+  private static final String BOT = "phonebot";
+  private static final String ABOUT_REPLY = "A reply to: deploying";
+
   private final List<String> calls = new CopyOnWriteArrayList<>();
   @TempDir private Path folder;
 
   @Test
   @SuppressWarnings("try") // The recipe only has to run.
-  void the_gateway_gets_the_rounds_of_waiting_pages_with_their_text_unchanged() throws Exception {
+  void the_gateway_gets_the_rounds_of_its_groups_waiting_pages_with_their_text() throws Exception {
     assumeTrue(WebBrowser.program("jq").isPresent(), "jq is not installed");
     assumeTrue(WebBrowser.program("curl").isPresent(), "curl is not installed");
     System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
@@ -62,18 +66,26 @@ class PagingGatewayIT {
     try (var company = new Company(folder)) {
       company.start();
       company.setUpPaging();
+      JsonNode bot = company.send("POST", "/v1/bots", OWNER, Map.of("name", BOT));
+      company.send("PUT", "/v1/groups/oncall", OWNER, Map.of("members", List.of(ON_CALL, BOT)));
+      company.send("PUT", "/v1/groups/backup/paging", OWNER, Map.of("every", 10));
       // The recipe starts with the last few messages, which include this round.
       JsonNode old = page(company, "old", "@oncall this is over");
       eventually(TIMEOUT, () -> assertThat(company.rounds(company.working(), old)).isNotEmpty());
       company.send("POST", "/v1/pages/take", ON_CALL, Map.of("pages", List.of(old.get("index"))));
 
-      try (ProcessGroup recipe = startRecipe(company, gateway)) {
+      try (ProcessGroup recipe = startRecipe(company, bot.required("token").asText(), gateway)) {
+        page(company, "other", "@backup this is for another team");
         JsonNode page = page(company, "first", AWKWARD);
-        eventually(TIMEOUT, () -> assertThat(calls).isNotEmpty());
+        company.send("PUT", GENERAL + "/root", OWNER, Map.of("text", "deploying"));
+        company.send(
+            "PUT", GENERAL + "/reply", OWNER, Map.of("text", "@oncall help", "thread", "root"));
+        eventually(TIMEOUT, () -> assertThat(calls).contains(AWKWARD, ABOUT_REPLY));
         company.killLeader();
-        eventually(TIMEOUT, () -> assertThat(calls).hasSizeGreaterThan(1));
-        List<String> received = List.copyOf(calls);
-        assertThat(received).containsOnly(AWKWARD);
+        eventually(
+            TIMEOUT, () -> assertThat(calls).filteredOn(AWKWARD::equals).hasSizeGreaterThan(1));
+        assertThat(calls).containsOnly(AWKWARD, ABOUT_REPLY);
+        List<String> received = calls.stream().filter(AWKWARD::equals).toList();
         assertThat(company.rounds(company.working(), page))
             .hasSizeGreaterThanOrEqualTo(received.size());
         assertThat(folder).isDirectoryNotContaining("glob:**/[abc]");
@@ -88,8 +100,9 @@ class PagingGatewayIT {
     return company.awaitPage();
   }
 
-  private ProcessGroup startRecipe(Company company, HttpServer gateway) throws IOException {
-    String login = "echo '%s' | dchat login %s\n".formatted(DemoInBrowser.PASSWORD, OWNER);
+  private ProcessGroup startRecipe(Company company, String token, HttpServer gateway)
+      throws IOException {
+    String login = "echo '%s' | dchat login %s\n".formatted(token, BOT);
     List<String> command =
         new ArrayList<>(List.of("bash", "-c", PREAMBLE + login + RECIPE, "bash"));
     command.addAll(Cli.command());
