@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { PEOPLE } from './accounts/directory.js';
 import { ExpiryNote } from './accounts/expiry.js';
@@ -15,6 +16,7 @@ import { GROUPS, PAGES, openPages, pagingGroups } from './paging/pages.js';
 import { OnCallNote, PageBar } from './paging/views.js';
 import { MEMBER, after, line, opened, receive, snapshot, wordsIn } from './sample.js';
 import { withChat } from './state/model.js';
+import { hasNew } from './threads/threads.js';
 
 const ONCALL = { name: 'oncall', members: ['ann'], paging: { every: 300, then: 'backup' } };
 const loaded = (path, data, applied) => ({ type: 'loaded', path, answer: { ok: true, data, applied } });
@@ -59,10 +61,23 @@ for (const [name, silence] of Object.entries(SILENCED)) {
   });
 }
 
-test('rounds and notices notify nobody who isn’t called, even at the level "all"', () => {
-  const model = withChat(member(), '#general', { level: 'all' });
-  const notice = reply(7, 'unanswered', { pageNotice: true, alsoInRoom: true });
-  assert.deepEqual(done('notify', model, reply(6, 'waiting', { round: true }), notice), []);
+test('of rounds and notices, only the notice in the room notifies others, and only at the level "all"', () => {
+  const inThread = [reply(6, 'waiting', { round: true }), reply(7, 'unanswered', { pageNotice: true })];
+  const inRoom = reply(8, 'unanswered', { pageNotice: true, alsoInRoom: true });
+  const notified = (level) =>
+    done('notify', withChat(member(), '#general', { level }), ...inThread, inRoom).map(({ id }) => id);
+  assert.deepEqual(notified('all'), ['m8']);
+  assert.deepEqual(notified('mentions'), []);
+});
+
+test('rounds and notices aren’t new replies', () => {
+  const root = paging(5, { following: true });
+  function isNewAfter(more) {
+    const event = reply(6, 'waiting', more);
+    Object.assign(event[1].root, { replies: 1, lastReply: 6 });
+    return hasNew(receive(member(), ['chat', root], event)[0], root);
+  }
+  assert.deepEqual([{ round: true }, { pageNotice: true }, { user: 'bob' }].map(isNewAfter), [false, false, true]);
 });
 
 test('a round that is read after the answer doesn’t notify', () => {
@@ -149,12 +164,18 @@ async function takenIn(model, typed, read = () => {}) {
   return result;
 }
 
-test('/take guesses no page, and /take all leaves those of other teams', async () => {
+for (const { name, here, elsewhere, does } of JSON.parse(readFileSync(`${process.env.EXAMPLES}/take.json`, 'utf8'))) {
+  test(`/take with ${name}`, async () => {
+    const pages = [
+      ...here.map((whose, at) => entry(5 + at, 'general', whose === 'mine')),
+      ...elsewhere.map((whose, at) => entry(7 + at, 'ops', whose === 'mine')),
+    ];
+    assert.deepEqual(await taken('/take', ...pages), { 'take here': [5], 'take elsewhere': [7], ask: 'pages' }[does]);
+  });
+}
+
+test('/take all leaves the pages of other teams', async () => {
   const [here, own, other] = [entry(5, 'general', false), entry(6, 'ops', true), entry(7, 'ops', false)];
-  assert.deepEqual(await taken('/take', here, own, other), [5]);
-  assert.deepEqual(await taken('/take', own, other), [6]);
-  assert.equal(await taken('/take', other), undefined);
-  assert.equal(await taken('/take', own, entry(8, 'ops', true)), 'pages');
   assert.deepEqual(await taken('/take all', here, own, other, entry(8, 'general', true)), [6, 8]);
 });
 

@@ -58,7 +58,8 @@ export function notification(model, chat, line, calls) {
   const { user, member, text, id, index, thread, cause } = { ...line, ...call };
   const level = levelOf(model, chat);
   const isWanted = level !== 'nothing' && (calls || cause || (level === 'all' && chat.joined !== false));
-  if (!call && (line.round || line.pageNotice || !isWanted || isPaused(model) || isQuiet(model, chat))) return [];
+  const isSilent = line.round || (line.pageNotice && !line.alsoInRoom);
+  if (!call && (isSilent || !isWanted || isPaused(model) || isQuiet(model, chat))) return [];
   return [
     {
       do: 'notify',

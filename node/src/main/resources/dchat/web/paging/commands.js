@@ -52,9 +52,11 @@ async function takeListed(actions, all) {
   const { chat } = actions.model().pane;
   await actions.read(api.pages());
   const model = actions.model();
-  // Other teams' pages count only in the open room.
+  // Other teams' pages count only in the open room, and don't win over the reader's own elsewhere.
   const here = openPages(model).filter(({ message }) => !all && chatIn(model, message) === chat);
-  const pages = here.length ? here : openPages(model).filter(({ mine }) => mine);
+  const pages = here.some(({ mine }) => mine)
+    ? here
+    : openPages(model).filter((page) => page.mine || here.includes(page));
   if (!pages.length) actions.set({ notice: model.data[api.pages().path]?.problem ?? NO_PAGE });
   else if (all || pages.length === 1) take(model, actions, pages);
   else actions.set({ panel: 'pages', notice: 'Several pages are waiting. Choose one, or type /take all.' });

@@ -131,7 +131,8 @@ export function withReply([before, earlier], key, line) {
   const isNews = counts(before, line);
   const follows = line.member && line.user === before.me?.name ? before.personal : startsFollowing(cause);
   const noted = withKnown(withSummary(before, root), root.index, {
-    ...(isNews && { newest: index }),
+    // Nodes don't count a page's rounds and notices for followers either.
+    ...(isNews && !line.round && !line.pageNotice && { newest: index }),
     ...(follows && { following: true, followedAt: index }),
   });
   const model = cause || follows ? { ...noted, activityAt: index } : noted;

@@ -45,7 +45,8 @@ public final class PlainFormat {
 
   private static String about(ThreadRoot root) {
     String page = root.summary().page().map(one -> "page " + one.id() + ", ").orElse("");
-    return Sanitizer.line(" (" + page + root.user() + ": " + root.text() + ")");
+    return Sanitizer.line(
+        " (" + page + root.roundPrefix() + root.user() + ": " + root.text() + ")");
   }
 
   /**

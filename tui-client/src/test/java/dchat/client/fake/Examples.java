@@ -58,6 +58,11 @@ public final class Examples {
     return read("next-unread");
   }
 
+  /** Returns open pages, and what {@code /take} does. It can take only a room's first page. */
+  public static JsonNode take() {
+    return read("take");
+  }
+
   /** Returns realistic messages: program output, notes and everyday sentences. */
   public static JsonNode messages() {
     return read("messages");

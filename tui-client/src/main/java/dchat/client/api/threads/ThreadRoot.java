@@ -7,4 +7,10 @@ package dchat.client.api.threads;
  * @param text its beginning; empty if it was deleted
  * @param summary the thread after that reply or deletion
  */
-public record ThreadRoot(String id, long index, String user, String text, ThreadSummary summary) {}
+public record ThreadRoot(String id, long index, String user, String text, ThreadSummary summary) {
+  /** Returns what precedes the author in a round, because a reply may have started the page. */
+  public String roundPrefix() {
+    boolean hasPaged = summary.page().filter(page -> page.id() == index).isPresent();
+    return hasPaged ? "" : "in the thread of ";
+  }
+}

@@ -126,7 +126,7 @@ final class Notifications {
     return !model.reader().is(event.user())
         && !event.isTakenBack()
         && !event.details().is(MessageDetails.ROUND)
-        && !event.details().is(MessageDetails.PAGE_NOTICE)
+        && !(event.details().is(MessageDetails.PAGE_NOTICE) && event.isOnlyInThread())
         && switch (model.listing().level(event.conversation())) {
           case ALL -> calls || isMessage;
           case MENTIONS ->
@@ -207,6 +207,7 @@ final class Notifications {
     return new Cmd.Notify(
         kind
             + room
+            + repeated.map(ThreadRoot::roundPrefix).orElse("")
             + model.chat().displayNames().of(repeated.map(ThreadRoot::user).orElse(event.user()))
             + (event.root().isPresent() && repeated.isEmpty() ? " in a thread" : ""),
         Grapheme.fit(Sanitizer.line(repeated.map(ThreadRoot::text).orElse(text)), LONGEST_TEXT),

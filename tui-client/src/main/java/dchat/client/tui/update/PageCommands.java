@@ -11,6 +11,7 @@ import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** {@code /pages} and {@code /take}. Taking a page stops its rounds, so it never guesses. */
 final class PageCommands {
@@ -45,8 +46,11 @@ final class PageCommands {
   }
 
   private static Step takeOnly(Model model, Open open, String room) {
-    List<Item> here = open.pages().stream().filter(p -> p.message().room().equals(room)).toList();
-    List<Item> meant = here.isEmpty() ? open.mine() : here;
+    Predicate<Item> isHere = page -> page.message().room().equals(room);
+    // Another team's page in this room must not win over the reader's own elsewhere.
+    boolean hasOwnHere = open.mine().stream().anyMatch(isHere);
+    List<Item> meant =
+        open.pages().stream().filter(isHere.or(page -> page.mine() && !hasOwnHere)).toList();
     Model shown = Actions.show(model, meant.stream().map(PageText::line).toList());
     return meant.size() > 1
         ? Step.of(shown.error("several pages are open, so none was taken; use /take ID or all"))

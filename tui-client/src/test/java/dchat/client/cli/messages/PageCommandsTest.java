@@ -135,4 +135,13 @@ class PageCommandsTest {
     assertThat(dchat("tail --all --no-follow -o json")).isZero();
     assertThat(out.toString()).endsWith(ROUND + "\n");
   }
+
+  @Test
+  void tail_does_not_pass_off_the_root_as_the_reply_that_paged() {
+    String round = ROUND.replace("{\"id\":7", "{\"id\":8");
+    node.respond(
+        "/v1/events", "event: chat\ndata: " + round + "\n\nevent: end\ndata: {\"cursor\":9}\n\n");
+    assertThat(dchat("tail --all --no-follow")).isZero();
+    assertThat(out.toString()).endsWith("(page 8, in the thread of bob: disk full)\n");
+  }
 }

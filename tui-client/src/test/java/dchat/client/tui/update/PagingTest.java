@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
 import dchat.client.api.accounts.GroupCalls;
@@ -14,18 +15,22 @@ import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.EventJson;
 import dchat.client.api.threads.PageCalls;
 import dchat.client.api.transport.Json;
+import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Request;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pages in the terminal: notifications, the confirmation before sending, and /take. */
@@ -120,6 +125,15 @@ class PagingTest {
     assertThat(ann.bells()).isEqualTo(2);
   }
 
+  @Test
+  void a_round_does_not_pass_off_the_root_as_the_reply_that_paged() {
+    ObjectNode root = root(100, "ops", "waiting");
+    root.withObjectProperty("page").put("id", 101);
+    receive(paged(reply(102, "round", root)));
+    assertThat(c.requested(Cmd.Notify.class).getLast().title())
+        .isEqualTo("PAGE: #ops in the thread of bob");
+  }
+
   private static ObjectNode quietAllDay() {
     ObjectNode quiet = Json.object().put("timeZone", "UTC").put("hours", "daily all day");
     quiet.withArray("periods").addObject().put("from", 0).put("to", 7 * 24 * 60);
@@ -134,11 +148,13 @@ class PagingTest {
   }
 
   @Test
-  void rounds_and_notices_wake_nobody_else_even_at_the_loudest_level() {
+  void only_the_notice_in_the_room_wakes_others_at_the_loudest_level() {
     ann.enter("/notify all").enter("/room dev");
     receive(reply(101, "round", root(100, "ops", "waiting")).put("cause", "thread"));
-    receive(reply(102, "pageNotice", root(100, "ops", "unanswered")).put("alsoInRoom", true));
+    receive(reply(102, "pageNotice", root(100, "ops", "unanswered")).put("cause", "thread"));
     assertThat(c.pass(Duration.ofSeconds(30)).requested(Cmd.Notify.class)).isEmpty();
+    receive(reply(103, "pageNotice", root(100, "ops", "unanswered")).put("alsoInRoom", true));
+    assertThat(c.requested(Cmd.Notify.class)).hasSize(1);
   }
 
   @ParameterizedTest
@@ -195,13 +211,34 @@ class PagingTest {
     assertThat(takes()).containsExactly(PageCalls.take(List.of(100L)));
   }
 
-  @Test
-  void take_prefers_the_open_room_and_then_the_readers_only_page() {
+  static Stream<JsonNode> takeCases() {
+    return Examples.take().valueStream();
+  }
+
+  @ParameterizedTest
+  @MethodSource("takeCases")
+  void take_does_what_the_shared_table_says(JsonNode example) {
+    List<ObjectNode> pages = new ArrayList<>();
+    example.get("here").forEach(whose -> pages.add(open(100 + pages.size(), "ops", isMine(whose))));
+    long firstElsewhere = 100 + pages.size();
+    example
+        .get("elsewhere")
+        .forEach(whose -> pages.add(open(100 + pages.size(), "dev", isMine(whose))));
     c.enter("/take");
-    list(open(100, "dev", true), open(90, "ops", false)).enter("/take");
-    list(open(100, "dev", true), open(80, "dev", false));
-    assertThat(takes())
-        .containsExactly(PageCalls.take(List.of(90L)), PageCalls.take(List.of(100L)));
+    list(pages.toArray(ObjectNode[]::new));
+
+    String does = example.get("does").asText();
+    switch (does) {
+      case "take here" -> assertThat(takes()).containsExactly(PageCalls.take(List.of(100L)));
+      case "take elsewhere" ->
+          assertThat(takes()).containsExactly(PageCalls.take(List.of(firstElsewhere)));
+      default -> assertThat(takes()).isEmpty();
+    }
+    assertThat(c.screen().contains("none was taken")).isEqualTo("ask".equals(does));
+  }
+
+  private static boolean isMine(JsonNode whose) {
+    return "mine".equals(whose.asText());
   }
 
   @Test
