@@ -45,10 +45,13 @@ public final class ThreadChanges {
     boolean isNamed =
         event.cause().filter(cause -> cause != Cause.HERE && cause != Cause.CHANNEL).isPresent();
     boolean follows = isReply && reader.getsCauses() && (isOwn || isNamed);
+    // Nodes don't count these for followers either.
+    boolean isAboutPage =
+        event.details().is(MessageDetails.ROUND) || event.details().is(MessageDetails.PAGE_NOTICE);
     return root.summary(summary)
         .flagged(
             MessageDetails.NEW_REPLIES,
-            isReply && !isOwn || root.details().is(MessageDetails.NEW_REPLIES))
+            isReply && !isOwn && !isAboutPage || root.details().is(MessageDetails.NEW_REPLIES))
         .flagged(MessageDetails.FOLLOWING, follows || root.details().is(MessageDetails.FOLLOWING));
   }
 

@@ -175,6 +175,16 @@ class PagingTest {
   }
 
   @Test
+  void rounds_and_notices_are_not_new_replies() {
+    receive(root(100, "ops", "waiting"));
+    receive(reply(101, "round", root(100, "ops", "waiting")));
+    receive(reply(102, "pageNotice", root(100, "ops", "unanswered")));
+    assertThat(c.screen()).contains("1 reply").doesNotContain("(new)");
+    receive(reply(103, "member", root(100, "ops", "unanswered")).put("user", "carl"));
+    assertThat(c.screen()).contains("(new)");
+  }
+
+  @Test
   void the_badge_follows_the_page() {
     assertThat(receive(root(100, "ops", "waiting")).screen()).contains("[Paging]");
     receive(reply(101, "pageNotice", root(100, "ops", "unanswered")).put("alsoInRoom", true));
