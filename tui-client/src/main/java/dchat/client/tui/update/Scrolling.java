@@ -64,11 +64,16 @@ final class Scrolling {
     }
     Model there = origins.getLast().isEmpty() ? Keys.toNow(model) : model;
     boolean keepsPlace = there.chat().shown().bookmark().filter(Bookmark::isAmongNew).isPresent();
+    Optional<Pane.Anchor> origin = origins.getLast();
+    // The reader leaves the end anew, so what has arrived since the jump no longer counts.
+    if (model.pane().anchor().isEmpty()) {
+      origin = origin.map(old -> new Pane.Anchor(old.index(), old.row(), model.chat().lastIndex()));
+    }
     return there.pane(
         there
             .pane()
             .atEnd()
-            .anchor(origins.getLast())
+            .anchor(origin)
             .visiting(keepsPlace)
             .origins(origins.subList(0, origins.size() - 1)));
   }

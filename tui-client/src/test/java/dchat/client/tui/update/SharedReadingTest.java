@@ -44,6 +44,14 @@ class SharedReadingTest {
     }
   }
 
+  @Test
+  void going_back_from_the_end_does_not_count_what_was_read_there() {
+    var visit = new Visit();
+    Stream.of("open,up,up,note,leave,post 3,open,back".split(",")).forEach(visit::perform);
+    assertThat(visit.shown()).startsWith(visit.place.getFirst());
+    assertThat(visit.ann.c.screen()).doesNotContain("3 more below");
+  }
+
   private static Stream<DynamicTest> tests(JsonNode table, Consumer<JsonNode> check) {
     return table
         .path("cases")
