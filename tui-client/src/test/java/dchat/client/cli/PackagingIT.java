@@ -117,7 +117,8 @@ class PackagingIT {
               library -> assertThat(listed).contains(library.replaceAll("^lib/|\\.jar$", "")));
     }
     assertThat(notices)
-        .contains("preact 10.", "Jason Miller", "Legion of the Bouncy Castle", licence("slick.txt"));
+        .contains(
+            "preact 10.", "Jason Miller", "Legion of the Bouncy Castle", licence("slick.txt"));
   }
 
   @Test
