@@ -8,13 +8,16 @@ import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.http.HttpFixture.Reply;
+import dchat.process.Await;
 import dchat.raft.RaftActor;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -87,6 +90,26 @@ class OwnWritesTest extends HttpTest {
         };
     assertProblem(ann.put("/v1/files/f1?name=a.txt", "content"), 504, "outcome-unknown");
     assertThat(missing).hasSize(1);
+  }
+
+  /** An upload has several steps, and each of them would fail on a slow disk. */
+  @Test
+  void an_upload_waits_longer_than_other_writes_and_proposes_nothing_twice() throws Exception {
+    start("propose-timeout = 3 s");
+    ann = new Person(node, ann.name(), ann.token());
+    lag(index -> new ChatResult.Accepted(index, false));
+    AtomicBoolean isLate = new AtomicBoolean(true);
+    node.awaitApplied = ask -> Optional.of(isLate.get() ? TOO_LATE : catchUp());
+    node.proposed.clear();
+
+    var upload = describe("a file", () -> ann.put("/v1/files/f1?name=a.txt", "content"));
+    Await.until("the file is announced", Duration.ofSeconds(30), () -> !missing.isEmpty());
+    assertProblem(ann.put(GENERAL + "/messages/m1", TEXT), 504, "outcome-unknown");
+    isLate.set(false);
+
+    assertThat(upload.join()).isEqualTo("a file: 200 ");
+    assertThat(missing).as("this node has applied the part").isEmpty();
+    assertThat(node.proposed).as("the file, the message and the part").hasSize(3);
   }
 
   /** Its result has the index of the message, not that of the deletion. */

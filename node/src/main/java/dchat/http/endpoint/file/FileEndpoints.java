@@ -234,6 +234,7 @@ public final class FileEndpoints extends Endpoint {
         .thenApply(
             stored ->
                 stored.orElseThrow(() -> ProblemType.EMPTY_FILE.exception("The body is empty.")))
+        .thenCompose(upload::applied)
         .thenComposeAsync(upload::addDimensions, blocking)
         .thenApplyAsync(this::progress, blocking);
   }

@@ -38,7 +38,8 @@ import org.apache.pekko.util.ByteString;
 /**
  * Stores the body of one request as parts of a file. Each part is a command in the log, and the
  * {@link Pacer} decides how many are in flight. Parts can be repeated, so this proposes them again
- * while the cluster elects a leader.
+ * while the cluster elects a leader. A part counts when it is committed, and only the response
+ * waits until this node has applied it, so that a slow disk here doesn't fail the upload.
  */
 final class Upload {
   /** An election takes less than a second. */
@@ -125,7 +126,14 @@ final class Upload {
     var command =
         new AddPreview(
             member.session(), file.file().id(), picture.width(), picture.height(), bytes);
-    return proposeInTurn(command, bytes.length, file).thenCompose(Begun::stored);
+    return proposeInTurn(command, bytes.length, file)
+        .thenCompose(Begun::stored)
+        .thenCompose(this::applied);
+  }
+
+  /** Returns the result when this node has applied everything that the upload has committed. */
+  <T> CompletionStage<T> applied(T result) {
+    return consensus.awaitOwnWritesPatiently().thenApply(done -> result);
   }
 
   private static RuntimeException notAPreview() {
@@ -254,12 +262,12 @@ final class Upload {
   }
 
   private CompletionStage<ChatResult.Accepted> propose(LogCommand command) {
-    return propose(command, System.nanoTime() + GIVE_UP_AFTER_NANOS);
+    return propose(command, System.nanoTime() + GIVE_UP_AFTER_NANOS).thenCompose(this::applied);
   }
 
   private CompletionStage<ChatResult.Accepted> propose(LogCommand command, long deadlineNanos) {
     return consensus
-        .submitAnywhere(command)
+        .submitUntilKnown(command)
         .thenCompose(
             outcome ->
                 switch (outcome) {
