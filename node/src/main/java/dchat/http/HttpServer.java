@@ -134,16 +134,19 @@ public final class HttpServer {
     var sites =
         new Sites(settings, services.consensus()::status, services.names()::origins, blocking);
     var hangs = new HangGuard(System::nanoTime);
-    var bans = new AddressBans(settings, services, setup.adminToken(), blocking);
+    var addresses = new ClientAddress(settings, services.proxies());
+    // Every check of the admin token answers a guess, so all share one limit on wrong tokens.
+    var admin = new AdminAccess(setup.adminToken(), addresses, services.authenticator()::isKnown);
+    var bans = new AddressBans(settings, services, admin, blocking);
     var api =
         new Api(
             system,
             settings,
             services,
             setup.meter(),
-            setup.adminToken(),
+            admin,
             setup.tls().isPresent(),
-            limits(setup, sites, hangs, bans));
+            limits(setup, sites, hangs, bans, admin));
     var context = new Context(api, settings, services, bans, blocking);
     var clusterEvents =
         new ClusterEvents(
@@ -227,12 +230,10 @@ public final class HttpServer {
    * it.
    */
   private static Function<HttpRequest, Optional<Problem>> limits(
-      Setup setup, Sites sites, HangGuard hangs, AddressBans bans) {
+      Setup setup, Sites sites, HangGuard hangs, AddressBans bans, AdminAccess admin) {
     Services services = setup.services();
     var addresses = new ClientAddress(setup.settings(), services.proxies());
     var limits = new RequestLimits(setup.settings().limits(), addresses, System::nanoTime);
-    // Limits wrong tokens too. Otherwise the exemption would answer any number of guesses.
-    var admin = new AdminAccess(setup.adminToken(), addresses, services.authenticator()::isKnown);
     Function<HttpRequest, Optional<Problem>> rate =
         request -> limits.refusal(request).filter(tooMany -> admin.refusal(request).isPresent());
     Function<HttpRequest, Optional<Problem>> checks =

@@ -8,6 +8,7 @@ import dchat.http.api.AdminToken;
 import dchat.http.api.ClientAddress;
 import dchat.http.api.HttpSettings;
 import dchat.net.Subnet;
+import dchat.process.Await;
 import dchat.service.ProxyWarnings;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -50,6 +51,31 @@ class LimitsTest extends HttpTest {
     }
     assertThat(node.proposed).isEmpty();
     assertThat(node.get("/live").status()).as("probes aren't counted").isEqualTo(200);
+  }
+
+  /** The admin token lifts the limit on requests, so that check answers guesses, too. */
+  @Test
+  void wrong_admin_tokens_have_one_limit_wherever_they_are_checked() throws Exception {
+    start(
+        COUNT_ALL,
+        "limits.requests-at-once = 1",
+        "limits.requests-per-second = 1",
+        "admin-token = correct-horse-battery");
+    AtomicLong guesses = new AtomicLong();
+    Await.until(
+        "the guesses lock their sender out of the administration",
+        Duration.ofSeconds(30),
+        () -> {
+          Reply reply = withToken("/v1/cluster", "correct-horse-battery");
+          for (int i = 0; i < 12; i++) {
+            withToken("/leader", "wrong" + guesses.incrementAndGet());
+          }
+          return reply.json().path("code").asText().equals("too-many-attempts");
+        });
+  }
+
+  private Reply withToken(String path, String token) {
+    return node.send(node.request(path).header("Authorization", "Bearer " + token).build());
   }
 
   /**

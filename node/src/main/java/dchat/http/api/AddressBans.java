@@ -26,14 +26,10 @@ public final class AddressBans {
    * @param blocking looks up the names of servers
    */
   public AddressBans(
-      HttpSettings settings,
-      Services services,
-      Optional<AdminToken> adminToken,
-      Executor blocking) {
+      HttpSettings settings, Services services, AdminAccess administrators, Executor blocking) {
     this.services = services;
     addresses = new ClientAddress(settings, services.proxies());
-    administrators =
-        new AdminAccess(adminToken, addresses, token -> services.authenticator().isKnown(token));
+    this.administrators = administrators;
     members = new MemberAddresses(() -> services.consensus().status().membership(), blocking);
   }
 

@@ -85,7 +85,7 @@ public final class Api {
       HttpSettings settings,
       Services services,
       HttpMeter meter,
-      Optional<AdminToken> adminToken,
+      AdminAccess administrators,
       boolean encrypted,
       Function<HttpRequest, Optional<Problem>> limits) {
     this.meter = meter;
@@ -94,7 +94,7 @@ public final class Api {
     moderation = services::moderation;
     bodies = new RequestBody(system, settings.maxRequestBytes(), settings.bodyTimeout());
     addresses = new ClientAddress(settings, services.proxies());
-    administrators = new AdminAccess(adminToken, addresses, authenticator::isKnown);
+    this.administrators = administrators;
     headers = new CommonHeaders(services, encrypted);
   }
 
