@@ -6,6 +6,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import ch.qos.logback.core.util.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Limits how often libraries log the same line. For example, Pekko warns about each message to a
@@ -13,6 +14,12 @@ import java.util.Map;
  */
 public final class RepeatedLineFilter extends Filter<ILoggingEvent> {
   private static final int REMEMBERED = 100;
+
+  /** Pekko logs these while a peer starts or is stopped. DChat reports peers that stay away. */
+  private static final Pattern PEER_IS_DOWN =
+      Pattern.compile(
+          "Restarting it.*(HandshakeTimeoutException|TcpException: The connection )"
+              + "|^Outbound .* failed after shutdown|^Quarantine .* ignored because unknown UID");
 
   private final Map<String, Long> lastLoggedMillis =
       new LinkedHashMap<>() {
@@ -37,6 +44,9 @@ public final class RepeatedLineFilter extends Filter<ILoggingEvent> {
     if (event.getMarkerList() != null
         && event.getFormattedMessage().startsWith("Uncaught error from thread")) {
       // Pekko has just printed this fatal error and its stack trace to standard error.
+      return FilterReply.DENY;
+    }
+    if (PEER_IS_DOWN.matcher(event.getFormattedMessage()).find()) {
       return FilterReply.DENY;
     }
     String line = event.getLoggerName() + event.getFormattedMessage();

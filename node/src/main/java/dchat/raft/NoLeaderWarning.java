@@ -23,6 +23,9 @@ final class NoLeaderWarning {
   /** How long an election may take before it is worth a log line. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
+  /** People start the nodes one by one. */
+  private static final Duration PATIENCE_AT_START = Duration.ofMinutes(2);
+
   /** An ordinary election is over by then, and each peer has been pinged twice. */
   static final Duration RECENT = Duration.ofSeconds(3);
 
@@ -31,6 +34,8 @@ final class NoLeaderWarning {
 
   // When this node last lost its leader.
   private OptionalLong sinceNanos = OptionalLong.empty();
+  // Until this node has heard from a majority or a leader for the first time.
+  private boolean isStarting = true;
   private boolean hasWarned;
   private Optional<String> advice = Optional.empty();
   private Optional<String> cause = Optional.empty();
@@ -38,6 +43,7 @@ final class NoLeaderWarning {
   private final Map<NodeId, Long> answeredNanos = new HashMap<>();
   private final Map<NodeId, Duration> writeTimes = new HashMap<>();
   private final Set<NodeId> withoutData = new TreeSet<>();
+  private final Set<NodeId> misnamed = new TreeSet<>();
 
   NoLeaderWarning(Replica replica, Logger log) {
     this.replica = replica;
@@ -50,6 +56,10 @@ final class NoLeaderWarning {
       return;
     }
     heardNanos.put(message.from(), replica.nanos());
+    if (isStarting && !hasWarned && hasHeardMajority()) {
+      isStarting = false;
+      sinceNanos = OptionalLong.of(replica.nanos());
+    }
     if (message instanceof PeerMessage.PreVoteReply reply) {
       answeredNanos.put(reply.from(), replica.nanos());
       reply.writeMillis().ifPresent(time -> writeTimes.put(reply.from(), Duration.ofMillis(time)));
@@ -65,6 +75,23 @@ final class NoLeaderWarning {
     }
   }
 
+  /** The messages of such a member are dropped, so it would look as if it weren't running. */
+  void onOtherCluster(PeerMessage message) {
+    if (replica.membership().find(message.from()).isPresent() && misnamed.add(message.from())) {
+      log.warn(
+          "{} ignores {}, whose dchat.node.cluster-name is '{}' instead of '{}'",
+          replica.self(),
+          message.from(),
+          message.cluster(),
+          replica.cluster());
+    }
+  }
+
+  private boolean hasHeardMajority() {
+    Stream<NodeId> running = Stream.concat(heardNanos.keySet().stream(), Stream.of(replica.self()));
+    return replica.membership().isMajority(running.toList());
+  }
+
   /** Called every heartbeat interval. */
   void onTick(Role role) {
     List<NodeId> peers = otherVoters();
@@ -75,16 +102,26 @@ final class NoLeaderWarning {
             && (!peers.isEmpty() || replica.voting().awaitedChat().isPresent() || isOwnDiskSlow())
             && replica.persistent().findings().copyOf().isEmpty()
             && !(role instanceof Recovering);
+    isStarting &= replica.leader().isEmpty();
     if (!needsLeader) {
       end();
     } else if (sinceNanos.isEmpty()) {
       sinceNanos = OptionalLong.of(replica.nanos());
     } else if (lasted().compareTo(RECENT) >= 0) {
+      boolean waits = isStarting && replica.voting().awaitedChat().isEmpty() && !isOwnDiskSlow();
+      if (waits && cause.isEmpty()) {
+        log.info(
+            "{} is waiting for other nodes: {} of {} must be running",
+            replica.self(),
+            replica.membership().majority(),
+            peers.size() + 1);
+      }
       cause = Optional.of(describe(peers));
-      if (!hasWarned && lasted().compareTo(PATIENCE) >= 0) {
+      Duration patience = waits ? PATIENCE_AT_START : PATIENCE;
+      if (!hasWarned && lasted().compareTo(patience) >= 0) {
         hasWarned = true;
         log.warn(
-            "{} has had no leader for {} s: {}", replica.self(), PATIENCE.toSeconds(), cause.get());
+            "{} has had no leader for {} s: {}", replica.self(), patience.toSeconds(), cause.get());
       }
     }
     // A node without data may start long after the warning.

@@ -489,6 +489,9 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
 
   private void onPeerMessage(PeerMessage message) {
     boolean ofThisCluster = message.cluster().equals(setup.cluster());
+    if (!ofThisCluster) {
+      noLeaderWarning.onOtherCluster(message);
+    }
     boolean ownEcho = message.from().equals(setup.self());
     if (ofThisCluster && !ownEcho && Pings.include(message)) {
       setup.transport().heard(message);

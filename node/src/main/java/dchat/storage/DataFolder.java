@@ -110,11 +110,10 @@ public final class DataFolder implements NodeData {
       prepare.accept(chat);
       renewIfDamaged(search, owner, () -> prepare.accept(search));
       syncDirectory(root);
-      // A folder with data that was set aside is mounted.
+      // If the data was set aside, the node has already logged why it starts without any.
       if (wasEmpty && SetAside.foldersIn(root).isEmpty()) {
         log.info(
-            "{} was empty, so {} starts without data. If it had any, its disk isn't mounted: stop"
-                + " the node, mount the disk and start the node again",
+            "{} was empty, so {} starts without data. That is normal on a node's first start",
             root,
             owner.nodeId());
       }

@@ -28,6 +28,21 @@ class RepeatedLineFilterTest {
     assertThat(at(1, "dchat.raft.RaftActor", "became LEADER")).isEqualTo(FilterReply.NEUTRAL);
   }
 
+  @Test
+  void a_peer_that_is_not_running_causes_no_exception_in_the_log() {
+    String logger = "org.apache.pekko.remote.artery.Association";
+    String failed = "Outbound control stream to [a] failed. Restarting it. ";
+    assertThat(at(0, logger, failed + "OutboundHandshake$HandshakeTimeoutException: Handshake"))
+        .isEqualTo(FilterReply.DENY);
+    assertThat(at(0, logger, failed + "StreamTcpException: The connection has been aborted"))
+        .isEqualTo(FilterReply.DENY);
+    assertThat(at(0, logger, "Outbound control stream to [a] failed after shutdown. Signal"))
+        .isEqualTo(FilterReply.DENY);
+    assertThat(at(0, logger, "Quarantine of [a] ignored because unknown UID. Reason: restarted"))
+        .isEqualTo(FilterReply.DENY);
+    assertThat(at(0, logger, failed + "SSLHandshakeException")).isEqualTo(FilterReply.NEUTRAL);
+  }
+
   private FilterReply at(long millis, String logger, String message) {
     LoggingEvent event =
         new LoggingEvent(

@@ -3,6 +3,7 @@ package dchat.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -40,6 +41,7 @@ class NoLeaderWarningTest extends ReplicaTest {
     var replica = replica(3);
     try (LogLines log = logLines()) {
       advance(replica, SOME_HEARTBEATS);
+      replica.preVoteRequest(B, 4, 0, 0);
       advance(replica, NoLeaderWarning.PATIENCE.minus(MOMENT));
       replica.tell(new PeerMessage.PreVoteReply(ReplicaFixture.header(A, 3), 4, false));
       replica.preVoteRequest(B, 4, 0, 0);
@@ -49,6 +51,69 @@ class NoLeaderWarningTest extends ReplicaTest {
           .containsExactly(
               "WARN self has had no leader for 10 s: a answers, b sends messages but doesn't"
                   + " answer");
+    }
+  }
+
+  @Test
+  void the_first_node_to_start_waits_for_the_others_and_warns_if_they_stay_away() {
+    var replica = replica(0);
+    try (LogLines log = logLines()) {
+      advance(replica, SOME_HEARTBEATS);
+      advance(replica, NoLeaderWarning.PATIENCE);
+      advance(replica, Duration.ofMinutes(1));
+      assertThat(log.containing("WARN")).isEmpty();
+      assertThat(log.containing("is waiting"))
+          .containsExactly("INFO self is waiting for other nodes: 2 of 3 must be running");
+
+      advance(replica, Duration.ofMinutes(1));
+      assertThat(log.containing(NO_LEADER))
+          .containsExactly("WARN self has had no leader for 120 s: a is silent, b is silent");
+    }
+  }
+
+  @Test
+  void the_first_election_gets_its_time_when_the_second_node_starts() {
+    var replica = replica(0);
+    try (LogLines log = logLines()) {
+      advance(replica, SOME_HEARTBEATS);
+      advance(replica, Duration.ofMinutes(1));
+      replica.preVoteRequest(A, 1, 0, 0);
+      advance(replica, NoLeaderWarning.PATIENCE.minus(MOMENT));
+      assertThat(log.containing(NO_LEADER)).isEmpty();
+
+      advance(replica, MOMENT.multipliedBy(2));
+      assertThat(log.containing(NO_LEADER)).hasSize(1);
+    }
+  }
+
+  @Test
+  void a_node_that_has_had_a_leader_does_not_wait_for_others_to_start() {
+    var replica = replica(3);
+    try (LogLines log = logLines()) {
+      replica.appendEntries(A, 3, 0, 0, 0);
+      advance(replica, SOME_HEARTBEATS);
+      replica.awaitCampaign();
+      advance(replica, SOME_HEARTBEATS);
+      advance(replica, NoLeaderWarning.PATIENCE);
+
+      assertThat(log.containing(NO_LEADER))
+          .containsExactly("WARN self has had no leader for 10 s: a is silent, b is silent");
+    }
+  }
+
+  @Test
+  void a_member_with_another_cluster_name_is_named_at_once_and_only_once() {
+    var replica = replica(0);
+    try (LogLines log = logLines()) {
+      var header = new PeerMessage.Header("other", A, 0, Optional.of("a:1"));
+      replica.tell(new PeerMessage.PreVoteRequest(header, 1, 0, 0));
+      replica.tell(new PeerMessage.PreVoteRequest(header, 1, 0, 0));
+      replica.settle();
+
+      assertThat(log.containing("WARN"))
+          .containsExactly(
+              "WARN self ignores a, whose dchat.node.cluster-name is 'other' instead of '%s'"
+                  .formatted(ReplicaFixture.CLUSTER));
     }
   }
 
