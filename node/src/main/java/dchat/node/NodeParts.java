@@ -155,12 +155,7 @@ final class NodeParts {
     boolean joins = origin.joined().isPresent() && origin.withoutData();
     List<Peer> expected = settings.statefulSet().isEmpty() ? settings.peers() : List.of();
     StatusWatch status =
-        new StatusWatch(
-            notStarted(bootstrap),
-            !joins,
-            origin.withoutData() && !joins,
-            settings.raft().toString(),
-            expected);
+        new StatusWatch(notStarted(bootstrap), !joins, settings.raft().toString(), expected);
     watched = Optional.of(status);
     quarantine.tell(new QuarantineWatch.Started(status));
     // The chat, its verification and consensus need each other.

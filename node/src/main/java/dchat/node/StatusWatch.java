@@ -22,44 +22,26 @@ final class StatusWatch implements Consumer<RaftStatus>, Supplier<RaftStatus> {
 
   // Used only by the thread that reports the status.
   private boolean wasVoter;
-  private boolean mayHaveLostData;
   private boolean wasRemoved;
   private boolean isObserver;
   private boolean hasComparedLists;
 
   /**
    * @param wasVoter whether this node was a voter before
-   * @param mayHaveLostData whether it has started without data, and wasn't told to join
    * @param raftAddress where peers reach this node
    * @param listed the configured peers
    */
-  StatusWatch(
-      RaftStatus initial,
-      boolean wasVoter,
-      boolean mayHaveLostData,
-      String raftAddress,
-      List<Peer> listed) {
+  StatusWatch(RaftStatus initial, boolean wasVoter, String raftAddress, List<Peer> listed) {
     this.status = new AtomicReference<>(initial);
     this.raftAddress = raftAddress;
     this.listed = listed;
     this.wasVoter = wasVoter;
-    this.mayHaveLostData = mayHaveLostData;
   }
 
   @Override
   public void accept(RaftStatus now) {
     status.set(now);
-    Optional<Member> self = now.membership().find(now.self());
-    isObserver = self.map(Member::isObserver).orElse(isObserver);
-    // A founder that starts late stays a voter. One that comes back empty becomes a learner.
-    if (mayHaveLostData
-        && self.map(Member::suffrage).equals(Optional.of(Member.Suffrage.LEARNER))) {
-      mayHaveLostData = false;
-      log.warn(
-          "{} has no data of its cluster, and copies it from the leader. If it had any, check that"
-              + " its disk is mounted",
-          now.self());
-    }
+    isObserver = now.membership().find(now.self()).map(Member::isObserver).orElse(isObserver);
     if (now.removed() != wasRemoved) {
       wasRemoved = now.removed();
       if (wasRemoved && isObserver) {

@@ -113,7 +113,8 @@ public final class DataFolder implements NodeData {
       // If the data was set aside, the node has already logged why it starts without any.
       if (wasEmpty && SetAside.foldersIn(root).isEmpty()) {
         log.info(
-            "{} was empty, so {} starts without data. That is normal on a node's first start",
+            "{} was empty, so {} starts without data. That is normal on a node's first start."
+                + " On a later one, check that its disk is mounted",
             root,
             owner.nodeId());
       }

@@ -128,7 +128,7 @@ final class Upload {
             member.session(), file.file().id(), picture.width(), picture.height(), bytes);
     return proposeInTurn(command, bytes.length, file)
         .thenCompose(Begun::stored)
-        .thenCompose(this::applied);
+        .thenCompose(result -> consensus.awaitOwnWrites().thenApply(done -> result));
   }
 
   /** Returns the result when this node has applied everything that the upload has committed. */
