@@ -67,12 +67,14 @@ public final class ManualSearch {
   /** Returns the best sections first. Of a long question, only the rarest words count. */
   public List<Hit> find(String question) {
     List<Word> words =
-        new Stems().of(question).stream()
-            .filter(sectionsWith::containsKey)
-            .map(stem -> new Word(stem, rarity(stem)))
-            .sorted(Comparator.comparingDouble(Word::weight).reversed().thenComparing(Word::stem))
-            .limit(MAX_WORDS)
-            .toList();
+        new Stems()
+            .of(question).stream()
+                .filter(sectionsWith::containsKey)
+                .map(stem -> new Word(stem, rarity(stem)))
+                .sorted(
+                    Comparator.comparingDouble(Word::weight).reversed().thenComparing(Word::stem))
+                .limit(MAX_WORDS)
+                .toList();
     return entries.stream()
         .map(entry -> Map.entry(entry, score(entry, words)))
         .filter(scored -> scored.getValue() > 0)
@@ -94,14 +96,16 @@ public final class ManualSearch {
       best = Math.max(best, weightIn(passage, words) * brevity);
       length += passage.size();
     }
-    double score = best + weightIn(entry.topic(), words) * (entry.section().isIntroduction() ? 1.5 : 1);
+    double score =
+        best + weightIn(entry.topic(), words) * (entry.section().isIntroduction() ? 1.5 : 1);
     for (Word word : best > 0 ? words : List.<Word>of()) {
       long count = entry.passages().stream().filter(stems -> stems.contains(word.stem())).count();
       score += word.weight() * count / (count + 0.5 + length / WORDS_PER_SECTION);
     }
     // A heading counts more if it says little else.
     double inHeading = words.stream().filter(word -> entry.heading().contains(word.stem())).count();
-    score += weightIn(entry.heading(), words) * (0.5 + inHeading / Math.max(1, entry.heading().size()));
+    score +=
+        weightIn(entry.heading(), words) * (0.5 + inHeading / Math.max(1, entry.heading().size()));
     return score * PAGE_WEIGHTS.getOrDefault(entry.section().page(), 1.0);
   }
 
