@@ -140,6 +140,11 @@ class BrowserEverydayIT {
     assertThat(reacted).hasCount(0);
     lines(reader).last().hover();
     assertThat(reader.locator(".line:has(.deeds)")).containsText("or drop the table?");
+
+    // The outbox keeps its order, so bob has both changes before the reader's page is closed.
+    post(reader, "neither");
+    assertThat(lines(bob).last()).hasText("neither");
+    assertThat(bob.locator(".reactions:has-text('✅')")).hasCount(0);
   }
 
   @Test
