@@ -11,6 +11,7 @@ demo() {
   as_ann "$1 --version && $1 manual operate/repair | grep '^# '"
   as_ann "tmux new-session -d -x 120 -y 30 '$1 demo --name ann'"
   await as_ann 'curl -sf http://127.0.0.1:9000/ready'
+  as_ann "curl -sf http://127.0.0.1:9000/help/using/browser.html | grep '<h1'"
   as_ann "tmux send-keys 'before the kill' Enter '/kill leader' Enter"
   await as_ann "tmux capture-pane -p | grep 'killed node., the leader'"
   as_ann "tmux send-keys 'after the kill' Enter"
