@@ -251,14 +251,6 @@ public final class Consensus {
     return awaitWrite(newestOwnEntry.get(), proposeDeadline());
   }
 
-  /**
-   * Like {@link #awaitOwnWrites}, but waits longer than a working disk takes for two writes. For
-   * requests that are expensive to repeat.
-   */
-  public CompletionStage<Done> awaitOwnWritesPatiently() {
-    return awaitWrite(newestOwnEntry.get(), System.nanoTime() + 5 * proposeTimeout.toNanos());
-  }
-
   private CompletionStage<Done> awaitWrite(long index, long deadlineNanos) {
     return awaitApplied(index)
         .exceptionallyCompose(

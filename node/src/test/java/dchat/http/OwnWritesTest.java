@@ -92,24 +92,25 @@ class OwnWritesTest extends HttpTest {
     assertThat(missing).hasSize(1);
   }
 
-  /** An upload has several steps, and each of them would fail on a slow disk. */
+  /** Clients have a limited time for each slice, and need some of it for another node. */
   @Test
-  void an_upload_waits_longer_than_other_writes_and_proposes_nothing_twice() throws Exception {
+  void an_upload_waits_no_longer_than_other_writes_and_can_be_repeated() throws Exception {
     start("propose-timeout = 3 s");
     ann = new Person(node, ann.name(), ann.token());
     lag(index -> new ChatResult.Accepted(index, false));
     AtomicBoolean isLate = new AtomicBoolean(true);
     node.awaitApplied = ask -> Optional.of(isLate.get() ? TOO_LATE : catchUp());
-    node.proposed.clear();
 
     var upload = describe("a file", () -> ann.put("/v1/files/f1?name=a.txt", "content"));
     Await.until("the file is announced", Duration.ofSeconds(30), () -> !missing.isEmpty());
     assertProblem(ann.put(GENERAL + "/messages/m1", TEXT), 504, "outcome-unknown");
+    assertProblem(ann.put(GENERAL + "/messages/m2", TEXT), 504, "outcome-unknown");
     isLate.set(false);
 
-    assertThat(upload.join()).isEqualTo("a file: 200 ");
+    assertThat(upload.join()).startsWith("a file: 504 ");
+    assertThat(describe("again", () -> ann.put("/v1/files/f1?name=a.txt", "content")).join())
+        .isEqualTo("again: 200 ");
     assertThat(missing).as("this node has applied the part").isEmpty();
-    assertThat(node.proposed).as("the file, the message and the part").hasSize(3);
   }
 
   /** Its result has the index of the message, not that of the deletion. */

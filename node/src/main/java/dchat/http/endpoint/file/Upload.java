@@ -39,7 +39,7 @@ import org.apache.pekko.util.ByteString;
  * Stores the body of one request as parts of a file. Each part is a command in the log, and the
  * {@link Pacer} decides how many are in flight. Parts can be repeated, so this proposes them again
  * while the cluster elects a leader. A part counts when it is committed, and only the response
- * waits until this node has applied it, so that a slow disk here doesn't fail the upload.
+ * waits until this node has applied it, so that a slow disk here delays the upload only once.
  */
 final class Upload {
   /** An election takes less than a second. */
@@ -128,12 +128,12 @@ final class Upload {
             member.session(), file.file().id(), picture.width(), picture.height(), bytes);
     return proposeInTurn(command, bytes.length, file)
         .thenCompose(Begun::stored)
-        .thenCompose(result -> consensus.awaitOwnWrites().thenApply(done -> result));
+        .thenCompose(this::applied);
   }
 
   /** Returns the result when this node has applied everything that the upload has committed. */
   <T> CompletionStage<T> applied(T result) {
-    return consensus.awaitOwnWritesPatiently().thenApply(done -> result);
+    return consensus.awaitOwnWrites().thenApply(done -> result);
   }
 
   private static RuntimeException notAPreview() {
