@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { listed, marked } from './composer/excerpts.js';
 import { candidatesIn, isTooLong, offerFor, withoutBlock } from './composer/long-text.js';
 import { FileOffer, FormatOffer } from './composer/notes.js';
-import { fenceFor, formsOf, switchOf } from './composer/paste.js';
+import { fenceFor, formsOf, offerOf } from './composer/paste.js';
 import { writable } from './messages/text.js';
 import { wordsIn } from './sample.js';
 
@@ -63,14 +63,14 @@ test('a long paste that is shortened to fit warns that its names are silent, and
       [lastPaste, short.replace(/\n```\n$/, '')],
       [undefined, short],
     ]) {
-      const offer = switchOf(forms, value);
+      const offer = offerOf(forms, value);
       assert.match(wordsIn(FormatOffer({ offer })), /Mentions in code notify nobody/);
       assert.equal((value.slice(0, offer.from) + offer.text + value.slice(offer.to)).trim(), `${words}\nBye`);
     }
-    assert.equal(switchOf(lastPaste, `${whole}more`), undefined);
+    assert.equal(offerOf(lastPaste, `${whole}more`), undefined);
   }
   for (const value of ['```plain\nNo names\n```', '```\n@tom\n```'])
-    assert.equal(switchOf(undefined, value), undefined);
+    assert.equal(offerOf(undefined, value), undefined);
 });
 
 const DRAFT = afterPaste('see', `@Override\n@tom.\n@here\n${'int a;\n'.repeat(3000)}`, '');

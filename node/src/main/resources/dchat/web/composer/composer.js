@@ -11,7 +11,7 @@ import { whoOf } from '../state/model.js';
 import { Externals, FormatOffer, Question, Statuses, TooLong, askingIn } from './notes.js';
 import { takesEnter } from './audience.js';
 import { Completion } from './completion.js';
-import { fenceFor, formsOf, pasted, switchOf } from './paste.js';
+import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
@@ -72,7 +72,7 @@ export class Composer extends Component {
       model.preparing?.pane === pane.id && model.preparing.chat === chat.key && h('p', { class: 'about', role: 'status' }, h('span', null, `Preparing ${model.preparing.name} …`)),
       this.props.children,
       h(TooLong, { text, chat: chat.key, actions, onChoose: model.me.token && about?.act !== 'edit' && files.length < MOST_FILES && !('name' in parse(text)) ? (choose) => this.attachBlock(choose) : undefined }),
-      h(FormatOffer, { offer: switchOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
+      h(FormatOffer, { offer: offerOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(text),
       h('textarea', {
         id: inputId(pane.id),
@@ -287,7 +287,7 @@ export class Composer extends Component {
   }
 
   switchPaste() {
-    const edit = this.input && switchOf(this.lastPaste, this.input.value);
+    const edit = this.input && offerOf(this.lastPaste, this.input.value);
     if (edit && this.input) this.edit(this.input, edit);
   }
 

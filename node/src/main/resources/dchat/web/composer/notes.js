@@ -56,7 +56,7 @@ export function FormatOffer({ offer, onClick }) {
     offer.hasNames || (!isTooLong(offer.text) && /(^|\s)@[a-z]/.test(offer.text))
       ? 'Formatted as code. Mentions in code notify nobody.'
       : 'Formatted as code.';
-  const key = !isTouch() && h('small', null, ` ${commandKey()} E`);
+  const key = !isTouch() && !offer.hasNames && h('small', null, ` ${commandKey()} E`);
   const button = h('button', { onClick }, offer.isCode ? 'Undo' : 'Format as code', key);
   return h('p', { class: 'offered', role: 'status' }, offer.isCode ? code : 'Pasted as text.', button);
 }

@@ -154,14 +154,17 @@ function unfenced(value) {
 
 /** Returns the edit that gives a paste its other form, until the input has changed. @param {ReturnType<typeof formsOf>} forms @param {string} value */
 export function switchOf(forms, value) {
-  if (!forms) return unfenced(value);
+  if (!forms) return undefined;
   const { before, after, prose, block } = forms;
   const isCode = value === before + block + after;
-  if (!isCode && value !== before + prose + after) return unfenced(value);
+  if (!isCode && value !== before + prose + after) return undefined;
   const text = isCode ? prose : block;
   const end = before.length + text.length;
   return { from: before.length, to: value.length - after.length, text, start: end, end, isCode };
 }
+
+/** Returns the edit that the note above the input offers. @param {ReturnType<typeof formsOf>} forms @param {string} value */
+export const offerOf = (forms, value) => switchOf(forms, value) ?? unfenced(value);
 
 /** Returns what to insert. @param {{value: string, selectionStart: number, selectionEnd: number}} input @param {string} text @param {string} html */
 export function pasted({ value, selectionStart, selectionEnd }, text, html) {

@@ -123,6 +123,11 @@ class BrowserCodeInputIT {
     input.evaluate("e => e.setSelectionRange(e.value.indexOf('copied'), e.value.indexOf('Bye'))");
     page.keyboard().press("Backspace");
     assertThat(page.getByText("Mentions in code notify nobody")).isVisible();
+    String shortened = input.inputValue();
+    page.keyboard().press("Control+End");
+    page.keyboard().press("Control+e");
+    assertThat(input.inputValue()).as("a second block begins").startsWith(shortened + "```");
+    input.fill(shortened);
     page.locator(".offered button").click();
     assertThat(input).hasValue("Notes\n@omar please check\nBye\n");
     input.clear();
