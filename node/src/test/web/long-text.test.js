@@ -69,8 +69,7 @@ test('a long paste that is shortened to fit warns that its names are silent, and
     }
     assert.equal(offerOf(lastPaste, `${whole}more`), undefined);
   }
-  for (const value of ['```plain\nNo names\n```', '```\n@tom\n```'])
-    assert.equal(offerOf(undefined, value), undefined);
+  for (const value of ['```plain\nNo names\n```', '```\n@tom\n```']) assert.equal(offerOf(undefined, value), undefined);
 });
 
 const DRAFT = afterPaste('see', `@Override\n@tom.\n@here\n${'int a;\n'.repeat(3000)}`, '');

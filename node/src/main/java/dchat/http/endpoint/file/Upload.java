@@ -38,8 +38,8 @@ import org.apache.pekko.util.ByteString;
 /**
  * Stores the body of one request as parts of a file. Each part is a command in the log, and the
  * {@link Pacer} decides how many are in flight. Parts can be repeated, so this proposes them again
- * while the cluster elects a leader. A part counts when it is committed, and only the response
- * waits until this node has applied it, so that a slow disk here delays the upload only once.
+ * while the cluster elects a leader. A part counts when it is committed. The announcement and the
+ * response fail if this node doesn't apply them in time.
  */
 final class Upload {
   /** An election takes less than a second. */
