@@ -31,6 +31,9 @@ public final class PostgresData implements NodeData {
   /** Identifies the server that the last check has reached. */
   private volatile Optional<String> serverStart = Optional.empty();
 
+  /** Whether the last check has found another server. */
+  private volatile boolean hasJustSwitched;
+
   private PostgresData(PostgresSettings settings) {
     PoolerCheck.requireOwnSessions(settings);
     int process = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
@@ -145,10 +148,13 @@ public final class PostgresData implements NodeData {
   /** Readers that stayed on a former primary would never fail, but return outdated rows. */
   private void followSwitchover(Statements sql) throws SQLException {
     Optional<String> reached = startOfServer(sql);
-    if (!reached.equals(serverStart)) {
-      serverStart = reached;
+    boolean hasSwitched = !reached.equals(serverStart);
+    // The first renewal misses connections that are still being opened to the former server.
+    if (hasSwitched || hasJustSwitched) {
       List.of(journal, chat, search).forEach(PostgresDatabase::renewConnections);
     }
+    serverStart = reached;
+    hasJustSwitched = hasSwitched;
   }
 
   private static Optional<String> startOfServer(Statements sql) throws SQLException {

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,6 +21,9 @@ final class CuttingRelay implements AutoCloseable {
   private final AtomicInteger generation = new AtomicInteger();
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
+  private final AtomicReference<Optional<CompletableFuture<Void>>> hold =
+      new AtomicReference<>(Optional.empty());
+
   private volatile int target;
 
   CuttingRelay(int target) throws IOException {
@@ -30,6 +34,15 @@ final class CuttingRelay implements AutoCloseable {
   /** Leaves the open connections where they are. */
   void sendNewConnectionsTo(int port) {
     target = port;
+  }
+
+  /** Connects the next client, but relays nothing for it until then. */
+  void holdNextConnection(CompletableFuture<Void> until) {
+    hold.set(Optional.of(until));
+  }
+
+  boolean hasHeld() {
+    return hold.get().isEmpty();
   }
 
   int port() {
@@ -56,7 +69,12 @@ final class CuttingRelay implements AutoCloseable {
         var server = new Socket(InetAddress.getLoopbackAddress(), target);
         sockets.addAll(List.of(client, server));
         int born = generation.get();
-        Thread.startVirtualThread(() -> copy(client, server, born));
+        Optional<CompletableFuture<Void>> until = hold.getAndSet(Optional.empty());
+        Thread.startVirtualThread(
+            () -> {
+              until.ifPresent(CompletableFuture::join);
+              copy(client, server, born);
+            });
         Thread.startVirtualThread(() -> copy(server, client, born));
       }
     } catch (IOException e) {

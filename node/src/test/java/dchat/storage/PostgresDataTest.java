@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -144,8 +145,14 @@ class PostgresDataTest {
   void readers_follow_a_switchover_that_leaves_the_former_server_running() throws Exception {
     try (var next = PostgresServer.create();
         var relay = new CuttingRelay(database.port());
-        NodeData data = PostgresData.open(through(relay), NODE0)) {
+        NodeData data = PostgresData.open(through(relay), NODE0);
+        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       PostgresData.open(next.database(name()), NODE0).close();
+      var switched = new CompletableFuture<Void>();
+      relay.holdNextConnection(switched);
+      DataSource late = data.chat().snapshots();
+      var opening = threads.submit(() -> portOf(late));
+      Await.until("a connection is being opened", WITHIN, relay::hasHeld);
       List<DataSource> pools = List.of(data.chat().reader(), data.search().reader());
       for (DataSource pool : pools) {
         assertThat(portOf(pool)).isEqualTo(database.port());
@@ -153,16 +160,23 @@ class PostgresDataTest {
 
       relay.sendNewConnectionsTo(next.port());
       assertThat(data.writeTrouble()).isEmpty();
+      switched.complete(null);
+      Await.until("the pool has that connection", WITHIN, opening::isDone);
 
-      for (DataSource pool : pools) {
-        assertThat(portOf(pool)).isEqualTo(next.port());
+      for (DataSource pool : List.of(late, data.chat().reader(), data.search().reader())) {
+        Await.until(
+            pool + " has moved",
+            WITHIN,
+            () -> data.writeTrouble().isEmpty() && portOf(pool) == next.port());
       }
     }
   }
 
-  private static int portOf(DataSource pool) throws SQLException {
+  private static int portOf(DataSource pool) {
     try (var sql = Statements.open(pool)) {
       return sql.first("SELECT inet_server_port()", row -> row.getInt(1)).orElseThrow();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
     }
   }
 
