@@ -12,12 +12,14 @@ import java.util.TreeMap;
  * The settings under {@code dchat.accounts}. They are documented in {@code reference.conf}.
  *
  * @param firstPolicy the initial policy if this node creates the chat
+ * @param invitesOwner whether the first account needs an invitation even without a public name
  * @param hashesAtATime number of passwords hashed at the same time
  * @param hashesWaiting number of passwords that may wait to be hashed
  * @param oidc empty without single sign-on
  */
 public record AccountSettings(
     Policy firstPolicy,
+    boolean invitesOwner,
     Argon2id argon2id,
     int hashesAtATime,
     int hashesWaiting,
@@ -54,6 +56,7 @@ public record AccountSettings(
     Config limits = config.getConfig("limits");
     return new AccountSettings(
         firstPolicy(config),
+        config.getBoolean("invite-owner"),
         new Argon2id(
             range(argon2id, "argon2id.", "memory-kib", 8 * lanes, 1_048_576),
             range(argon2id, "argon2id.", "iterations", 1, 100),

@@ -237,6 +237,11 @@ public record HttpSettings(
     return false;
   }
 
+  /** Returns whether the chat has a name under which other machines reach it. */
+  public boolean hasPublicName() {
+    return publicHost.filter(host -> !Subnet.isLoopback(hostOf(host))).isPresent();
+  }
+
   /** Returns whether the administrator has given this node a public name. */
   public boolean hasChosenNodeHost() {
     return !nodeHost.isEmpty() && !hasNoNodeHost();

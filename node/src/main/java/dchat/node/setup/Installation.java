@@ -108,10 +108,8 @@ final class Installation {
     SetupPlan plan = plan(cluster, Optional.empty(), Optional.empty());
     install(plan, () -> allowFirstStart(plan));
     explain(plan, "");
-    if (!plan.open()) {
-      out.println();
-      out.println("For the first account, which owns the chat, run: sudo dchat invite");
-    }
+    out.println();
+    out.println("For the first account, which owns the chat, run: sudo dchat invite");
   }
 
   /** Checks this machine and returns what to configure. */

@@ -38,7 +38,9 @@ final class MachineOptions {
       description = "Default: chat, or a new name with --restore.")
   private Optional<String> clusterName = Optional.empty();
 
-  @Option(names = "--open", description = "Let people without an account read and write, too.")
+  @Option(
+      names = "--open",
+      description = "Let guests read and write. Once the chat has an owner, let anyone register.")
   private boolean open;
 
   @Option(names = "--id", paramLabel = "ID", description = "Default: this machine's name.")

@@ -168,6 +168,7 @@ record SetupPlan(
         registration = %s
         new-rooms = directory
         limited.add = moderators
+        invite-owner = true
       }
     }
     """

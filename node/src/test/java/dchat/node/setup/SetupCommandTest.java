@@ -124,6 +124,15 @@ class SetupCommandTest {
   }
 
   @Test
+  void an_open_chat_needs_an_invitation_for_its_owner() throws IOException {
+    assertThat(setup("one", "--cluster-name", "team", "--open")).as("%s", err).isZero();
+
+    assertThat(settings("one").accounts().firstPolicy().isRegistrationOpen()).isTrue();
+    assertThat(settings("one").accounts().invitesOwner()).isTrue();
+    assertThat(out.toString()).contains("sudo dchat invite");
+  }
+
+  @Test
   void the_configuration_is_valid_and_the_chat_is_closed() throws IOException {
     assertThat(setup("one", "--cluster-name", "team")).as("%s", err).isZero();
     Path folder = root.resolve("one");

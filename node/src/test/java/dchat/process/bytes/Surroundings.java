@@ -28,6 +28,7 @@ final class Surroundings implements AutoCloseable {
    */
   record Callee(String name, MockServer server, List<Message> samples, Runnable cause) {}
 
+  private static final String ADMIN_TOKEN = "the-admin-token-of-this-test";
   private static final Duration CAUSE_AGAIN_AFTER = Duration.ofSeconds(3);
   private static final String NO_CONTENT = "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n";
 
@@ -85,6 +86,7 @@ final class Surroundings implements AutoCloseable {
 
   /** Starts the node and fills its chat. */
   void start() throws IOException, GeneralSecurityException {
+    node.set("dchat.http.admin-token = " + ADMIN_TOKEN);
     node.start();
     ann = register("ann");
     try (var browsers = new FakePushService()) {
@@ -103,9 +105,10 @@ final class Surroundings implements AutoCloseable {
   }
 
   private String register(String name) throws IOException {
-    String person = "{\"name\":\"%s\",\"password\":\"correct horse battery\"}".formatted(name);
-    node.ask("", "POST", "/v1/accounts", person);
-    return field(node.ask("", "POST", "/v1/session", person), "token");
+    String code = field(node.ask(ADMIN_TOKEN, "POST", "/v1/invitations", "{}"), "code");
+    String person = "\"name\":\"%s\",\"password\":\"correct horse battery\"".formatted(name);
+    node.ask("", "POST", "/v1/accounts", "{%s,\"invitation\":\"%s\"}".formatted(person, code));
+    return field(node.ask("", "POST", "/v1/session", "{" + person + "}"), "token");
   }
 
   private static String field(String json, String name) throws IOException {

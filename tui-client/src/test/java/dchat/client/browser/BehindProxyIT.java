@@ -46,6 +46,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1200)
 class BehindProxyIT {
   /** More than nginx takes by default, and enough for the largest slices. */
+  private static final String ADMIN_TOKEN = "the-admin-token-of-this-test";
+
   private static final int FILE_BYTES = 4 << 20;
 
   @TempDir private Path folder;
@@ -77,15 +79,20 @@ class BehindProxyIT {
         List.of(
             "-Ddchat.http.public-host=" + address.getAuthority(),
             "-Ddchat.http.public-scheme=http",
+            "-Ddchat.http.admin-token=" + ADMIN_TOKEN,
             "-Ddchat.http.trusted-proxies.0=127.0.0.1");
     try (DemoCluster cluster =
             RealNodes.prepare(1, folder.resolve("d"), Optional.empty(), options);
-        var direct = new ClusterClient(ClientSettings.of(cluster.urls()));
+        var direct =
+            new ClusterClient(
+                ClientSettings.of(
+                    cluster.urls(), Optional.empty(), Optional.empty(), Optional.of(ADMIN_TOKEN)));
         var browser =
             new WebBrowser(List.of("--host-resolver-rules=MAP " + HOST + " 127.0.0.1"), Map.of())) {
       cluster.start();
       URI node = cluster.urls().getFirst();
       eventually(TIMEOUT, () -> Assertions.assertThat(direct.isReady(node)).isTrue());
+      FirstAccount.register(direct);
       writeHistory(direct);
       for (Kind kind : Kind.values()) {
         String site = shortest(kind).formatted(port, node.getPort());
@@ -119,6 +126,7 @@ class BehindProxyIT {
     try (var chat = NamedChat.behindProxy(folder);
         WebBrowser browser = chat.browser()) {
       chat.start();
+      FirstAccount.register(chat.client);
       writeHistory(chat.client);
       for (Kind kind : Kind.values()) {
         String site = withCertificate(kind, chat.reconfigure("--proxy", kind.toString()));

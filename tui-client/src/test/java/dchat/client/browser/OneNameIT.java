@@ -161,6 +161,7 @@ class OneNameIT {
       servers.start(i, node(), "--config " + servers.etc(i) + "/dchat.conf");
     }
     awaitNames();
+    FirstAccount.register(administrator);
   }
 
   private static List<String> node(String... options) throws IOException {
@@ -237,6 +238,7 @@ class OneNameIT {
   private void trial(Fault fault, boolean leads) throws Exception {
     String mark = "t" + ++trials + "-";
     nodes.forEach(node -> servers.awaitReady(administrator, node));
+    FirstAccount.register(administrator);
     if (nginx.isEmpty()) {
       awaitNames();
     }

@@ -92,6 +92,7 @@ public final class AccountEndpoints extends Endpoint {
     String address = request.addressName();
     Function<Runnable, HttpResponse> registration =
         onCreation -> {
+          requireInvitedOwner(invitation);
           String phc = await(authenticator.passwords().hash(password, id, name));
           var account = new AccountCommand.Register(id, name, phc);
           var command = new AccountCommand.RegisterFrom(account, invitation, address, displayName);
@@ -99,6 +100,29 @@ public final class AccountEndpoints extends Endpoint {
         };
     return proposals.orRedirect(
         request, () -> registrations.run(address, invitation, registration));
+  }
+
+  /**
+   * Keeps strangers from becoming the owner. Each node checks this instead of the rules, so that it
+   * also protects a chat that got its public name later.
+   */
+  private void requireInvitedOwner(Optional<String> invitation) {
+    boolean isExposed = settings.hasPublicName() || services.accountSettings().invitesOwner();
+    if (!isExposed || hasAccounts()) {
+      return;
+    }
+    await(consensus.awaitLatest());
+    if (invitation.filter(code -> registrations.usesLeft(code) > 0).isEmpty()
+        && !hasAccounts()
+        && !services.policy().isRegistrationClosed()) {
+      throw ProblemType.INVITATION_INVALID.exception(
+          "The first account becomes the owner, so it needs a valid invitation. To get one, run"
+              + " 'dchat invite' on a server.");
+    }
+  }
+
+  private boolean hasAccounts() {
+    return services.accounts().beginningWith("").findAny().isPresent();
   }
 
   private HttpResponse register(

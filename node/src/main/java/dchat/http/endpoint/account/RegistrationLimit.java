@@ -70,10 +70,15 @@ final class RegistrationLimit {
     }
   }
 
+  /** Returns how many more accounts an invitation allows, as far as this node knows. */
+  int usesLeft(String invitation) {
+    long now = services.clock().millis();
+    return await(supplyAsync(() -> queries.usesLeft(invitation, now), blocking));
+  }
+
   /** Looks before the registration, which may take the last use. */
   private void noteUses(String invitation) {
-    long now = services.clock().millis();
-    int left = await(supplyAsync(() -> queries.usesLeft(invitation, now), blocking));
+    int left = usesLeft(invitation);
     synchronized (uses) {
       if (left > 0) {
         uses.putIfAbsent(invitation, left);
