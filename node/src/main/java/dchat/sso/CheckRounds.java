@@ -98,8 +98,9 @@ final class CheckRounds {
       }
       if (all.size() > 1) {
         examine(objection, accused);
-      } else if (objection == Objection.NOT_RENEWED && accused.getFirst().isExplicit()) {
-        // There will never be a witness, so the error code has to do.
+      } else if (objection == Objection.LEFT
+          || objection == Objection.NOT_RENEWED && accused.getFirst().isExplicit()) {
+        // There will never be a witness, so the answer has to do.
         checks.uphold(accused.getFirst());
       }
     }

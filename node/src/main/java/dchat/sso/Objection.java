@@ -18,6 +18,8 @@ enum Objection {
   NO_PROFILE,
   /** The person isn't in {@code sso.admit-groups}, which the settings require. */
   NOT_ADMITTED,
+  /** The person has left those groups, see {@link Admission}. */
+  LEFT,
   /** The claim with the groups is missing. Some providers omit it for people without groups. */
   NO_CLAIM;
 
@@ -32,6 +34,9 @@ enum Objection {
     }
     if (answer.groups().filter(policy::admitsByGroup).isPresent()) {
       cleared.add(NOT_ADMITTED);
+    }
+    if (answer.groups().filter(all -> policy.admits(answer.claims().domain(), all)).isPresent()) {
+      cleared.add(LEFT);
     }
     return cleared;
   }

@@ -81,7 +81,7 @@ final class OpenIdProvider {
     /** A missing claim doesn't matter for a person who has nothing from their groups. */
     Optional<String> whyGroupsAreKept(Link link) {
       return remark
-          .filter(why -> groups.isEmpty() && !(lacksClaim && link.given().isEmpty()))
+          .filter(why -> groups.isEmpty() && (!lacksClaim || link.hasRoleOrGroups()))
           .map(why -> "role and groups stay as they are, because " + why);
     }
 

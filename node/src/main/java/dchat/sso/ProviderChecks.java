@@ -3,6 +3,7 @@ package dchat.sso;
 import dchat.chat.account.Account;
 import dchat.chat.account.IncompleteCheck;
 import dchat.chat.account.Link;
+import dchat.chat.account.LinkQueries;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.SsoCommand;
 import dchat.chat.command.SsoCommand.Identity;
@@ -35,6 +36,7 @@ final class ProviderChecks {
   private final OidcSettings settings;
   private final Services services;
   private final TokenSeal seal;
+  private final Admission admission;
 
   /** Commands that the cluster hasn't stored yet. They may hold the only valid token. */
   private final Set<SsoCommand> unsaved = ConcurrentHashMap.newKeySet();
@@ -70,6 +72,7 @@ final class ProviderChecks {
     this.settings = settings;
     this.services = services;
     seal = new TokenSeal(settings);
+    admission = new Admission(services);
   }
 
   /** Loading the library would delay the node's start. */
@@ -161,7 +164,10 @@ final class ProviderChecks {
             link.version(),
             isStored ? "" : seal.seal(next, link.identity()),
             answer.groups());
-    Optional<String> unconfirmed = whyUnconfirmed(person, answer, policy);
+    boolean hasLeft = admission.seemsEnded(link, answer);
+    Optional<String> unconfirmed =
+        whyUnconfirmed(person, answer, policy)
+            .or(() -> Optional.of(Admission.LEFT).filter(any -> hasLeft));
     Optional<String> frozen = answer.whyGroupsAreKept(link);
     answer
         .remark()
@@ -181,7 +187,7 @@ final class ProviderChecks {
         version,
         services.clock().millis(),
         Objection.clearedBy(answer, policy),
-        objection(person, answer, policy),
+        objection(person, answer, policy, hasLeft),
         true,
         reason.orElse(""));
   }
@@ -203,7 +209,8 @@ final class ProviderChecks {
     };
   }
 
-  private Optional<Objection> objection(Standing person, Answer answer, SsoPolicy policy) {
+  private Optional<Objection> objection(
+      Standing person, Answer answer, SsoPolicy policy, boolean hasLeft) {
     if (answer.profile() == Profile.DENIED && lacksProfile(person, answer)) {
       return Optional.of(Objection.NO_PROFILE);
     }
@@ -211,7 +218,10 @@ final class ProviderChecks {
     if (Objection.lacksRequiredGroup(answer, settings, policy)) {
       return Optional.of(Objection.NOT_ADMITTED);
     }
-    return answer.lacksClaim() && !person.link().given().isEmpty()
+    if (hasLeft) {
+      return Optional.of(Objection.LEFT);
+    }
+    return answer.lacksClaim() && person.link().hasRoleOrGroups()
         ? Optional.of(Objection.NO_CLAIM)
         : Optional.empty();
   }
@@ -222,6 +232,14 @@ final class ProviderChecks {
       var noGroups = new SsoConfirm(reply.account(), reply.version(), "", Optional.of(List.of()));
       submit(
           reply.reason().equals(NO_PROFILE) ? SsoDoubt.of(noGroups, false, NO_PROFILE) : noGroups);
+      return;
+    }
+    // Another owner may have been refused since the answer.
+    if (reply.has(Objection.LEFT)
+        && new LinkQueries(services.history())
+            .of(reply.account())
+            .filter(admission::isLastOwner)
+            .isPresent()) {
       return;
     }
     String name = services.accounts().withId(reply.account()).map(Account::name).orElse("nobody");

@@ -50,6 +50,7 @@ public final class SsoEndpoints extends Endpoint {
 
   private final Optional<AuthorizationFlow> configured;
   private final LinkQueries links;
+  private final Admission admission;
   private final ConversationHistory history;
   private final CodeRequests codes;
   private final Tokens tokens = new Tokens();
@@ -60,6 +61,7 @@ public final class SsoEndpoints extends Endpoint {
     configured =
         services.accountSettings().oidc().map(oidc -> new AuthorizationFlow(context, oidc));
     links = new LinkQueries(services.history());
+    admission = new Admission(services);
     codes = new CodeRequests(context);
     history = new ConversationHistory(services.history());
   }
@@ -227,10 +229,12 @@ public final class SsoEndpoints extends Endpoint {
    */
   private void followGroups(long account, long version, Answer answer) {
     var confirm = new SsoCommand.SsoConfirm(account, version, "", answer.groups());
+    Optional<Link> link = query(() -> links.of(account));
+    // A doubt makes the leader check the person soon.
+    boolean hasLeft = query(() -> link.filter(it -> admission.seemsEnded(it, answer))).isPresent();
     SsoCommand command =
-        query(() -> links.of(account))
-            .flatMap(answer::whyGroupsAreKept)
-            .<SsoCommand>map(why -> SsoCommand.SsoDoubt.of(confirm, true, why))
+        (hasLeft ? Optional.of(Admission.LEFT) : link.flatMap(answer::whyGroupsAreKept))
+            .<SsoCommand>map(why -> SsoCommand.SsoDoubt.of(confirm, !hasLeft, why))
             .orElse(confirm);
     await(consensus.submitUntilKnown(command));
   }
@@ -243,7 +247,22 @@ public final class SsoEndpoints extends Endpoint {
       IssuerMove.needed(settings, latestLinks(), answer.claims()::issuer)
           .forEach(move -> commit(move, answer));
     }
+    refuseIfLeft(answer);
     return answer;
+  }
+
+  private void refuseIfLeft(Answer answer) {
+    if (!services.policy().sso().hasAdmitGroups()) {
+      return;
+    }
+    await(consensus.awaitLatest());
+    Identity person = answer.claims().identity();
+    if (query(() -> links.of(person).filter(link -> admission.refusesSignIn(link, answer)))
+        .isPresent()) {
+      authorization().warn(person.label() + " can't sign in: " + Admission.LEFT);
+      throw ProblemType.SSO_NOT_ADMITTED.exception(
+          "You are no longer in a group that has access to this chat. Ask your administrator.");
+    }
   }
 
   private List<Link> latestLinks() {

@@ -1,9 +1,12 @@
 package dchat.chat.account;
 
+import dchat.chat.command.Role;
 import dchat.chat.command.SsoCommand.Identity;
+import dchat.chat.moderation.Moderation;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * Connects an account with a person at an OpenID provider.
@@ -25,6 +28,39 @@ public record Link(
   static final String SELECT =
       "SELECT account, issuer, subject, label, sealed, version, checked_at, refused, given"
           + " FROM chat_sso_link";
+
+  /** Stays in {@code given} once the person was seen in one of {@code sso.admit-groups}. */
+  static final String ADMITTED = "admitted";
+
+  /** Returns whether the provider has ever listed an admitted group for the person. */
+  public boolean wasInAdmittedGroup() {
+    return given.contains(ADMITTED);
+  }
+
+  /** Returns whether the account has a role or a group from the provider's groups. */
+  public boolean hasRoleOrGroups() {
+    return given.stream().anyMatch(one -> !one.equals(ADMITTED));
+  }
+
+  /**
+   * Returns whether this account is the last owner. Owners whom the provider has refused can't sign
+   * in, and so can't repair a wrong policy. If that is all of them, the last is the latest.
+   *
+   * @param links at least the refused ones
+   * @param exists whether an account exists
+   */
+  public boolean isOfLastOwner(Moderation moderation, List<Link> links, LongPredicate exists) {
+    List<Long> lockedOut =
+        links.stream()
+            .filter(other -> other.refused && (!refused || other.version < version))
+            .map(Link::account)
+            .toList();
+    return moderation.role(account) == Role.OWNER
+        && moderation.roles().keySet().stream()
+            .filter(other -> other != account && moderation.role(other) == Role.OWNER)
+            .filter(other -> exists.test(other) && !moderation.isDeactivated(other))
+            .allMatch(lockedOut::contains);
+  }
 
   static Link of(ResultSet row) throws SQLException {
     String given = row.getString("given");

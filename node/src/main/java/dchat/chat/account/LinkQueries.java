@@ -1,6 +1,7 @@
 package dchat.chat.account;
 
 import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.command.SsoCommand.Identity;
 import dchat.chat.event.PublicHistory;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +19,12 @@ public final class LinkQueries {
 
   /** Returns all links, those of the oldest accounts first. */
   public List<Link> all() {
-    return reading.withHandle(
-        handle ->
-            handle
-                .select(Link.SELECT + " ORDER BY account")
-                .map((row, context) -> Link.of(row))
-                .list());
+    return select(" ORDER BY account");
+  }
+
+  /** Returns the links of the people whom the provider has refused. */
+  public List<Link> refused() {
+    return select(" WHERE refused <> 0");
   }
 
   /** Returns the providers that accounts are linked to. */
@@ -50,11 +51,21 @@ public final class LinkQueries {
 
   /** Returns an account's link. */
   public Optional<Link> of(long account) {
+    return select(" WHERE account = ?", account).stream().findAny();
+  }
+
+  /** Returns the link of a person at a provider. */
+  public Optional<Link> of(Identity person) {
+    return select(" WHERE issuer = ? AND subject = ?", person.issuer(), person.subject()).stream()
+        .findAny();
+  }
+
+  private List<Link> select(String condition, Object... values) {
     return reading.withHandle(
         handle ->
             handle
-                .select(Link.SELECT + " WHERE account = ?", account)
+                .select(Link.SELECT + condition, values)
                 .map((row, context) -> Link.of(row))
-                .findOne());
+                .list());
   }
 }

@@ -3,6 +3,7 @@ package dchat.chat.account;
 import dchat.chat.command.SsoCommand.Identity;
 import dchat.storage.Statements;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 /** Writes the links of single sign-on, in the transaction of its connection. */
@@ -18,6 +19,10 @@ record LinkTables(Statements sql) {
         Link::of,
         identity.issuer(),
         identity.subject());
+  }
+
+  List<Link> refused() throws SQLException {
+    return sql.list(Link.SELECT + " WHERE refused <> 0", Link::of);
   }
 
   void save(Link link) throws SQLException {

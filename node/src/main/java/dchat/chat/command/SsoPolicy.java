@@ -78,7 +78,12 @@ public final class SsoPolicy {
 
   /** Returns whether any domain or group is admitted. */
   public boolean admitsWithoutInvitation() {
-    return hasAdmitGroups() || list(ADMIT_DOMAINS).findAny().isPresent();
+    return hasAdmitGroups() || hasAdmitDomains();
+  }
+
+  /** Returns whether any domain is admitted. */
+  public boolean hasAdmitDomains() {
+    return list(ADMIT_DOMAINS).findAny().isPresent();
   }
 
   /** Returns whether any group is admitted. */

@@ -1,9 +1,7 @@
 package dchat.chat.legacy;
 
-import dchat.chat.RuleSet;
-
-/** The rules of 0.8.0, for format 12, where they differ from today's. */
-public class Rules080 extends RuleSet {
+/** The rules of 0.8.0, for format 12, where they differ from those of 0.9.0. */
+public class Rules080 extends Rules090 {
   @Override
   public boolean refusesInvitationsWithoutRooms() {
     return false;

@@ -1,0 +1,16 @@
+package dchat.chat.legacy;
+
+import dchat.chat.RuleSet;
+
+/** The rules of 0.9.0 to 0.11.0, for formats 13 and 14, where they differ from today's. */
+public class Rules090 extends RuleSet {
+  @Override
+  public boolean remembersAdmittedGroups() {
+    return false;
+  }
+
+  @Override
+  public boolean keepsLimitedFromPrograms() {
+    return false;
+  }
+}
