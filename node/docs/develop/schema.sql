@@ -807,6 +807,11 @@ CREATE TABLE chat_hook_target (
   word TEXT NOT NULL
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE chat_hook_limited (
+  -- As in chat_hook_target.
+  hook TEXT NOT NULL PRIMARY KEY
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE chat_hook_call (
   hook      TEXT NOT NULL,
   -- The log index of the message.

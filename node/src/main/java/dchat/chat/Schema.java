@@ -108,6 +108,7 @@ public final class Schema {
           table("chat_hook_delivery", "webhook").with(TIME, "at"),
           table("chat_hook_arrival", "webhook").with(TIME, "at"),
           table("chat_hook_target", "webhook").with(KEY, "hook"),
+          table("chat_hook_limited", "webhook").with(KEY, "hook"),
           table("chat_hook_call", "webhook").with(KEY, "hook").with(TIME, "at"),
           table("chat_hook_holder", "webhook").with(KEY, "hook"),
           table("chat_hook_thread", "webhook")

@@ -3,6 +3,7 @@ package dchat.webhook;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.delete;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +11,7 @@ import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Role;
 import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.AllowLimitedCalls;
 import dchat.chat.command.WebhookCommand.RemoveHook;
 import dchat.chat.command.WebhookCommand.RenewHook;
 import dchat.chat.conversation.Room;
@@ -33,7 +35,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
-/** {@code /v1/hooks}: moderators add, renew and remove webhooks. */
+/** {@code /v1/hooks}: moderators add, change, renew and remove webhooks. */
 public final class HookEndpoints extends Endpoint {
   private final Tokens tokens = new Tokens();
 
@@ -52,6 +54,7 @@ public final class HookEndpoints extends Endpoint {
             name ->
                 concat(
                     post(() -> asAuthority((request, by) -> renew(request, by, name))),
+                    patch(() -> asAuthority((request, by) -> change(request, by, name))),
                     delete(() -> asAuthority((request, by) -> remove(request, by, name))))));
   }
 
@@ -70,7 +73,12 @@ public final class HookEndpoints extends Endpoint {
   private ObjectNode json(Hook hook) {
     ObjectNode json = Json.object().put("name", hook.name());
     room(hook).ifPresent(room -> json.put("room", room.name()));
-    hook.target().ifPresent(target -> json.put("to", target.url()).put("word", target.word()));
+    hook.target()
+        .ifPresent(
+            target ->
+                json.put("to", target.url())
+                    .put("word", target.word())
+                    .put("limited", target.allowsLimited()));
     json.put("by", maker(hook)).put("createdAt", Json.time(hook.madeAtMillis()));
     if (hook.isStopped()) {
       json.put("stopped", true);
@@ -129,6 +137,20 @@ public final class HookEndpoints extends Endpoint {
         new RenewHook(by.origin(), Valid.name("name", name), Tokens.hash(token)),
         name,
         accepted -> secret(request, name, token, hasTarget(name)));
+  }
+
+  private HttpResponse change(Request request, Authority by, String name) {
+    boolean allowed = await(request.fields("limited")).requiredFlag("limited");
+    return proposals.submit(
+        request,
+        new AllowLimitedCalls(by.origin(), Valid.name("name", name), allowed),
+        Responses::ok,
+        reason ->
+            (reason == Reason.UNKNOWN_HOOK
+                    ? Problem.of(
+                        ProblemType.UNKNOWN_HOOK, "There is no outgoing webhook with this name.")
+                    : Rejections.of(reason, name))
+                .response());
   }
 
   private boolean hasTarget(String name) {

@@ -50,6 +50,14 @@ public final class AuditSentences {
           entry("bot-exposed", e -> "the bot " + e.target + " needs a new token" + e.because()),
           entry("hook-add", e -> e.did("created the webhook ") + e.withRoom(" for ")),
           entry("hook-renew", e -> e.did("renewed the webhook ") + e.withRoom(" for ")),
+          entry(
+              "hook-allow-limited",
+              e -> e.did("let limited accounts call the webhook ") + e.withRoom(" for ")),
+          entry(
+              "hook-deny-limited",
+              e ->
+                  e.did("stopped limited accounts from calling the webhook ")
+                      + e.withRoom(" for ")),
           entry("hook-remove", e -> e.did("removed the webhook ") + e.withRoom(" for ")),
           entry(
               "hook-stop",

@@ -59,6 +59,7 @@ import dchat.chat.command.VerificationCommand.ReportHashes;
 import dchat.chat.command.VerificationCommand.Verify;
 import dchat.chat.command.WebhookCommand.AddHook;
 import dchat.chat.command.WebhookCommand.AddHookFilePart;
+import dchat.chat.command.WebhookCommand.AllowLimitedCalls;
 import dchat.chat.command.WebhookCommand.EndHookCall;
 import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.command.WebhookCommand.RemoveHook;
@@ -424,6 +425,10 @@ final class RandomAdministration {
                     : Optional.empty()));
     all.add(
         1, RenewHook.class, () -> new RenewHook(a.by(Role.MODERATOR), hook().name(), a.newId()));
+    all.add(
+        2,
+        AllowLimitedCalls.class,
+        () -> new AllowLimitedCalls(a.by(Role.MODERATOR), hook().name(), a.below(3) > 0));
     all.add(1, RemoveHook.class, () -> new RemoveHook(a.by(Role.MODERATOR), hook().name()));
     all.add(
         4,

@@ -32,7 +32,10 @@ class HttpApiDocumentTest extends HttpTest {
   void the_reference_shows_every_call_with_its_least_role_and_an_example() throws Exception {
     try (var push = new FakePushService();
         var provider = new FakeProvider(() -> Instant.ofEpochMilli(node.nowMillis))) {
-      start("push.allowed-services = [\"" + push.origin() + "\"]", provider.settings());
+      start(
+          "push.allowed-services = [\"" + push.origin() + "\"]",
+          "hooks.allowed-targets = [\"https://help.example.org\"]",
+          provider.settings());
       provider.signInAs("248", Map.of("email", "sam@example.org"));
       JsonNode subscription = Transcript.parse(push.subscribe("phone"));
       Map<String, CallExamples.Call> calls =

@@ -154,6 +154,45 @@ class OutgoingHooksTest extends HttpTest {
   }
 
   @Test
+  void a_customer_reaches_the_program_only_while_the_webhook_allows_it() throws Exception {
+    add(origin());
+    chat.join("carla");
+    String limit = "{\"rooms\":[\"ops\"]}";
+    assertThat(chat.ask("olga", "PUT", "/v1/accounts/carla/limited", limit).status())
+        .isEqualTo(200);
+
+    chat.post("carla", "ops", "!deploy 200 by default");
+    chat.post("bob", "ops", "!deploy 200 first");
+    awaitAnswers("first");
+    assertThat(allowLimited("bob", "deploy", true).status()).isEqualTo(403);
+    assertThat(allowLimited("mona", "deploy", true).status()).isEqualTo(200);
+    assertThat(chat.ask("mona", "GET", "/v1/hooks", "").body()).contains("\"limited\":true");
+    chat.post("carla", "ops", "!deploy 200 allowed");
+    allowLimited("mona", "deploy", false);
+    chat.post("carla", "ops", "!deploy 200 denied");
+    chat.post("bob", "ops", "!deploy 200 last");
+
+    awaitAnswers("first", "allowed", "last");
+    assertThat(received).hasSize(3);
+    assertThat(received.get(1).json().path("user_external").asBoolean()).isTrue();
+  }
+
+  @Test
+  void only_an_outgoing_webhook_can_allow_limited_accounts() {
+    chat.ask("mona", "POST", "/v1/hooks", "{\"name\":\"alerts\",\"room\":\"ops\"}");
+
+    for (String name : List.of("alerts", "nothing")) {
+      Reply refused = allowLimited("mona", name, true);
+      assertThat(refused.status()).isEqualTo(404);
+      assertThat(refused.body()).contains("no outgoing webhook");
+    }
+  }
+
+  private Reply allowLimited(String by, String hook, boolean allowed) {
+    return chat.ask(by, "PATCH", "/v1/hooks/" + hook, "{\"limited\":" + allowed + "}");
+  }
+
+  @Test
   void a_call_from_a_thread_is_answered_there() throws Exception {
     add(origin());
     String root = chat.post("bob", "ops", "the api is slow");

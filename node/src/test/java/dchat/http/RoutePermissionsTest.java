@@ -246,6 +246,7 @@ class RoutePermissionsTest extends HttpTest {
       POST /v1/hooks {"name":"hook{id}","room":"{room}"} | 401 403 403 201 201 403 403 401 401
       POST /v1/hooks {"name":"hook{id}","room":"{private}"} | 401 403 403 404 404 403 403 401 401
       POST /v1/hooks/nothing | 401 403 403 404 404 403 403 401 401
+      PATCH /v1/hooks/nothing {"limited":true} | 401 403 403 404 404 403 403 401 401
       DELETE /v1/hooks/nothing | 401 403 403 404 404 403 403 401 401
       POST /v1/hooks/nothing/guess {"text":"hi"} | 404 404 404 404 404 404 404 404 404
       GET /v1/audit | 401 403 403 200 200 403 403 401 401

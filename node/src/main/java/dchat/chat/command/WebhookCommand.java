@@ -58,6 +58,11 @@ public sealed interface WebhookCommand extends LogCommand {
   record RenewHook(Origin origin, String name, String tokenHash)
       implements WebhookCommand, ByModerator {}
 
+  /** Decides whether messages of limited accounts reach the program of an outgoing webhook. */
+  @Stored(name = "allow_limited_calls", format = LogCommand.RULES_OF_0_12_0)
+  record AllowLimitedCalls(Origin origin, String name, boolean allowed)
+      implements WebhookCommand, ByModerator {}
+
   /** Deletes a webhook. Its messages stay. */
   @Stored(name = "remove_hook", format = 7)
   record RemoveHook(Origin origin, String name) implements WebhookCommand, ByModerator {}

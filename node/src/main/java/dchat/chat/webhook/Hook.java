@@ -34,9 +34,10 @@ public record Hook(
    * A program that gets the messages that begin with a word, and whose answers are posted.
    *
    * @param url the program's address
+   * @param allowsLimited whether it also gets the messages of limited accounts
    * @param waiting messages that it hasn't answered yet, in log order
    */
-  public record Target(String url, String word, List<Call> waiting) {
+  public record Target(String url, String word, boolean allowsLimited, List<Call> waiting) {
     public Target {
       waiting = List.copyOf(waiting);
     }
@@ -69,11 +70,16 @@ public record Hook(
     Target with(Call call) {
       List<Call> more = new ArrayList<>(waiting);
       more.add(call);
-      return new Target(url, word, more);
+      return new Target(url, word, allowsLimited, more);
+    }
+
+    Target allowingLimited(boolean allowed) {
+      return new Target(url, word, allowed, waiting);
     }
 
     Target without(Call call) {
-      return new Target(url, word, waiting.stream().filter(other -> !other.equals(call)).toList());
+      return new Target(
+          url, word, allowsLimited, waiting.stream().filter(other -> !other.equals(call)).toList());
     }
   }
 
@@ -113,7 +119,8 @@ public record Hook(
   }
 
   public Hook stopped() {
-    Optional<Target> idle = target.map(to -> new Target(to.url(), to.word(), List.of()));
+    Optional<Target> idle =
+        target.map(to -> new Target(to.url(), to.word(), to.allowsLimited(), List.of()));
     return new Hook(name, room, "", "", madeBy, madeAtMillis, usedAtMillis, idle);
   }
 

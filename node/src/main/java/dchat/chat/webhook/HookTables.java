@@ -59,10 +59,13 @@ public record HookTables(Statements sql) {
   private Map<String, Hook.Target> loadTargets() throws SQLException {
     Map<String, Hook.Target> targets = new HashMap<>();
     sql.list(
-        "SELECT hook, url, word FROM chat_hook_target",
+        "SELECT t.hook, url, word, l.hook FROM chat_hook_target t"
+            + " LEFT JOIN chat_hook_limited l ON l.hook = t.hook",
         row ->
             targets.put(
-                row.getString(1), new Hook.Target(row.getString(2), row.getString(3), List.of())));
+                row.getString(1),
+                new Hook.Target(
+                    row.getString(2), row.getString(3), row.getString(4) != null, List.of())));
     sql.list(
         "SELECT hook, log_index, account, at FROM chat_hook_call ORDER BY log_index",
         row -> {
@@ -78,6 +81,14 @@ public record HookTables(Statements sql) {
         hook.key(),
         target.url(),
         target.word());
+  }
+
+  void allowLimited(Hook hook, boolean allowed) throws SQLException {
+    sql.update(
+        allowed
+            ? "INSERT INTO chat_hook_limited (hook) VALUES (?)"
+            : "DELETE FROM chat_hook_limited WHERE hook = ?",
+        hook.key());
   }
 
   void save(Hook hook, Hook.Call call) throws SQLException {
@@ -198,6 +209,7 @@ public record HookTables(Statements sql) {
     deleteHook(hook);
     deleteHolder(hook);
     forgetStop(hook);
+    allowLimited(hook, false);
     sql.update("DELETE FROM chat_hook_target WHERE hook = ?", hook.key());
     sql.update("DELETE FROM chat_hook_thread WHERE hook = ?", hook.key());
     sql.update("DELETE FROM chat_hook_call WHERE hook = ?", hook.key());

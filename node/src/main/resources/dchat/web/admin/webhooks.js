@@ -4,7 +4,7 @@
  *
  * @import { Props, Secret } from './parts.js'
  * @import { Outcome } from '../api/client.js'
- * @typedef {{name: string, room?: string, to?: string, word?: string, by: string, stopped?: boolean, lastUsed?: string}} Hook
+ * @typedef {{name: string, room?: string, to?: string, word?: string, limited?: boolean, by: string, stopped?: boolean, lastUsed?: string}} Hook
  */
 
 import { h } from '../preact.js';
@@ -13,7 +13,7 @@ import { adminApi } from '../api/admin-calls.js';
 import { api } from '../api/calls.js';
 import { field } from '../page/forms.js';
 import { NAME_HINT } from '../page/input.js';
-import { changeForm } from './changes.js';
+import { changeButton, changeForm } from './changes.js';
 import { dayAndTime, intro, list, loaded, note, opener, row, tag } from './parts.js';
 import { roomChoice } from './rooms.js';
 import { newToken } from './secrets.js';
@@ -51,16 +51,23 @@ export const removal = (name) => ({
 });
 
 /** @param {Props} props @param {Hook} hook */
-function entry(props, { name, room, to, word, by, stopped, lastUsed }) {
+function entry(props, { name, room, to, word, limited, by, stopped, lastUsed }) {
   const { model, actions } = props;
   const place = room ? `#${room}` : 'a deleted room';
-  const job = to ? `Sends ${word} from ${place} to ${to}` : `Posts in ${place}`;
+  const job = to
+    ? `Sends ${word} from ${place} to ${to}, ${limited ? 'also' : 'except'} for limited accounts`
+    : `Posts in ${place}`;
   const use = lastUsed ? `last used ${dayAndTime(lastUsed, model.now)}` : 'never used';
   const renew = () => actions.dialog({ kind: 'renew-webhook', name, to, token: newToken() });
+  const choice = `${limited ? 'Deny' : 'Allow'} limited accounts`;
   return row(
     name,
     [h('b', null, name), stopped && tag('stopped until it is renewed', true)],
     `${job}. Added by ${shownName(model, by)}, ${use}.`,
+    to &&
+      changeButton(props, choice, (send) => send(adminApi.changeHook(name, { limited: !limited })), {
+        'aria-label': `${choice} for ${name}`,
+      }),
     h('button', { 'aria-label': `Renew ${name}`, onClick: renew }, 'Renew …'),
     opener(props, 'Remove …', removal(name), { class: 'danger', 'aria-label': `Remove ${name}` }),
   );

@@ -34,6 +34,7 @@ export const adminApi = {
 
   addHook: (hook) => post('/v1/hooks', hook),
   renewHook: (name, token) => post(path`/v1/hooks/${name}`, { token }),
+  changeHook: (name, change) => patch(path`/v1/hooks/${name}`, change),
   removeHook: (name) => remove(path`/v1/hooks/${name}`),
   addBot: (name, token) => post('/v1/bots', { name, token }),
   renewBot: (name, token) => post(path`/v1/bots/${name}`, { token }),

@@ -70,6 +70,7 @@ import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.command.RoomCommand.RestoreRoomAs;
 import dchat.chat.command.RoomCommand.SetTopic;
 import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.AllowLimitedCalls;
 import dchat.chat.command.WebhookCommand.EndHookCall;
 import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.command.WebhookCommand.RemoveHook;
@@ -395,6 +396,7 @@ class CommandCodecTest {
         new RenewHook(ADMINISTRATOR, "alerts", "cd".repeat(32)),
         new RemoveHook(MEMBER, "alerts").once(KEY),
         new RemoveHook(MEMBER, "alerts"),
+        new AllowLimitedCalls(MEMBER, "deploy", true),
         new PostByHook(
             "ab".repeat(32),
             "m1",

@@ -9,9 +9,11 @@ import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Role;
 import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.AllowLimitedCalls;
 import dchat.chat.command.WebhookCommand.EndHookCall;
 import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.command.WebhookCommand.RemoveHook;
+import dchat.chat.command.WebhookCommand.RenewHook;
 import dchat.chat.event.ChatEvent;
 import java.nio.file.Path;
 import java.util.List;
@@ -87,6 +89,25 @@ class HookCallRulesTest {
     people.accepted(new RemoveHook(people.by("mona"), "deploy"));
     assertThat(node.rows("chat_hook_call")).isEmpty();
     assertThat(node.rows("chat_hook_target")).isEmpty();
+  }
+
+  @Test
+  void limited_accounts_stay_allowed_after_a_restart_but_not_for_a_new_webhook_of_that_name()
+      throws Exception {
+    people.accepted(new AllowLimitedCalls(people.by("mona"), "deploy", true));
+    people.accepted(new RenewHook(people.by("mona"), "deploy", "another hash"));
+    node.reopen();
+    assertThat(allowsLimited()).isTrue();
+
+    people.accepted(new RemoveHook(people.by("mona"), "deploy"));
+    people.accepted(add("mona", "deploy", "!deploy"));
+    node.reopen();
+    assertThat(allowsLimited()).isFalse();
+  }
+
+  private boolean allowsLimited() {
+    Hook hook = node.chat.view().moderation().hook("deploy").orElseThrow();
+    return hook.target().orElseThrow().allowsLimited();
   }
 
   /** A word that ends without a letter begins many commands. */

@@ -15,12 +15,14 @@ public final class HookCalls {
   /**
    * @param room empty if the room is deleted
    * @param to the URL that an outgoing webhook sends to
+   * @param limited whether limited accounts can call it
    */
   public record Hook(
       String name,
       Optional<String> room,
       Optional<String> to,
       String word,
+      boolean limited,
       String by,
       Optional<Instant> lastUsed,
       boolean stopped) {}
@@ -42,6 +44,11 @@ public final class HookCalls {
       String name, String room, String url, String word, String token) {
     ObjectNode body = object().put("name", name).put("room", room).put("to", url).put("word", word);
     return post("/v1/hooks", body, token);
+  }
+
+  /** Decides whether limited accounts can call an outgoing webhook. */
+  public static Call<Reply> allowLimited(String name, boolean allowed) {
+    return Call.of("PATCH", "/v1/hooks/" + encoded(name), object().put("limited", allowed));
   }
 
   public static Call<Credential> renew(String name, String token) {

@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       HookCommand.Add.class,
       HookCommand.All.class,
+      HookCommand.Change.class,
       HookCommand.Renew.class,
       HookCommand.Remove.class
     })
@@ -49,7 +50,8 @@ public final class HookCommand implements Runnable {
 
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "add a command: add, list, renew or remove");
+    throw new ParameterException(
+        spec.commandLine(), "add a command: add, list, set, renew or remove");
   }
 
   private static int print(CommandSpec spec, ApiOptions api, Call<Credential> call) {
@@ -146,8 +148,40 @@ public final class HookCommand implements Runnable {
       return hook.name()
           + hook.room().map(room -> "  in #" + room).orElse("  its room is deleted")
           + hook.to().map(url -> ", sends \"" + hook.word() + "\" to " + url).orElse("")
+          + (hook.limited() ? ", also for limited accounts" : "")
           + (", by " + hook.by())
           + hook.lastUsed().map(at -> ", last used " + Formats.time(at)).orElse(", never used");
+    }
+  }
+
+  /** {@code dchat hook set}. */
+  @Command(
+      name = "set",
+      description = "Choose whether limited accounts can call an outgoing webhook.",
+      footer = {"", "Example:", "  dchat hook set helpdesk --limited allow"})
+  static final class Change implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the webhook.")
+    private String name;
+
+    @Option(
+        names = "--limited",
+        required = true,
+        paramLabel = "allow|deny",
+        description = "A new webhook denies them.")
+    private String limited;
+
+    @Override
+    public Integer call() {
+      boolean allowed = limited.equals("allow");
+      if (!allowed && !limited.equals("deny")) {
+        throw new ParameterException(spec.commandLine(), "--limited must be allow or deny");
+      }
+      return api.run(
+          HookCalls.allowLimited(name, allowed),
+          "limited accounts " + (allowed ? "can" : "can't") + " call " + name);
     }
   }
 

@@ -187,6 +187,17 @@ class PeopleCommandsTest {
   }
 
   @Test
+  void a_webhook_can_allow_limited_accounts() {
+    assertThat(dchat("hook", "set", "deploy", "--limited", "yes")).isEqualTo(2);
+    assertThat(err.toString()).contains("allow or deny");
+
+    cluster.node(0).respond("/v1/hooks/deploy", "{\"index\":7}");
+    assertThat(dchat("hook", "set", "deploy", "--limited", "allow")).as("%s", err).isZero();
+    assertThat(received().body()).isEqualTo("{\"limited\":true}");
+    assertThat(out).hasToString("limited accounts can call deploy\n");
+  }
+
+  @Test
   void a_password_reset_prints_a_code_and_how_to_use_it() {
     cluster
         .node(0)
