@@ -1,6 +1,10 @@
 package dchat.node.setup;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -10,6 +14,11 @@ import java.util.stream.Collectors;
  * A reverse proxy that serves the chat's name, and its configuration. It connects to the nodes over
  * TLS, so the same lines work when further servers join.
  *
+ * <p>The lines come from the resources in {@code proxies}, whose words in capitals are filled in
+ * here. All four append to {@code X-Forwarded-For}. The node reads it from the end, and stops at
+ * the first address that it doesn't trust, so only a visitor who arrives from a trusted address can
+ * forge it.
+ *
  * @param address from which it connects, or a network
  * @param port at which people reach it
  */
@@ -17,22 +26,15 @@ record SetupProxy(Kind kind, String address, int port) {
 
   /** The proxies whose lines are known. */
   enum Kind {
-    CADDY("/etc/caddy/Caddyfile", "", ""),
-    NGINX("/etc/nginx/conf.d/dchat.conf", ProxyLines.NGINX_PORT_80, ProxyLines.NGINX_LIMIT),
-    HAPROXY("/etc/haproxy/haproxy.cfg", ProxyLines.HAPROXY_PORT_80, ProxyLines.HAPROXY_LIMIT),
-    APACHE(
-        "/etc/apache2/sites-enabled/dchat.conf",
-        ProxyLines.APACHE_PORT_80,
-        ProxyLines.APACHE_LIMIT);
+    CADDY("/etc/caddy/Caddyfile"),
+    NGINX("/etc/nginx/conf.d/dchat.conf"),
+    HAPROXY("/etc/haproxy/haproxy.cfg"),
+    APACHE("/etc/apache2/sites-enabled/dchat.conf");
 
     private final String file;
-    private final String redirect;
-    private final String limit;
 
-    Kind(String file, String redirect, String limit) {
+    Kind(String file) {
       this.file = file;
-      this.redirect = redirect;
-      this.limit = limit;
     }
 
     @Override
@@ -65,7 +67,7 @@ record SetupProxy(Kind kind, String address, int port) {
             address.contains("/") ? "the proxy's machine" : address,
             intro,
             lines(host, nodes, ca, ProxyMachine.of(this)).indent(2),
-            kind.limit.isEmpty() ? "" : kind.limit + "\n",
+            kind == Kind.CADDY ? "" : template(kind + "-limit.txt") + "\n",
             host,
             ca);
   }
@@ -78,12 +80,14 @@ record SetupProxy(Kind kind, String address, int port) {
           case NGINX -> nginx(servers, machine.isAtLeast(1, 25, 1));
           case HAPROXY -> haproxy(servers);
           case APACHE ->
-              ProxyLines.APACHE.replace(
-                  "$SERVERS",
-                  each(servers, "    BalancerMember https://%s connectiontimeout=1 retry=5"));
+              template("apache.conf")
+                  .replace(
+                      "$SERVERS",
+                      each(servers, "    BalancerMember https://%s connectiontimeout=1 retry=5"));
         };
     // A proxy on another port may be there because another program has ports 80 and 443.
-    String all = site + (port == SetupName.HTTPS ? kind.redirect : "");
+    boolean needsRedirect = port == SetupName.HTTPS && kind != Kind.CADDY;
+    String all = site + (needsRedirect ? template(kind + "-port-80.conf") : "");
     String note =
         all.contains("[::]")
             ? "# Without IPv6, or if your other sites listen only on IPv4, delete the lines with"
@@ -100,14 +104,16 @@ record SetupProxy(Kind kind, String address, int port) {
         isRecent
             ? "# Before Caddy 2.8, write: tls_trusted_ca_certs \"$CA\"\n    tls_trust_pool file"
             : "# From Caddy 2.8 on, write: tls_trust_pool file \"$CA\"\n    tls_trusted_ca_certs";
-    return ProxyLines.CADDY
-        .replace("$ROUTES", servers.size() > 1 ? ProxyLines.CADDY_SEVERAL : ProxyLines.CADDY_ONE)
+    return template("caddy.conf")
+        .replace(
+            "$ROUTES",
+            template(servers.size() > 1 ? "caddy-several.conf" : "caddy-one.conf").stripTrailing())
         .replace("$SERVERS", each(servers, "  to https://%s"))
         .replace("$TRUST", trust + " \"$CA\"");
   }
 
   private static String nginx(List<String> servers, boolean isRecent) {
-    return ProxyLines.NGINX
+    return template("nginx.conf")
         .replace("$SERVERS", each(servers, "  server %s;"))
         .replace("$OLD_HTTP2", isRecent ? "" : " http2")
         .replace(
@@ -120,11 +126,21 @@ record SetupProxy(Kind kind, String address, int port) {
   private static String haproxy(List<String> servers) {
     String server = "  server %2$s %1$s";
     String ready = " check on-marked-down shutdown-sessions on-marked-up shutdown-backup-sessions";
-    return ProxyLines.HAPROXY
-        .replace("$ROUTES", servers.size() > 1 ? ProxyLines.HAPROXY_SEVERAL : "$SERVERS")
+    return template("haproxy.conf")
+        .replace(
+            "$ROUTES",
+            servers.size() > 1 ? template("haproxy-several.conf").stripTrailing() : "$SERVERS")
         .replace("$READY", each(servers, server + ready))
         .replace("$BACKUPS", each(servers, "  server %2$s_live %1$s backup track dchat_live/%2$s"))
         .replace("$SERVERS", each(servers, server));
+  }
+
+  private static String template(String name) {
+    try (InputStream file = SetupProxy.class.getResourceAsStream("proxies/" + name)) {
+      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The format takes a server's address with its port, and a name made from both. */
