@@ -24,7 +24,7 @@ class ScaleTest {
 
   @Test
   void a_volume_is_deleted_only_after_a_majority_has_confirmed_the_removal() throws Exception {
-    assertThat(scale(true, "true", "3", "-n", "chat")).isZero();
+    assertThat(scale("true", "3", "-n", "chat")).isZero();
     assertThat(calls())
         .containsExactly(
             "scale statefulset dchat --replicas=3",
@@ -37,21 +37,14 @@ class ScaleTest {
 
   @Test
   void a_node_that_could_not_be_removed_keeps_its_volume() throws Exception {
-    assertThat(scale(true, "[ \"$1\" != exec ]", "3", "-n", "chat")).isEqualTo(1);
+    assertThat(scale("[ \"$1\" != exec ]", "3", "-n", "chat")).isEqualTo(1);
     assertThat(calls()).noneMatch(call -> call.startsWith("delete"));
-  }
-
-  @Test
-  void pods_that_do_not_follow_the_number_of_replicas_are_left_alone() throws Exception {
-    assertThat(scale(false, "true", "1")).isEqualTo(1);
-    assertThat(temp.resolve("calls")).doesNotExist();
-    assertThat(temp.resolve("output")).content().contains("apply the current manifests first");
   }
 
   @Test
   void the_number_of_nodes_has_to_be_positive() throws Exception {
     for (String wrong : List.of("", "0", "many", "-1")) {
-      assertThat(scale(true, "true", wrong)).as(wrong).isEqualTo(1);
+      assertThat(scale("true", wrong)).as(wrong).isEqualTo(1);
     }
     assertThat(temp.resolve("calls")).doesNotExist();
   }
@@ -59,7 +52,7 @@ class ScaleTest {
   /**
    * @param succeeds the shell command whose exit code kubectl returns
    */
-  private int scale(boolean hasToken, String succeeds, String... arguments) throws Exception {
+  private int scale(String succeeds, String... arguments) throws Exception {
     Path kubectl = temp.resolve("kubectl");
     Files.writeString(
         kubectl,
@@ -67,13 +60,11 @@ class ScaleTest {
         #!/usr/bin/env bash
         [ "$1 $2" = "-n chat" ] && shift 2
         case "$1 $2" in
-          "get statefulset") echo TOKEN ;;
           "get pvc") echo data-dchat-0 data-dchat-10 data-dchat-2 data-dchat-2-4 data-dchat-3 data-other-4 ;;
           *) echo "$*" >> "CALLS" ;;
         esac
         SUCCEEDS
         """
-            .replace("TOKEN", Boolean.toString(hasToken))
             .replace("CALLS", temp.resolve("calls").toString())
             .replace("SUCCEEDS", succeeds));
     Files.setPosixFilePermissions(kubectl, PosixFilePermissions.fromString("rwxr-xr-x"));
