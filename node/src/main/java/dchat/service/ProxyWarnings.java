@@ -1,6 +1,6 @@
 package dchat.service;
 
-import dchat.net.Subnet;
+import dchat.net.PrivateNetworks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -26,13 +26,6 @@ public final class ProxyWarnings {
   private static final int MANY_PEOPLE = 5;
   private static final int MAX_SOURCES = 20_000;
   private static final Duration PEOPLE_KEPT_FOR = Duration.ofDays(1);
-
-  private static final List<Subnet> PRIVATE =
-      Stream.of(
-              "127.0.0.0/8 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100.64.0.0/10 ::/64 fc00::/7"
-                  .split(" "))
-          .map(Subnet::parse)
-          .toList();
 
   /** What is wrong. Every user may read the texts, which take the address. */
   public enum Fault {
@@ -67,21 +60,11 @@ public final class ProxyWarnings {
   /** The latest few people from each source, the newest first. */
   private final Map<Source, List<Visit>> visits = new ConcurrentHashMap<>();
 
-  private final RateLimiter lockoutLines;
   private final Map<Fault, Sign> signs = new ConcurrentHashMap<>();
   private final InstantSource clock;
 
   public ProxyWarnings(InstantSource clock) {
     this.clock = clock;
-    var oncePerMinute = new RateLimiter.Rate(1, Duration.ofMinutes(1));
-    lockoutLines = new RateLimiter(oncePerMinute, System::nanoTime);
-  }
-
-  /** Returns whether the address isn't on the Internet, whose users must not raise warnings. */
-  public static boolean isPrivate(String address) {
-    return Subnet.address(address)
-        .filter(known -> PRIVATE.stream().anyMatch(network -> network.contains(known)))
-        .isPresent();
   }
 
   /** Records a sign, and logs it if the warning is new. */
@@ -115,7 +98,7 @@ public final class ProxyWarnings {
             .toList();
     // A concurrent visit may be lost, which only delays the warning.
     visits.put(source, latest);
-    if (isRelay && latest.size() == MANY_PEOPLE && hidingProxy().isEmpty()) {
+    if (isRelay && latest.size() == MANY_PEOPLE && current(Fault.HIDES_CLIENTS).isEmpty()) {
       note(Fault.SHARED, address);
     }
   }
@@ -127,16 +110,9 @@ public final class ProxyWarnings {
 
   /** Warns that nobody can sign in from an address, if that may affect others than the guesser. */
   void noteLockout(String address) {
-    if (isPrivate(address)
+    if (PrivateNetworks.contain(address)
         || Stream.of(true, false).anyMatch(via -> recent(new Source(address, via)).count() > 1)) {
       note(Fault.LOCKED_OUT, address);
-    }
-  }
-
-  /** Logs that an address has made too many attempts, and again each minute while that lasts. */
-  public void logLockout(String address, String attempts) {
-    if (lockoutLines.tryTake(address + attempts).isEmpty()) {
-      LOG.warn("{} is locked out for a moment after too many {}", address, attempts);
     }
   }
 
@@ -145,11 +121,6 @@ public final class ProxyWarnings {
     current(Fault.HIDES_CLIENTS)
         .filter(sign -> sign.address().equals(proxy) && isOlder(sign, CORRECTED_AFTER))
         .ifPresent(sign -> signs.remove(Fault.HIDES_CLIENTS, sign));
-  }
-
-  /** Returns the proxy that has lately hidden a client's address, if there is one. */
-  public Optional<String> hidingProxy() {
-    return current(Fault.HIDES_CLIENTS).map(Sign::address);
   }
 
   List<String> warnings() {

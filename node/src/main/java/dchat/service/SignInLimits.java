@@ -22,6 +22,7 @@ public final class SignInLimits {
   private final RateLimiter lookups;
   private final InstantSource clock;
   private final ProxyWarnings proxies;
+  private final LockoutLog lockouts = new LockoutLog();
 
   SignInLimits(AccountSettings.Limits limits, InstantSource clock) {
     this.limits = limits;
@@ -32,13 +33,13 @@ public final class SignInLimits {
         new AddressLimit(
             new RateLimiter(limits.loginsPerAddress(), System::nanoTime),
             address -> {
-              proxies.logLockout(address, "wrong passwords");
+              lockouts.note(address, "wrong passwords");
               proxies.noteLockout(address);
             });
     registrations =
         new AddressLimit(
             new RateLimiter(limits.registrations(), System::nanoTime),
-            address -> proxies.logLockout(address, "registrations or wrong codes"));
+            address -> lockouts.note(address, "registrations or wrong codes"));
     lookups = new RateLimiter(limits.lookups(), System::nanoTime);
   }
 
@@ -62,7 +63,7 @@ public final class SignInLimits {
         .ifPresent(
             wait -> {
               byAddress.end(address, false);
-              proxies.logLockout(address, "wrong passwords for one name");
+              lockouts.note(address, "wrong passwords for one name");
               refuse(wait);
             });
   }

@@ -9,12 +9,10 @@ import dchat.http.api.ClientAddress;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.process.CapturedLog;
-import dchat.service.ProxyWarnings;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.InstantSource;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.headers.Authorization;
@@ -95,9 +93,7 @@ class AdminTokenTest {
   void a_node_without_a_token_refuses_everything_and_explains_how_to_configure_one() {
     var access =
         new AdminAccess(
-            Optional.empty(),
-            new ClientAddress(HttpFixture.settings(), new ProxyWarnings(InstantSource.system())),
-            token -> false);
+            Optional.empty(), new ClientAddress(HttpFixture.settings()), token -> false);
     Problem refusal =
         access
             .refusal(

@@ -9,7 +9,6 @@ import dchat.http.api.ClientAddress;
 import dchat.http.api.HttpSettings;
 import dchat.net.Subnet;
 import dchat.process.Await;
-import dchat.service.ProxyWarnings;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -20,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
@@ -187,11 +185,7 @@ class LimitsTest extends HttpTest {
     AtomicLong now = new AtomicLong();
     HttpSettings settings =
         HttpFixture.settings("limits { requests-at-once = 2, requests-per-second = 10 }");
-    var limits =
-        new RequestLimits(
-            settings.limits(),
-            new ClientAddress(settings, new ProxyWarnings(InstantSource.system())),
-            now::get);
+    var limits = new RequestLimits(settings.limits(), new ClientAddress(settings), now::get);
     assertThat(limits.refusal(request("2001:db8::1"))).isEmpty();
     assertThat(limits.refusal(request("2001:db8::2"))).isEmpty();
     assertThat(limits.refusal(request("2001:db8::3"))).isPresent();
@@ -208,11 +202,7 @@ class LimitsTest extends HttpTest {
     AtomicLong now = new AtomicLong();
     HttpSettings settings =
         HttpFixture.settings("limits { requests-at-once = 1, requests-per-second = 1 }");
-    var limits =
-        new RequestLimits(
-            settings.limits(),
-            new ClientAddress(settings, new ProxyWarnings(InstantSource.system())),
-            now::get);
+    var limits = new RequestLimits(settings.limits(), new ClientAddress(settings), now::get);
     for (int i = 0; i < 50_000; i++) {
       assertThat(limits.tryTake(address(i))).isEmpty();
     }

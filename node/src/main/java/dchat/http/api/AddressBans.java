@@ -28,7 +28,7 @@ public final class AddressBans {
   public AddressBans(
       HttpSettings settings, Services services, AdminAccess administrators, Executor blocking) {
     this.services = services;
-    addresses = new ClientAddress(settings, services.proxies());
+    addresses = new ClientAddress(settings);
     this.administrators = administrators;
     members = new MemberAddresses(() -> services.consensus().status().membership(), blocking);
   }

@@ -3,6 +3,7 @@ package dchat.http.api;
 import dchat.chat.command.Sha256;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
+import dchat.service.LockoutLog;
 import dchat.service.RateLimiter;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -36,6 +37,7 @@ public final class AdminAccess {
   private final ClientAddress addresses;
   private final Predicate<String> isSession;
   private final RateLimiter wrongTokens = new RateLimiter(WRONG_TOKENS, System::nanoTime);
+  private final LockoutLog lockouts = new LockoutLog();
 
   /** The digests of the latest wrong tokens. */
   private final SequencedSet<ByteBuffer> refused = new LinkedHashSet<>();
@@ -69,7 +71,7 @@ public final class AdminAccess {
     String caller = addresses.name(request);
     Optional<Duration> wait = wrongTokens.tryTake(caller);
     if (wait.isPresent()) {
-      addresses.logLockout(request, "wrong admin tokens");
+      lockouts.note(caller, "wrong admin tokens");
       return Optional.of(
           Problem.of(ProblemType.TOO_MANY_ATTEMPTS, "Too many wrong tokens. Wait a moment.")
               .with("Retry-After", Long.toString(wait.get().toSeconds() + 1)));

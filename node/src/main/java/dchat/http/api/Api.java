@@ -71,6 +71,7 @@ public final class Api {
   private final Supplier<Moderation> moderation;
   private final RequestBody bodies;
   private final ClientAddress addresses;
+  private final ProxyWatch proxies;
   private final HttpMeter meter;
   private final AdminAccess administrators;
   private final CommonHeaders headers;
@@ -93,7 +94,8 @@ public final class Api {
     authenticator = services.authenticator();
     moderation = services::moderation;
     bodies = new RequestBody(system, settings.maxRequestBytes(), settings.bodyTimeout());
-    addresses = new ClientAddress(settings, services.proxies());
+    addresses = new ClientAddress(settings);
+    proxies = new ProxyWatch(settings, services.proxies());
     this.administrators = administrators;
     headers = new CommonHeaders(services, encrypted);
   }
@@ -330,7 +332,7 @@ public final class Api {
       throw Rejections.of(Reason.LIMITED_ACCOUNT, "").asException();
     }
     if (moderation.get().role(caller.id()) != Role.BOT) {
-      addresses.notePerson(request.http(), caller.id());
+      proxies.notePerson(request.http(), caller.id());
     }
     return caller;
   }

@@ -1,44 +1,38 @@
 package dchat.http.api;
 
 import dchat.net.Subnet;
-import dchat.service.ProxyWarnings;
-import dchat.service.ProxyWarnings.Fault;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpProtocols;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds a client's address. Headers with the address count only if a trusted proxy sent them,
  * because anyone can write a header.
  */
 public final class ClientAddress {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientAddress.class);
-  private static final String FORWARDED_FOR = "x-forwarded-for";
+  static final String FORWARDED_FOR = "x-forwarded-for";
 
   private static final List<String> FORWARDING_HEADERS =
-      List.of(FORWARDED_FOR, "x-forwarded-proto", "x-real-ip", "forwarded");
+      List.of(
+          FORWARDED_FOR, "x-forwarded-proto", "x-forwarded-host", "x-real-ip", "forwarded", "via");
 
   /** Azure's gateway and IIS add the client's port. */
   private static final Pattern WITH_PORT = Pattern.compile("\\[(.*)](?::\\d+)?|([\\d.]+):\\d+");
 
   private final HttpSettings settings;
-  private final ProxyWarnings warnings;
-  private final AtomicBoolean warned = new AtomicBoolean();
+  private final Optional<String> publicName;
 
-  public ClientAddress(HttpSettings settings, ProxyWarnings warnings) {
+  public ClientAddress(HttpSettings settings) {
     this.settings = settings;
-    this.warnings = warnings;
+    publicName = settings.publicName();
   }
 
   /** Returns empty only if there is no connection, for example in a test. */
@@ -53,7 +47,7 @@ public final class ClientAddress {
    * Each proxy appends the address it received the request from, so the last address that isn't a
    * proxy's is the client's.
    */
-  private Optional<InetAddress> forwarded(HttpRequest request) {
+  Optional<InetAddress> forwarded(HttpRequest request) {
     Optional<InetAddress> caller = Optional.empty();
     for (String hop : hops(request).reversed()) {
       Optional<InetAddress> address = address(hop);
@@ -63,6 +57,13 @@ public final class ClientAddress {
       }
     }
     return caller;
+  }
+
+  /** Returns whether {@code X-Forwarded-For} begins with another address than this one. */
+  static boolean forwardsForAnother(HttpRequest request, InetAddress client) {
+    return hops(request).stream()
+        .limit(1)
+        .anyMatch(hop -> !address(hop).equals(Optional.of(client)));
   }
 
   private static List<String> hops(HttpRequest request) {
@@ -81,8 +82,8 @@ public final class ClientAddress {
   }
 
   /**
-   * Returns whether the client has no limits. A trusted proxy's clients never count as local
-   * programs, because a tunnel in front of it makes every visitor look like one.
+   * Returns whether the client has no limits. Loopback means a local program only if the chat has
+   * no public name and trusts no proxy there, because a proxy's requests can look exactly the same.
    */
   public boolean isExempt(HttpRequest request) {
     Optional<InetAddress> client = of(request);
@@ -91,111 +92,52 @@ public final class ClientAddress {
     }
     InetAddress peer = peer(request).orElseThrow();
     boolean isTrusted = settings.isProxy(peer);
-    if (!settings.limits().exempts(client.get(), isTrusted)) {
-      return false;
-    }
-    // Such a proxy passes on any header, so its clients could look like local programs.
-    if (warnings.hidingProxy().filter(proxy -> proxy.equals(text(peer))).isPresent()) {
-      return false;
-    }
-    return isTrusted && forwarded(request).isPresent() || !isProxied(request, peer);
+    return settings.limits().exempts(client.get(), !isTrusted && publicName.isEmpty())
+        && (isTrusted && forwarded(request).isPresent() || !isProxied(request, peer));
+  }
+
+  /**
+   * Returns the sender, unless anything suggests a proxy. A trusted address alone doesn't, because
+   * other programs share the proxy's machine or network. This is stricter than the test for limits:
+   * nginx without further settings differs from a local program only by using HTTP/1.0.
+   */
+  Optional<InetAddress> direct(HttpRequest request) {
+    boolean isRelayed =
+        request.protocol().equals(HttpProtocols.HTTP_1_0)
+            || publicName.filter(host(request)::equalsIgnoreCase).isPresent()
+                && !isOwnPort(request);
+    return peer(request).filter(peer -> !isRelayed && !isProxied(request, peer));
   }
 
   /**
    * Returns whether the request shows that a proxy has passed it on. A client can forge that, so it
    * may only take privileges away.
    */
-  private boolean isProxied(HttpRequest request, InetAddress peer) {
+  boolean isProxied(HttpRequest request, InetAddress peer) {
     for (HttpHeader header : request.getHeaders()) {
       if (FORWARDING_HEADERS.contains(header.lowercaseName())) {
         return true;
       }
     }
-    // For other machines, the URL is no sign, because a router may have changed the port.
-    return (settings.isProxy(peer) || peer.isLoopbackAddress()) && hasForeignHost(request);
+    // For other machines, the port is no sign, because a router may have changed it. Nor is another
+    // port of localhost, where the tunnels of ssh and kubectl start.
+    return (settings.isProxy(peer) || peer.isLoopbackAddress())
+        && !isOwnPort(request)
+        && !Subnet.isLoopback(host(request));
   }
 
-  /**
-   * Returns whether the client has opened another URL than this node's. Another port of localhost
-   * doesn't count, because the tunnels of {@code ssh} and {@code kubectl} start there.
-   */
-  private boolean hasForeignHost(HttpRequest request) {
+  private boolean isOwnPort(HttpRequest request) {
     int port = request.getUri().getPort();
-    boolean isOwnPort =
-        settings.port() == 0
-            ? port > 443
-            : port == settings.port() || port == settings.formerPort();
-    Optional<String> origin = request.getHeader("Origin").map(HttpHeader::value);
-    if (isOwnPort && origin.isEmpty()) {
-      return false;
-    }
-    if (!Subnet.isLoopback(request.getUri().getHost().address())) {
-      return !isOwnPort;
-    }
-    // If a proxy has replaced the Host header, a browser still names the public host here.
-    return settings
-        .publicHost()
-        .filter(host -> !Subnet.isLoopback(HttpSettings.hostOf(host)))
-        .filter(host -> origin.equals(Optional.of(settings.publicScheme() + "://" + host)))
-        .isPresent();
+    return settings.port() == 0
+        ? port > 443
+        : port == settings.port() || port == settings.formerPort();
   }
 
-  /** Records that a person has sent this request, to find addresses that many people share. */
-  void notePerson(HttpRequest request, long account) {
-    of(request)
-        .ifPresent(client -> warnings.notePerson(name(request), account, isRelay(request, client)));
+  static String host(HttpRequest request) {
+    return request.getUri().getHost().address();
   }
 
-  /**
-   * Returns whether the supposed client may be a further proxy. Many people at one address prove
-   * nothing by themselves, because an office has one address too.
-   */
-  private boolean isRelay(HttpRequest request, InetAddress client) {
-    if (!settings.isProxy(peer(request).orElseThrow())) {
-      return false;
-    }
-    boolean namesAnother =
-        hops(request).stream().limit(1).anyMatch(hop -> !address(hop).equals(Optional.of(client)));
-    return namesAnother || client.isLoopbackAddress() || settings.isProxy(client);
-  }
-
-  /** Logs that the client has made too many attempts of this kind. */
-  void logLockout(HttpRequest request, String attempts) {
-    warnings.logLockout(name(request), attempts);
-  }
-
-  /** Raises a warning if the request came through a proxy, and its client is unknown. */
-  public void watchProxy(HttpRequest request) {
-    Optional<InetAddress> peer = peer(request).filter(sender -> isProxied(request, sender));
-    if (peer.isEmpty()) {
-      return;
-    }
-    String proxy = text(peer.get());
-    boolean isTrusted = settings.isProxy(peer.get());
-    boolean hasHeader = request.getHeader(FORWARDED_FOR).isPresent();
-    // Ignore other GET requests, which may come from monitoring tools with unusual headers.
-    boolean isFromClient =
-        !request.method().equals(HttpMethods.GET) || request.getUri().path().equals("/v1/events");
-    if (isTrusted && forwarded(request).isPresent()) {
-      warnings.noteNamedClient(proxy);
-    } else if (isFromClient
-        && (isTrusted || !hasHeader && settings.limits().exempts(peer.get(), false))) {
-      warnings.note(Fault.HIDES_CLIENTS, proxy);
-    } else if (isFromClient && hasHeader && ProxyWarnings.isPrivate(proxy)) {
-      warnings.note(Fault.UNTRUSTED, proxy);
-    } else if (!isTrusted && hasHeader && warned.compareAndSet(false, true)) {
-      LOG.warn(
-          "{} sends X-Forwarded-For but isn't in dchat.http.trusted-proxies. If it is your proxy,"
-              + " add it. Until then, all its clients share the limits of one client.",
-          proxy);
-    }
-  }
-
-  private static String text(InetAddress address) {
-    return address.getHostAddress().split("%")[0];
-  }
-
-  private static Optional<InetAddress> peer(HttpRequest request) {
+  static Optional<InetAddress> peer(HttpRequest request) {
     return request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress);
   }
 

@@ -3,6 +3,7 @@ package dchat.http.api;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
 import dchat.chat.event.EventFeed;
+import dchat.net.PrivateNetworks;
 import dchat.net.Subnet;
 import dchat.service.OutboundProxy;
 import dchat.service.RateLimiter;
@@ -48,6 +49,7 @@ public record HttpSettings(
     Duration proposeTimeout,
     Duration readTimeout,
     Optional<AdminToken> adminToken,
+    MetricsReaders metricsWithoutToken,
     List<String> allowedHosts,
     List<String> allowedOrigins,
     List<String> pageConnectsTo,
@@ -78,9 +80,24 @@ public record HttpSettings(
    * @param exemptsLocal whether programs on this machine have no limit either
    */
   public record RequestRate(int perSecond, int atOnce, List<Subnet> exempt, boolean exemptsLocal) {
-    boolean exempts(InetAddress client, boolean isFromProxy) {
-      return exemptsLocal && !isFromProxy && client.isLoopbackAddress()
+    boolean exempts(InetAddress client, boolean mayBeLocal) {
+      return exemptsLocal && mayBeLocal && client.isLoopbackAddress()
           || exempt.stream().anyMatch(network -> network.contains(client));
+    }
+  }
+
+  /** The addresses whose direct requests for metrics need no token. */
+  public enum MetricsReaders {
+    NONE,
+    PRIVATE,
+    ANY;
+
+    public boolean include(InetAddress address) {
+      return switch (this) {
+        case NONE -> false;
+        case PRIVATE -> PrivateNetworks.contain(address);
+        case ANY -> true;
+      };
     }
   }
 
@@ -126,6 +143,9 @@ public record HttpSettings(
         config.getDuration("propose-timeout"),
         config.getDuration("read-timeout"),
         AdminToken.from(config),
+        MetricsReaders.valueOf(
+            oneOf(config, "metrics-without-token", Set.of("none", "private", "any"))
+                .toUpperCase(Locale.ROOT)),
         allowedHosts(config),
         origins(config, "allowed-origins"),
         origins(config, "page-connects-to"),
@@ -237,9 +257,9 @@ public record HttpSettings(
     return false;
   }
 
-  /** Returns whether the chat has a name under which other machines reach it. */
-  public boolean hasPublicName() {
-    return publicHost.filter(host -> !Subnet.isLoopback(hostOf(host))).isPresent();
+  /** Returns the public host without its port, unless only this machine can open it. */
+  public Optional<String> publicName() {
+    return publicHost.map(HttpSettings::hostOf).filter(name -> !Subnet.isLoopback(name));
   }
 
   /** Returns whether the administrator has given this node a public name. */

@@ -159,6 +159,11 @@ public final class Request {
     return addresses.of(http);
   }
 
+  /** Returns the client's address, or empty if a proxy seems to have passed the request on. */
+  public Optional<InetAddress> directAddress() {
+    return addresses.direct(http);
+  }
+
   /** Returns whether the client has no limits. */
   boolean isFromExemptAddress() {
     return addresses.isExempt(http);

@@ -1,9 +1,9 @@
 package dchat.node.setup;
 
+import dchat.net.PrivateNetworks;
 import dchat.net.Subnet;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.setup.SetupProxy.Kind;
-import dchat.service.ProxyWarnings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -87,7 +87,7 @@ final class ProxyOptions {
             "'%s' is an address with a network's size. Give --proxy-address either the address alone, or the network."
                 .formatted(typed));
       }
-      boolean isPrivate = ProxyWarnings.isPrivate(typed.split("/")[0]);
+      boolean isPrivate = PrivateNetworks.contain(typed.split("/")[0]);
       if (isPrivate ? network.isWiderThan(8, 7) : network.isWiderThan(24, 48)) {
         throw new BadSettings(
             "Anyone in %s could forge a client's address. Give only the proxy's network with --proxy-address."

@@ -107,7 +107,8 @@ public final class AccountEndpoints extends Endpoint {
    * also protects a chat that got its public name later.
    */
   private void requireInvitedOwner(Optional<String> invitation) {
-    boolean isExposed = settings.hasPublicName() || services.accountSettings().invitesOwner();
+    boolean isExposed =
+        settings.publicName().isPresent() || services.accountSettings().invitesOwner();
     if (!isExposed || hasAccounts()) {
       return;
     }

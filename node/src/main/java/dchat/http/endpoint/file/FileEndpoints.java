@@ -9,6 +9,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.withoutRequestTime
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.FileCommand.AddPreview;
+import dchat.chat.command.Role;
 import dchat.chat.command.SharedFile;
 import dchat.chat.file.DamagedFileException;
 import dchat.chat.file.FileHistory;
@@ -101,9 +102,12 @@ public final class FileEndpoints extends Endpoint {
                     "size", "Specify the file's length with Content-Length or size.")));
     requireEnd(request.contentLength().orElse(0L), size.get());
     requireRight(member);
-    proposals.count(
-        request,
-        new AddFile(member.session(), new SharedFile(id, name, UNKNOWN_TYPE, size.get(), 0, 0)));
+    // An import uploads all its files as an owner.
+    if (services.moderation().role(member.id()) != Role.OWNER) {
+      proposals.count(
+          request,
+          new AddFile(member.session(), new SharedFile(id, name, UNKNOWN_TYPE, size.get(), 0, 0)));
+    }
     String type = type(request.contentType());
     return CompletableFuture.runAsync(() -> requireShare(member, id, size.get()), blocking)
         .thenRunAsync(() -> requireTotal(id, size.get()), blocking)
