@@ -99,6 +99,9 @@ spec:
               value: /etc/dchat-tls/ca.crt
             - name: DCHAT_NODES
               value: https://localhost:9000,https://$(POD_NAME).dchat-observers.$(POD_NAMESPACE).svc:9000,https://dchat:9000
+            # Prometheus sends no token, and the addresses of pods aren't private in every cluster.
+            - name: DCHAT_METRICS_WITHOUT_TOKEN
+              value: any
           ports:
             - name: http
               containerPort: 9000

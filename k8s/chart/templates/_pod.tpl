@@ -67,6 +67,11 @@ spec:
           value: /var/lib/dchat/node
         {{- /* With localhost first, the link of an invitation fits a port-forward. */}}
         {{- include "dchat.env" (printf "https://localhost:9000,https://%s:9000,https://%s:9000" $host $name) | nindent 8 }}
+        {{- if $.Values.monitoring.enabled }}
+        # Prometheus sends no token, and the addresses of pods aren't private in every cluster.
+        - name: DCHAT_METRICS_WITHOUT_TOKEN
+          value: any
+        {{- end }}
         {{- if $providerCa }}
         - name: DCHAT_OIDC_CA_FILE
           value: /etc/dchat-sso/ca.crt

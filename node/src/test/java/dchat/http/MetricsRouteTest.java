@@ -47,6 +47,32 @@ class MetricsRouteTest extends HttpTest {
     assertThat(moment.ready()).isFalse();
   }
 
+  private int statusFromOutside(String token) {
+    return node.get("/metrics", "X-Forwarded-For", "192.0.2.1", "Authorization", "Bearer " + token)
+        .status();
+  }
+
+  @Test
+  void a_bots_token_is_enough_even_without_a_leader_but_a_members_is_not() {
+    var chat = new PopulatedChat(node);
+    Stream.of("olga", "ann", "scraper").forEach(chat::join);
+    chat.promote("scraper", dchat.chat.command.Role.BOT);
+    assertThat(statusFromOutside("unknown")).isEqualTo(401);
+    assertThat(statusFromOutside("token-ann")).isEqualTo(403);
+
+    node.answersView = false;
+    node.raft = propose -> Optional.empty();
+    node.status.set(HttpFixture.status(Role.FOLLOWER, 7, Optional.empty(), 0, 0));
+    assertThat(statusFromOutside("token-scraper")).isEqualTo(200);
+    assertThat(statusFromOutside(node.adminToken.orElseThrow().text())).isEqualTo(200);
+  }
+
+  @Test
+  void loopback_needs_a_token_if_no_address_is_admitted() throws Exception {
+    start("metrics-without-token = none");
+    assertProblem(node.get("/metrics"), 401, "sign-in-required");
+  }
+
   @Test
   void concurrent_requests_share_a_page_that_is_never_older_than_they_are() {
     var rendering = new AtomicInteger();

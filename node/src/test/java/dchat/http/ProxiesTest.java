@@ -6,7 +6,7 @@ import dchat.chat.command.Role;
 import dchat.process.Await;
 import dchat.process.CapturedLog;
 import dchat.raft.cluster.Warning;
-import dchat.service.ProxyWarnings;
+import dchat.service.LockoutLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -149,10 +149,7 @@ class ProxiesTest extends HttpTest {
       })
   void a_local_proxy_that_hides_its_clients_is_limited_and_reported(String proxy) throws Exception {
     for (String trust : List.of(TRUSTED, "")) {
-      start(trust, NAME, ONE_COMMAND, trust.isEmpty() ? "" : "limits.exempt = [\"127.0.0.1\"]");
-      assertThat(isLimited(LOCAL)).as("a local script").isFalse();
-      assertThat(warnings()).isEmpty();
-
+      start(trust, NAME, ONE_COMMAND);
       assertThat(isLimited(proxy)).isTrue();
       assertThat(warnings()).singleElement().asString().contains("127.0.0.1", "option forwardfor");
       assertThat(isLimited(LOCAL)).as("with a forged host").isTrue();
@@ -160,13 +157,56 @@ class ProxiesTest extends HttpTest {
     }
   }
 
+  /** With only {@code proxy_pass}, nginx sends what these local programs send. */
   @ParameterizedTest
-  @ValueSource(strings = {"HTTP/1.1|Host: localhost", OLD_SCRIPT})
-  void an_ssh_tunnel_or_an_old_script_is_no_proxy(String sender) throws Exception {
-    start(NAME, ONE_COMMAND);
-    assertThat(isLimited(sender)).isFalse();
-    assertThat(isLimited(LOCAL)).isFalse();
+  @CsvSource({
+    "'', '', false",
+    "localhost, '', false",
+    "127.0.0.1:8080, '', false",
+    "[::1]:8080, '', false",
+    "chat.example.org, '', true",
+    "10.0.0.5:8443, '', true",
+    "chat.example.org, 10.0.0.7, true",
+    "chat.example.org, 127.0.0.1, false"
+  })
+  void loopback_is_exempt_only_without_a_public_name_or_if_it_is_listed(
+      String name, String listed, boolean limited) throws Exception {
+    String exempt = listed.isEmpty() ? "" : "limits.exempt = [local, \"" + listed + "\"]";
+    start("public-host = \"" + name + "\"", ONE_COMMAND, exempt);
+    for (String sender : List.of(LOCAL, OLD_SCRIPT, "HTTP/1.1|Host: localhost")) {
+      assertThat(isLimited(sender)).as(sender).isEqualTo(limited);
+    }
     assertThat(warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {HAPROXY, LOCAL + "|X-Real-IP: 192.0.2.1"})
+  void a_proxys_visitors_have_limits_even_where_loopback_is_exempt(String proxy) throws Exception {
+    start("allowed-hosts = [chat.example.org]", ONE_COMMAND);
+    assertThat(isLimited(proxy)).isTrue();
+    start(NAME, ONE_COMMAND, "limits.exempt = [\"127.0.0.1\"]");
+    assertThat(isLimited(proxy)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        HAPROXY,
+        OLD_SCRIPT,
+        LOCAL + "|X-Forwarded-For: 192.0.2.1",
+        LOCAL + "|X-Forwarded-For: 10.0.0.5",
+        LOCAL + "|X-Forwarded-For: 127.0.0.1",
+        LOCAL + "|X-Forwarded-Host: chat.example.org",
+        LOCAL + "|Forwarded: for=10.0.0.5",
+        LOCAL + "|Via: 1.1 proxy"
+      })
+  void metrics_need_a_token_through_any_proxy(String proxy) throws Exception {
+    for (String trust : List.of(TRUSTED, "")) {
+      start(trust, NAME);
+      assertThat(status("GET /metrics " + proxy, "")).isEqualTo(401);
+      assertThat(status("GET /%6detrics " + proxy, "")).isEqualTo(401);
+      assertThat(status("GET /metrics " + LOCAL, "")).as("a local scraper").isEqualTo(200);
+    }
   }
 
   @ParameterizedTest
@@ -195,6 +235,21 @@ class ProxiesTest extends HttpTest {
   }
 
   @Test
+  void an_owner_uploads_the_files_of_an_import_without_waiting() throws Exception {
+    start(NAME, ONE_COMMAND);
+    var chat = new PopulatedChat(node);
+    assertThat(uploads(chat.person("olga"))).containsOnly(200);
+    assertThat(uploads(chat.person("ann"))).contains(429);
+  }
+
+  private static List<Integer> uploads(Person person) {
+    return IntStream.range(0, 8)
+        .mapToObj(
+            i -> person.put("/v1/files/" + person.name() + i + "?name=a.txt", "text").status())
+        .toList();
+  }
+
+  @Test
   void the_admin_token_is_exempt_but_guessing_it_is_not() throws Exception {
     start(TRUSTED, NAME, "limits { requests-at-once = 1, requests-per-second = 1 }");
     String request =
@@ -202,7 +257,7 @@ class ProxiesTest extends HttpTest {
     String token = node.adminToken.orElseThrow().text();
     assertThat(IntStream.range(0, 20).map(i -> status(request + token, ""))).containsOnly(200);
     var guesses = new AtomicInteger();
-    try (var log = new CapturedLog(ProxyWarnings.class.getName())) {
+    try (var log = new CapturedLog(LockoutLog.class.getName())) {
       Await.until(
           "the right token is refused too",
           Duration.ofSeconds(30),
@@ -292,7 +347,7 @@ class ProxiesTest extends HttpTest {
     visit(people, Role.MEMBER, "|X-Forwarded-For: " + address);
     String request = "POST /v1/session " + LOCAL + "|X-Forwarded-For: " + address;
     String guess = "{\"name\":\"ann\",\"password\":\"wrong password\"}";
-    try (var log = new CapturedLog(ProxyWarnings.class.getName())) {
+    try (var log = new CapturedLog(LockoutLog.class.getName())) {
       assertThat(IntStream.range(0, 3).map(i -> status(request, guess)))
           .containsExactly(401, 429, 429);
       assertThat(log.lines()).anyMatch(line -> line.startsWith(address + " is locked out"));

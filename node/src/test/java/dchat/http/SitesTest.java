@@ -133,9 +133,14 @@ class SitesTest extends HttpTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/live", "/ready", "/started", "/health", "/metrics"})
+  @ValueSource(strings = {"/live", "/ready", "/started", "/health"})
   void probes_are_accepted_with_any_host(String path) throws IOException {
     assertThat(ask("GET", path, "", "Host: balancer.internal")).startsWith("HTTP/1.1 200 ");
+  }
+
+  @Test
+  void a_scraper_may_use_any_name_with_the_nodes_port() throws IOException {
+    assertThat(ask("GET", "/metrics", "", "Host: node.internal:9000")).startsWith("HTTP/1.1 200 ");
   }
 
   @ParameterizedTest

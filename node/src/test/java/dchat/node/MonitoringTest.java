@@ -122,6 +122,14 @@ class MonitoringTest {
     }
   }
 
+  @Test
+  void prometheus_needs_no_token_even_if_its_pod_has_a_public_address() {
+    for (String file : List.of("base/statefulset.yaml", "observers/statefulset.yaml")) {
+      assertThat(Manifests.read(file).only().toString())
+          .contains("{name=DCHAT_METRICS_WITHOUT_TOKEN, value=any}");
+    }
+  }
+
   private static List<Map<String, Object>> rules() {
     Map<String, Object> alerts = Manifests.read("monitoring/alerts.yaml").only();
     List<Map<String, Object>> rules = new ArrayList<>();

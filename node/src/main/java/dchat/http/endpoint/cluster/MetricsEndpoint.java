@@ -2,10 +2,13 @@ package dchat.http.endpoint.cluster;
 
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
+import dchat.chat.command.Role;
 import dchat.http.api.Context;
 import dchat.http.api.HttpMeter;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
 import dchat.raft.RaftActor.ClusterView;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,6 +30,9 @@ public final class MetricsEndpoint extends Endpoint {
 
   private static final ContentType PROMETHEUS_TEXT =
       ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
+
+  private static final String SEND_TOKEN =
+      "To read the metrics from here, send a bot's token: Authorization: Bearer TOKEN.";
 
   private final HttpMeter meter;
   private final HealthEndpoints health;
@@ -58,6 +64,7 @@ public final class MetricsEndpoint extends Endpoint {
 
   /** Requests that arrive during a rendering share the next one, so none gets stale values. */
   private HttpResponse metrics(Request request) {
+    requireAccess(request);
     request.parameters();
     long number = requests.incrementAndGet();
     rendering.lock();
@@ -70,6 +77,24 @@ public final class MetricsEndpoint extends Endpoint {
       return latest;
     } finally {
       rendering.unlock();
+    }
+  }
+
+  /**
+   * Needs no leader, because the node knows its sessions. A member's session isn't enough, because
+   * anyone can register in an open chat.
+   */
+  private void requireAccess(Request request) {
+    if (request.directAddress().filter(settings.metricsWithoutToken()::include).isPresent()) {
+      return;
+    }
+    if (request.header("Authorization").isEmpty()) {
+      throw Problem.of(ProblemType.SIGN_IN_REQUIRED, SEND_TOKEN)
+          .with("WWW-Authenticate", "Bearer realm=\"dchat\"")
+          .asException();
+    }
+    if (!api.authorityOf(request).role(services.moderation()).includes(Role.BOT)) {
+      throw ProblemType.NOT_ALLOWED.exception(SEND_TOKEN);
     }
   }
 
