@@ -32,6 +32,7 @@ export function prepare() {
       mount -t overlay overlay -o lowerdir=/$folder,upperdir=/run/$folder,workdir=/run/$folder-work /$folder
     done
     rm -rf /etc/dchat /var/lib/dchat /etc/letsencrypt
+    sed -i 's,log /dev/log,log stdout,' /etc/haproxy/haproxy.cfg
     ip link set lo up
     ip address add ${ADDRESS}/32 dev lo
     ip address add ${IPV6}/128 dev lo nodad
@@ -113,16 +114,15 @@ export function startProxy(kind, printed) {
   const ownCa = kind === 'caddy' ? '{\nlocal_certs\nskip_install_trust\n}\n' : '';
   fs.writeFileSync(file, `${ownCa}${before}${lines.join('\n')}\n`);
   printed.match(/a2(en|dis)mod .*/g)?.forEach((command) => shell(command));
-  shell('rm -f /run/apache2/apache2.pid');
+  shell('rm -f /run/apache2/apache2.pid /var/log/{nginx,apache2}/*');
   const [, files, connections] = /"(worker_rlimit_nofile \d+;)".*"(worker_connections \d+;)"/s.exec(printed) ?? [];
   if (files) {
     shell(`sed -i '/^worker_rlimit_nofile/d; s/worker_connections .*/${connections}/' /etc/nginx/nginx.conf
       sed -i '1i ${files}' /etc/nginx/nginx.conf`);
   }
   const proxy = start(['sh', '-c', `exec ${COMMANDS[kind]}`]);
-  const errors = { nginx: '/var/log/nginx/error.log', apache: '/var/log/apache2/error.log' }[kind];
   return {
-    log: () => proxy.log() + (errors && fs.existsSync(errors) ? fs.readFileSync(errors, 'utf8') : ''),
+    log: () => proxy.log() + shell('find /var/log/{nginx,apache2} -type f -exec tail -c 500000 {} +'),
     async stop() {
       await proxy.kill();
       await eventually(() => assert.equal(shell('ss -Hltn "sport = 443 or sport = 80"'), ''));

@@ -4,12 +4,14 @@
 
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { ADDRESS, IPV6, NAME, PROXIES, eventually, prepare, shell, startNode, startProxy } from './machine.mjs';
+import { fileURLToPath } from 'node:url';
+import { ADDRESS, IPV6, NAME, PROXIES, eventually, prepare, shell, start, startNode, startProxy } from './machine.mjs';
 import { call, open } from './visitor.mjs';
 
 const DEVICES = 2000;
 const AT_ONCE = 20;
 const SETUP = `dchat setup --address ${ADDRESS} --id one --cluster-name chat --open --name ${NAME} --proxy nginx`;
+const BALANCED = fileURLToPath(new URL('../../../../conf/balanced/nginx.conf', import.meta.url));
 const ANN = { name: 'ann', password: 'seven blue herons' };
 
 /**
@@ -64,6 +66,43 @@ async function openStream(device) {
   return stream;
 }
 
+/** @param {string} printed */
+const withWrongCa = (printed) => printed.replaceAll('/etc/dchat/ca.pem', `/etc/letsencrypt/live/${NAME}/fullchain.pem`);
+
+/**
+ * Checks that a webhook's sender learns of the failure, and that no log has the secret.
+ *
+ * @param {string} kind
+ * @param {() => string} log
+ */
+async function keepsSecret(kind, log) {
+  const paths = ['/v1/hooks/id/s3cret', '/v1/hooks/id/s3cret/slack?thread_key=a', '//v1/hooks/id/s3cret'];
+  // HAProxy closes connections when it marks a node as down.
+  await eventually(async () => {
+    const answers = await Promise.all(paths.map((path) => call(path, { method: 'POST', body: { text: 'hi' } })));
+    answers.forEach((answer) => assert.ok(answer.status >= 400, `status ${answer.status}`));
+    await call('/v1/rooms/other/messages');
+  });
+  // Other requests are still logged. Apache names the path only for some errors.
+  await eventually(() => assert.match(log(), kind === 'apache' ? /proxy\w*:error/ : /rooms\/other/));
+  assert.ok(!log().includes('s3cret'), 'the log has the secret');
+}
+
+async function secrets() {
+  shell(SETUP);
+  const node = await startNode();
+  const printed = Object.fromEntries(PROXIES.map((kind) => [kind, shell(`dchat setup --proxy ${kind}`)]));
+  await behindEach(keepsSecret, (kind) => withWrongCa(printed[kind]));
+  await node.kill();
+  await behindEach(keepsSecret, (kind) => printed[kind]);
+
+  const nginx = start(['nginx', '-p', '/run', '-c', BALANCED, '-g', 'daemon off;']);
+  await eventually(() => shell('curl -s -d hi 127.0.0.1:8080/v1/hooks/id/s3cret 127.0.0.1:8080/v1/rooms/other'));
+  const log = nginx.log() + fs.readFileSync('/run/error.log', 'utf8');
+  assert.match(log, /rooms\/other/);
+  assert.doesNotMatch(log, /s3cret/);
+}
+
 async function crowd() {
   shell(SETUP);
   await startNode();
@@ -106,6 +145,11 @@ async function visitors() {
     const headers = { 'x-forwarded-for': '192.0.2.66, 203.0.113.7' };
     assert.equal(await recordedAddress({ from: '127.0.0.1', headers }), '203.0.113.7', 'through a tunnel');
     assert.equal(await recordedAddress({ from: '198.51.100.9', headers }), '198.51.100.9', 'forged');
+    assert.equal((await call('/metrics', { from: ADDRESS })).status, 403);
+    for (const path of ['/metrics?', '//metrics', '/%6detrics', '/a/../metrics']) {
+      assert.doesNotMatch((await call(path, { from: ADDRESS })).text, /dchat_raft/, path);
+    }
+    assert.match(shell(`curl -ksS https://${ADDRESS}:9000/metrics`), /dchat_raft/);
   });
 }
 
@@ -123,12 +167,24 @@ async function minority() {
   const printed = Object.fromEntries(PROXIES.map((kind) => [kind, shell(`dchat setup --proxy ${kind}`)]));
   Object.values(printed).forEach((text) => assert.match(text, /:9000.*:9001.*:9002/s));
   await behindEach(
-    (kind) => post(`before ${kind}`),
+    async (kind) => {
+      await post(`before ${kind}`);
+      assert.equal((await call('/metrics')).status, 403);
+      const hook = await call('/v1/hooks/id/s3cret', { method: 'POST', body: { text: 'hi' } });
+      assert.match(hook.text, /urn:dchat:problem/, 'a node has answered');
+    },
     (kind) => printed[kind],
   );
+  await behindEach(keepsSecret, (kind) => withWrongCa(printed[kind]));
+  const admin = fs.readFileSync('/etc/dchat/admin-token', 'utf8').trim();
+  shell(`curl -ksSf https://${ADDRESS}:9000/v1/accounts --json '${JSON.stringify(ANN)}'`);
+  const bot = shell(`curl -ksSf https://${ADDRESS}:9000/v1/bots --oauth2-bearer ${admin} --json '{"name":"scraper"}'`);
 
   await Promise.all(others.map((node) => node.kill()));
   await eventually(() => assert.match(shell(`curl -ksi https://${ADDRESS}:9000/ready`), /^HTTP\S+ 503/));
+  const scrape = `curl -ksSi --interface 198.51.100.9 https://${ADDRESS}:9000/metrics`;
+  assert.match(shell(scrape), /^HTTP\S+ 401/);
+  assert.match(shell(`${scrape} --oauth2-bearer ${JSON.parse(bot).token}`), /dchat_raft_leader_known\S* 0/);
   /** @type {Record<string, RegExp>} */
   const noticed = { caddy: /status_code":503/, haproxy: /dchat_nodes\/\w+_9000 is DOWN/ };
   const read = async () => assert.match((await call('/v1/rooms/general/messages')).text, /before/);
@@ -146,7 +202,10 @@ async function minority() {
 
   await last.kill();
   await behindEach(
-    async () => assert.ok((await call('/v1/rooms/general/messages')).status >= 502),
+    async (kind, log) => {
+      assert.ok((await call('/v1/rooms/general/messages')).status >= 502);
+      await keepsSecret(kind, log);
+    },
     (kind) => printed[kind],
   );
 }
@@ -192,6 +251,6 @@ async function move() {
 
 prepare();
 /** @type {Record<string, () => Promise<void>>} */
-const scenarios = { crowd, visitors, minority, move };
+const scenarios = { crowd, visitors, secrets, minority, move };
 await scenarios[process.argv[2]]();
 process.exit();

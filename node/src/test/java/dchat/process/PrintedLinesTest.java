@@ -47,7 +47,7 @@ class PrintedLinesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"crowd", "visitors", "minority", "move"})
+  @ValueSource(strings = {"crowd", "visitors", "secrets", "minority", "move"})
   void the_printed_lines_pass(String scenario) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(IN_NAMESPACES.split(" ")));
     command.add(scenario);
