@@ -21,6 +21,16 @@ services:
       - data:/var/lib/dchat
       # A folder of the host, because "docker compose down --volumes" would delete a volume.
       - ${DCHAT_BACKUPS:-./backups}:/backups:z
+    depends_on:
+      backup-folder:
+        condition: service_completed_successfully
+
+  backup-folder:
+    extends:
+      file: conf/container/service.yaml
+      service: backup-folder
+    volumes:
+      - ${DCHAT_BACKUPS:-./backups}:/backups:z
 
 volumes:
   data:

@@ -20,3 +20,22 @@ services:
     mem_limit: ${DCHAT_MEMORY:-512m}
     logging:
       driver: local
+
+  # Docker creates a missing folder for root. This service gives it to the node's user, and exits.
+  backup-folder:
+    # "docker compose run" starts this before it builds DChat's image, so use that image's base.
+    image: ${DCHAT_IMAGE:-debian:bookworm-slim}
+    user: "0:0"
+    entrypoint:
+      - sh
+      - -c
+      # Some network disks refuse chown. The chat must still start, and then logs the problem.
+      - setpriv --reuid 10001 --regid 10001 --clear-groups test -w /backups -a -r /backups || chown 10001 /backups || true
+    command: []
+    network_mode: none
+    read_only: true
+    cap_drop:
+      - ALL
+    cap_add: [CHOWN, SETGID, SETUID]
+    security_opt:
+      - no-new-privileges:true

@@ -29,7 +29,7 @@ make_image() {
   else
     on 1 "docker load --input $1"
   fi
-  IMAGE=$(inside 1 'docker compose config --images')
+  IMAGE=$(inside 1 'docker compose config --format json' | jq -er .services.dchat.image)
   trust_pebble 1
 }
 
@@ -52,10 +52,10 @@ start_before_dns() {
   step 'Start before the name resolves'
   configure 1 DCHAT_ACCEPT_TERMS=yes
   page 1 "$UP"
-  logs 1 'chown -R 10001 backups'
   on 1 'docker compose logs'
   check_advice
-  ! grep -F -e --join -e 'becomes the owner' "$WORK/output" || fail 'the log has a secret, or a false alarm'
+  ! grep -F -e --join -e 'becomes the owner' -e 'NO BACKUPS' "$WORK/output" ||
+    fail 'the log has a secret, or a false alarm'
   on 1 'docker compose kill'
   add_record 1 "$NAME"
   on 1 "$UP"
@@ -66,6 +66,7 @@ start_before_dns() {
 invite_and_post() {
   local code
   step 'Invite the owner, and post'
+  fetch 1 /metrics --output /dev/null
   refuses 403 1 /v1/accounts --json '{"name":"stranger","password":"seven blue herons"}'
   page 1 "$EXEC invite"
   code=$(grep -oP "https://$NAME/\S*invite=\K\S+" "$WORK/output")
@@ -98,12 +99,18 @@ recreate() {
 }
 
 back_up_at_night() {
-  step 'Miss a night, with an unwritable folder and with a writable one'
-  on 1 'docker compose exec dchat sh -c "echo 2000-01-01 > /var/lib/dchat/last-backup-night" && docker compose restart'
+  local miss_night='docker compose exec dchat sh -c "echo 2000-01-01 > /var/lib/dchat/last-backup-night"'
+  step 'Miss a night, and back up into the folder that Docker has created'
+  on 1 "$miss_night && docker compose restart dchat"
+  await inside 1 "docker compose logs | grep -e 'backups of this chat: 1' -e 'backup has FAILED'"
+  on 1 "docker compose logs | grep 'backups of this chat: 1'"
+
+  step 'Make the folder unwritable, and start again'
+  on 1 "chown 0 backups && $miss_night && docker compose restart --no-deps dchat"
   logs 1 'the nightly backup has FAILED'
-  page 1 'chown 10001 backups'
-  on 1 'docker compose restart'
-  logs 1 'backups of this chat: 1'
+  logs 1 'chown -R 10001 backups'
+  on 1 "docker compose down && $UP"
+  logs 1 'backups of this chat: '
   post 1 'after the nightly backup'
   on 1 "$EXEC backup once.backup && rm backups/once.backup"
   page 1 "$EXEC backup --into /backups"
@@ -155,6 +162,8 @@ move_behind_proxy() {
     caddy run --config "$folder/Caddyfile" > "$folder/log" 2>&1 &
   caddy=$!
   post 1 'through the proxy'
+  refuses 403 1 /metrics
+  on 1 'curl -ksSf --output /dev/null https://127.0.0.1:9000/metrics'
   check_chat 1
 
   step 'Get another subnet, and still see the visitors'
@@ -178,7 +187,8 @@ grow() {
     on $host "docker load --quiet --input $WORK/image.tar"
   done
   for host in 1 2 3; do
-    configure $host DCHAT_ACCEPT_TERMS=yes COMPOSE_FILE=$files "DCHAT_ADDRESS=$(address $host)" DCHAT_ID=n$host
+    configure $host DCHAT_ACCEPT_TERMS=yes COMPOSE_FILE=$files "DCHAT_ADDRESS=$(address $host)" DCHAT_ID=n$host \
+      "DCHAT_IMAGE=$IMAGE"
     add_record $host "n$host.$NAME"
   done
   on 1 "$UP"
