@@ -55,7 +55,7 @@ start_before_dns() {
   on 1 'docker compose logs'
   check_advice
   ! grep -F -e --join -e 'becomes the owner' -e 'NO BACKUPS' "$WORK/output" ||
-    fail 'the log has a secret, or a false alarm'
+    fail 'the log has a secret, a false alarm, or a warning about backups'
   on 1 'docker compose kill'
   add_record 1 "$NAME"
   on 1 "$UP"
