@@ -44,13 +44,20 @@ async function post(text) {
   await eventually(async () => assert.equal((await call('/chat', { method: 'POST', body })).status, 200));
 }
 
+/** Returns Ann's registration, with the invitation that the first account needs. */
+function invitedAnn() {
+  const admin = fs.readFileSync('/etc/dchat/admin-token', 'utf8').trim();
+  const answer = shell(`curl -ksSf https://127.0.0.1:9000/v1/invitations --oauth2-bearer ${admin} --json '{}'`);
+  return { ...ANN, invitation: JSON.parse(answer).code };
+}
+
 /**
  * Signs Ann in, and returns the address that the node has recorded for that.
  *
  * @param {import('./visitor.mjs').Request} request
  */
 async function recordedAddress(request) {
-  await call('/v1/accounts', { ...request, method: 'POST', body: ANN });
+  await call('/v1/accounts', { ...request, method: 'POST', body: invitedAnn() });
   const { token } = JSON.parse((await call('/v1/session', { ...request, method: 'POST', body: ANN })).text);
   const list = await call('/v1/sessions', { ...request, headers: { authorization: `Bearer ${token}` } });
   return JSON.parse(list.text).sessions.find((/** @type {{current: boolean}} */ one) => one.current).address;
@@ -177,7 +184,7 @@ async function minority() {
   );
   await behindEach(keepsSecret, (kind) => withWrongCa(printed[kind]));
   const admin = fs.readFileSync('/etc/dchat/admin-token', 'utf8').trim();
-  shell(`curl -ksSf https://${ADDRESS}:9000/v1/accounts --json '${JSON.stringify(ANN)}'`);
+  shell(`curl -ksSf https://${ADDRESS}:9000/v1/accounts --json '${JSON.stringify(invitedAnn())}'`);
   const bot = shell(`curl -ksSf https://${ADDRESS}:9000/v1/bots --oauth2-bearer ${admin} --json '{"name":"scraper"}'`);
 
   await Promise.all(others.map((node) => node.kill()));
@@ -216,7 +223,7 @@ async function move() {
   let proxy = startProxy('nginx', shell(SETUP));
   let node = await startNode();
   await post('before the move');
-  await call('/v1/accounts', { method: 'POST', body: ANN });
+  await call('/v1/accounts', { method: 'POST', body: invitedAnn() });
   const { token } = JSON.parse((await call('/v1/session', { method: 'POST', body: ANN })).text);
   assert.doesNotMatch(node.log(), warning);
   await Promise.all([node.kill(), proxy.stop()]);
