@@ -17,7 +17,7 @@ import java.util.zip.DeflaterOutputStream;
 
 /**
  * Turns a node's answer into an incremental backup: shared files go to a {@link FileStore}, and all
- * other rows into the backup's own file. The answer may also be a full backup from an older node.
+ * other rows into the backup's own file.
  */
 public final class IncrementalWriter {
   private final FileStore store;

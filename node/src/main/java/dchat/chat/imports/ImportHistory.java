@@ -1,7 +1,6 @@
 package dchat.chat.imports;
 
 import dchat.chat.ChatView;
-import dchat.chat.command.LogCommand;
 import dchat.chat.command.RequestIds;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.Visibility;
@@ -108,12 +107,6 @@ public final class ImportHistory {
 
   private static Stream<String> split(ResultSet row, int column) throws SQLException {
     return Stream.ofNullable(row.getString(column)).flatMap(list -> Stream.of(list.split(",")));
-  }
-
-  /** Returns whether every node has the commands for threads, direct messages and memberships. */
-  public boolean isUpgraded() {
-    return !numbers("SELECT 1 FROM chat_format WHERE highest >= ?", LogCommand.VERIFIED_REPLICAS)
-        .isEmpty();
   }
 
   /** Returns how many threads have to be counted again. */

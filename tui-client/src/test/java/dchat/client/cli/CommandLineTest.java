@@ -381,17 +381,6 @@ class CommandLineTest {
   }
 
   @Test
-  void tail_warns_that_older_nodes_give_only_the_public_history() {
-    cluster.say("ann", "one");
-    var refusal = new FakeNode.Behavior.Refuses(400, "invalid-parameter", "Parameters are after.");
-    cluster.nodes().forEach(node -> node.setBehavior(refusal));
-    assertThat(dchat("tail", "--all", "--no-follow", "--node", nodes())).isZero();
-    assertThat(dchat("tail", "--no-follow", "--node", nodes())).isZero();
-    assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.endsWith("ann: one"));
-    assertThat(err.toString()).contains("only public rooms");
-  }
-
-  @Test
   void tail_without_a_start_gives_the_last_few_messages() {
     for (int i = 1; i <= 12; i++) {
       cluster.say("ann", "message " + i);

@@ -627,10 +627,6 @@ public final class FakeNode implements AutoCloseable {
       problem(exchange, status, code, detail);
       return;
     }
-    if (exchange.getRequestMethod().equals("POST")) {
-      problem(exchange, 405, "method-not-allowed", "Nodes before 0.7.0 allow only GET.");
-      return;
-    }
     byte[] bytes = cluster.backup();
     cluster
         .backupVerified()

@@ -148,17 +148,20 @@ class ImportCommandTest {
   }
 
   @Test
-  void a_room_whose_readers_an_old_node_doesnt_name_needs_a_decision() throws IOException {
+  void a_room_with_other_readers_needs_a_decision() throws IOException {
     Files.move(folder.resolve("channels.json"), folder.resolve("groups.json"));
-    cluster.node(0).respond("/v1/imports/", "{\"room\":\"ops\",\"known\":true,\"visible\":true}");
+    cluster
+        .node(0)
+        .respond(
+            "/v1/imports/",
+            "{\"room\":\"ops\",\"known\":true,\"visible\":true,\"otherReaders\":true}");
     cluster
         .node(0)
         .respond("/v1/imports/slack.C1/messages", "{\"missing\":[\"slack.C1.1355517523.000005\"]}");
 
     assertThat(run("--yes")).as("%s", err).isZero();
     assertThat(out.toString())
-        .contains(
-            "1  left out: messages of rooms that may have other readers", "--keep-readers=ops");
+        .contains("1  left out: messages of rooms that have other readers", "--keep-readers=ops");
     assertThat(changes()).isEmpty();
 
     assertThat(run("--yes", "--keep-readers=ops")).as("%s", err).isZero();
@@ -179,22 +182,6 @@ class ImportCommandTest {
     assertThat(run("--public-team=slak")).isEqualTo(ExitCode.USAGE);
     assertThat(run("--keep-readers=opps")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).contains("no public channels in slak", "has no room opps");
-  }
-
-  @Test
-  void nodes_without_threads_get_quotes_and_no_direct_messages() throws IOException {
-    String reply = "[{\"user\":\"U1\",\"text\":\"yes\",\"ts\":\"2\",\"thread_ts\":\"1\"}]";
-    Files.writeString(folder.resolve("ops/2012-12-15.json"), reply);
-    Files.writeString(folder.resolve("dms.json"), "[{\"id\":\"D1\",\"members\":[\"U1\"]}]");
-    Files.writeString(
-        Files.createDirectory(folder.resolve("D1")).resolve("2012-12-15.json"), reply);
-    cluster.node(0).refuse("/v1/imports/slack/people", "not-found", "Unknown path.");
-
-    assertThat(run("--yes")).as("%s", err).isZero();
-    assertThat(out.toString()).contains("Threads become quotes", "1  left out: direct messages");
-    assertThat(cluster.node(0).requests().toString())
-        .contains("\"replyTo\":\"slack.C1.1.000000\"")
-        .doesNotContain("\"thread\"", "direct-messages");
   }
 
   @Test

@@ -136,7 +136,7 @@ class ImportIT {
         .contains("other readers", "nobody has an account", "limited guests");
   }
 
-  /** Begins as the client of 0.3.0 does, which doesn't say whether a room is private. */
+  /** Leaves hidden rooms as an import of 0.3.0 did, which didn't say whether one is private. */
   private void interruptSomeImports(RandomChat chat) throws Exception {
     for (RandomChat.Channel channel : chat.channels) {
       Optional<String> id = chat.importId(channel);

@@ -41,11 +41,6 @@ class RoundTripTableTest {
             "from b      1 ms  -      -      300-500 ms");
   }
 
-  @Test
-  void nodes_of_an_earlier_version_have_no_table() throws JsonProcessingException {
-    assertThat(PlainFormat.status(new Survey(List.of(reply(OF_AN_OLD_NODE))))).hasSize(5);
-  }
-
   private static Survey.Reply reply(String json) throws JsonProcessingException {
     return new Survey.Reply(
         URI.create("http://127.0.0.1:1"),

@@ -103,7 +103,6 @@ public final class TwoFactor {
     return proven(PATH + "/removal", Optional.of(session), withCode(code), password, key);
   }
 
-  /** Leaves out an empty code, because older nodes refuse the field. */
   static ObjectNode withCode(String code) {
     return code.isEmpty() ? Json.object() : Json.object().put("code", code);
   }

@@ -29,7 +29,7 @@ public final class ClusterCalls {
     return Call.of("POST", "/v1/cluster/backup/stored");
   }
 
-  /** Reports damage in a backup folder, or its end if empty. Needs nodes of 0.8.0. */
+  /** Reports damage in a backup folder, or its end if empty. */
   public static Call<Reply> backupDamage(String incident, String damage) {
     return Call.of(
         "POST",

@@ -18,7 +18,7 @@ public record Timing(
     roundTripMillis = Map.copyOf(roundTripMillis);
   }
 
-  /** Reads the answer to {@code GET /v1/cluster}. Empty for a node of an earlier version. */
+  /** Reads the answer to {@code GET /v1/cluster}. Empty if it has no timing. */
   public static Optional<Timing> of(JsonNode cluster) {
     JsonNode timeout = cluster.path("electionTimeoutMs");
     if (!timeout.isObject()) {

@@ -42,7 +42,7 @@ public record VerificationStatus(Optional<Latest> latest, List<Difference> diffe
    */
   public record Difference(String node, long index, String detail) {}
 
-  /** Reads it from the answer to {@code GET /v1/cluster}. Nodes before 0.4.0 don't verify. */
+  /** Reads it from the answer to {@code GET /v1/cluster}. */
   public static VerificationStatus of(JsonNode cluster) {
     return new VerificationStatus(
         Optional.of(cluster.path("verification"))

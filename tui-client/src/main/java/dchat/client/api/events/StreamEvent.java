@@ -75,7 +75,7 @@ public sealed interface StreamEvent {
    *
    * @param reader the session with which the stream was requested
    * @param code such as {@code session-ended}, {@code sign-in-required} or {@code banned}
-   * @param isSignOut whether the node reports a sign-out or expiry; never before 0.8.0
+   * @param isSignOut whether the node reports a sign-out or expiry
    */
   record SessionOver(Optional<Session> reader, String code, String detail, boolean isSignOut)
       implements StreamEvent {}

@@ -21,7 +21,7 @@ public record Matches(List<Range> text, List<List<Range>> files) {
     files = List.copyOf(files);
   }
 
-  /** Parses the matches of a message. Nodes of earlier versions send none. */
+  /** Parses the matches of a message. */
   static Matches of(JsonNode matches, JsonNode message) {
     List<List<Range>> files = new ArrayList<>();
     for (JsonNode file : message.path("files")) {

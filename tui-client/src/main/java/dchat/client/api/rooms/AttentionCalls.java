@@ -31,12 +31,11 @@ public final class AttentionCalls {
   }
 
   /**
-   * Marks an item as read. {@code skipsThreads} is needed because an edit can turn a mention into
-   * the item of its thread, which stands for all unread replies.
+   * Marks an item as read. It skips threads, because an edit can turn a mention into the item of
+   * its thread, which stands for all unread replies.
    */
-  public static Call<Reply> markItemRead(long index, boolean skipsThreads) {
-    return Call.of(
-        "PUT", "/v1/activity/" + index + "/read" + (skipsThreads ? "?threads=false" : ""));
+  public static Call<Reply> markItemRead(long index) {
+    return Call.of("PUT", "/v1/activity/" + index + "/read?threads=false");
   }
 
   public static Call<Reply> setJoined(ConversationId room, boolean joined) {

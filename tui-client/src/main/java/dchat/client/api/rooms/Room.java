@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * @param topic may be empty
  * @param formerNames the earlier names that still lead to it
  * @param mayPost whether the reader may post outside of threads; empty if everybody may
- * @param conversationId never changes and is never reused; empty if the node is of version 0.4.0
+ * @param conversationId never changes and is never reused
  */
 public record Room(
     String name,

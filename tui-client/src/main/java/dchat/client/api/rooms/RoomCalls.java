@@ -54,7 +54,7 @@ public final class RoomCalls {
 
   /**
    * @param members of a private room
-   * @param joined those who have a public room on their list; empty before version 0.5.0
+   * @param joined those who have a public room on their list
    */
   public record Members(Set<String> members, Optional<Set<String>> joined) {}
 

@@ -34,10 +34,7 @@ public final class StateRequest {
     return ask(node, PATH, patience);
   }
 
-  /**
-   * Completes a survey: asks the best node for the states of the members that haven't answered.
-   * Nodes before 0.4.0 refuse that, which adds nothing.
-   */
+  /** Completes a survey: asks the best node for the states of the members that haven't answered. */
   public Survey withOthers(Survey survey, Duration patience) {
     return survey
         .best()

@@ -64,7 +64,7 @@ final class RoomTracker {
   Outcome<Long> startAfter(long index) throws IOException, InterruptedException {
     Optional<String> present = lookUp(name);
     if (present.isEmpty()) {
-      // The room may appear later, and older nodes can't rename rooms.
+      // The room may appear later.
       return new Outcome.Done<>(0L);
     }
     name = present.get();

@@ -6,7 +6,6 @@ import dchat.client.api.messages.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -271,14 +270,6 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
       }
     }
     return found;
-  }
-
-  /** Returns the index of the first of the last {@code count} messages of others. */
-  OptionalLong firstOf(int count, Optional<String> me) {
-    List<Line> others = ofOthersAfter(Line.LOCAL, me);
-    return count > 0 && count <= others.size()
-        ? OptionalLong.of(others.get(count - 1).index())
-        : OptionalLong.empty();
   }
 
   /** Removes a message without leaving anything in its place. */

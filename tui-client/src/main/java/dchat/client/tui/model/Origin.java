@@ -7,8 +7,8 @@ import java.util.OptionalLong;
 /**
  * What tells a conversation from another one of the same name.
  *
- * @param existed a moment at which it existed, by the cluster's clock. Nodes of version 0.4.0
- *     report no id, so there a room that was created later is a different one
+ * @param existed a moment at which it existed, by the cluster's clock. While the id is unknown, a
+ *     room that was created later is a different one
  * @param refusedId an id that the name no longer leads to, although nodes still list it
  */
 record Origin(Instant existed, OptionalLong permanentId, OptionalLong refusedId) {

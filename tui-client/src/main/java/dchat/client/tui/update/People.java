@@ -90,7 +90,6 @@ final class People {
   }
 
   private static String members(Model model, String where, Collection<String> names) {
-    // Older nodes list nobody for a public room.
     return names.isEmpty()
         ? "no members are listed for " + where + "; /who shows who is online"
         : Formats.count(names.size(), "member", "members")

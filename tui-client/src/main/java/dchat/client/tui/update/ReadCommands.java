@@ -177,7 +177,7 @@ final class ReadCommands {
                 Step.of(
                     outcome instanceof Outcome.Failed<Reply> failed
                         ? m.error("can't mark everything as read: " + failed.detail())
-                        : Badges.stale(allRead(m, upTo, room -> room.marked(upTo, m.reader()))))));
+                        : Badges.stale(allRead(m, upTo, room -> room.marked(upTo))))));
   }
 
   private static Model allRead(Model model, long upTo, UnaryOperator<PlaceState> change) {
@@ -185,7 +185,7 @@ final class ReadCommands {
     for (ConversationId id : model.chat().ids()) {
       read =
           read.change(Place.of(id), room -> change.apply(room).bookmark(Optional.empty()))
-              .change(id, room -> ThreadChanges.allRead(room, upTo, model.reader()));
+              .change(id, room -> ThreadChanges.allRead(room, upTo));
     }
     return Keys.toNow(read).note("everything is marked as read");
   }

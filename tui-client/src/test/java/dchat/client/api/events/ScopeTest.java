@@ -40,7 +40,7 @@ class ScopeTest {
   }
 
   /** Starts a node that sends these frames to each stream, and keeps it open. */
-  private void open(boolean knowsScopes, String frames) throws IOException {
+  private void open(String frames) throws IOException {
     node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     node.createContext(
         "/",
@@ -53,11 +53,7 @@ class ScopeTest {
         exchange -> {
           String after = exchange.getRequestHeaders().getFirst("Last-Event-ID");
           requests.add(exchange.getRequestURI() + (after == null ? "" : " after " + after));
-          if (knowsScopes || exchange.getRequestURI().getQuery() == null) {
-            send(exchange, 200, after == null ? frames : frame("cluster", "{}"));
-          } else {
-            send(exchange, 400, "{}").close();
-          }
+          send(exchange, 200, after == null ? frames : frame("cluster", "{}"));
         });
     node.start();
     client =
@@ -83,7 +79,6 @@ class ScopeTest {
   @Test
   void every_read_event_of_one_entry_arrives() throws IOException {
     open(
-        true,
         frame("read", "{\"index\":9,\"room\":\"ops\",\"marker\":8}")
             + frame("read", "{\"index\":9,\"user\":\"bob\",\"marker\":3,\"back\":true}")
             + frame("preferences", "{\"index\":9}"));
@@ -99,7 +94,7 @@ class ScopeTest {
 
   @Test
   void another_room_is_added_without_an_interruption() throws IOException {
-    open(true, frame("preferences", "{\"index\":9}"));
+    open(frame("preferences", "{\"index\":9}"));
     eventually(PATIENCE, () -> assertThat(events).contains(new StreamEvent.PreferencesChanged(9)));
     events.clear();
     stream.changeScope(new Scope.Joined(Set.of(ConversationId.room("ops"))));
@@ -111,7 +106,7 @@ class ScopeTest {
 
   @Test
   void a_changed_setting_names_its_room() throws IOException {
-    open(true, frame("room_change", "{\"index\":9,\"type\":\"room_change\",\"room\":\"ops\"}"));
+    open(frame("room_change", "{\"index\":9,\"type\":\"room_change\",\"room\":\"ops\"}"));
     eventually(
         PATIENCE,
         () -> assertThat(events).contains(new StreamEvent.RoomChanged(ConversationId.room("ops"))));
@@ -119,7 +114,7 @@ class ScopeTest {
 
   @Test
   void https_is_not_advised_for_a_url_that_has_worked() throws IOException {
-    open(true, frame("people", "{\"index\":9}"));
+    open(frame("people", "{\"index\":9}"));
     eventually(PATIENCE, () -> assertThat(events).contains(new StreamEvent.PeopleChanged()));
     node.removeContext("/v1/events");
     node.createContext("/v1/events", HttpExchange::close);
@@ -132,12 +127,5 @@ class ScopeTest {
                 .flatMap(offline -> ((StreamEvent.Offline) offline).failures())
                 .map(StreamEvent.Failure::reason)
                 .contains("closed the connection"));
-  }
-
-  @Test
-  void an_older_node_sends_all_rooms() throws IOException {
-    open(false, frame("people", "{\"index\":9}"));
-    eventually(PATIENCE, () -> assertThat(events).contains(new StreamEvent.PeopleChanged()));
-    assertThat(requests).containsExactly("/v1/events?scope=joined", "/v1/events");
   }
 }

@@ -106,17 +106,6 @@ class ThreadsApiTest {
   }
 
   @Test
-  void a_node_that_refuses_collapsed_pages_is_asked_for_plain_ones() {
-    node.refuse("/v1/rooms/ops/messages", "invalid-parameter", "Parameters are after, before.");
-    client.library().readCollapsed(OPS, OptionalLong.empty(), new Part.Before(9));
-    assertThat(node.requests())
-        .extracting(FakeNode.Request::path)
-        .containsExactly(
-            "/v1/rooms/ops/messages?threads=collapsed&limit=100&before=9",
-            "/v1/rooms/ops/messages?limit=100&before=9");
-  }
-
-  @Test
   void followed_threads_are_paged_by_their_last_reply() {
     String json = "{\"threads\":[{\"root\":%s,\"unread\":100,\"orMore\":true}],\"more\":true}";
     FollowedThreads threads = FollowedThreads.of(tree(json.formatted(ROOT)), "ann");
@@ -126,12 +115,13 @@ class ThreadsApiTest {
   }
 
   @Test
-  void unread_counts_have_threads_unless_the_node_is_older() {
+  void unread_counts_have_threads() {
     Unread unread =
         Unread.of(
             tree(
                 """
-                {"activity":5,"threads":[{"root":7,"id":"r","user":"bob","unread":2,"mentions":1}]}
+                {"activity":5,"threads":[{"root":7,"id":"r","user":"bob","unreadIndexes":[8,9],
+                "mentions":1}]}
                 """));
     assertThat(unread.threads())
         .containsExactly(
@@ -139,7 +129,7 @@ class ThreadsApiTest {
                 7,
                 "r",
                 ConversationId.direct("bob"),
-                new UnreadSet(List.of(), List.of(), new UnreadSet.Unlisted(2, 1, 0))));
+                new UnreadSet(List.of(8L, 9L), List.of(), new UnreadSet.Unlisted(1, 0))));
     assertThat(unread.activity()).hasValue(5);
     assertThat(Unread.of(tree("{}")).activity()).isEmpty();
   }
@@ -151,15 +141,5 @@ class ThreadsApiTest {
         .isInstanceOf(Outcome.Unavailable.class);
     assertThat(client.library().readCollapsed(OPS, OptionalLong.of(9), new Part.Newest()))
         .isInstanceOf(Outcome.Done.class);
-  }
-
-  @Test
-  void a_node_that_refuses_the_conditions_of_a_marker_gets_only_its_index() {
-    node.refuse("/v1/rooms/ops/read-marker", "unknown-field", "The only field is index.");
-    client.library().markRead(OPS, OptionalLong.of(5), Optional.empty(), 9);
-    assertThat(node.requests())
-        .extracting(request -> tree(request.body()))
-        .containsExactly(
-            tree("{\"index\":9,\"seen\":9,\"conversationId\":5}"), tree("{\"index\":9}"));
   }
 }

@@ -82,8 +82,8 @@ class JsonTest {
   void a_person_with_the_name_of_a_deleted_account_has_own_unread_messages() {
     String snapshot =
         """
-        {"cursor":9,"unread":{"rooms":[{"room":"ops","unread":1}],"dms":[
-          {"user":"bob","unread":3},{"user":"bob","gone":true,"unread":0}]}}
+        {"cursor":9,"unread":{"rooms":[{"room":"ops","unreadIndexes":[4]}],"dms":[
+          {"user":"bob","unreadIndexes":[5,6,7]},{"user":"bob","gone":true}]}}
         """;
     var entries = EventDecoder.snapshot(tree(snapshot)).unread().orElseThrow().entries();
     assertThat(entries).containsOnlyKeys(ConversationId.room("ops"), ConversationId.direct("bob"));

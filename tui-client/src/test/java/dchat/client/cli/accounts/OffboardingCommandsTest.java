@@ -48,7 +48,6 @@ class OffboardingCommandsTest {
             1 webhook in private rooms
               a moderator who is in the room can renew or remove them
             """);
-    assertThat(account("deactivate ann --yes", path, "{\"index\":9}")).hasLineCount(1);
   }
 
   @Test

@@ -99,15 +99,6 @@ class AdminTokenTest {
   }
 
   @Test
-  void a_wrong_token_is_named_in_all_commands() throws IOException {
-    cluster.node(0).refuse("/v1/policy", "session-ended", "This session has ended. Sign in again.");
-    Path given = Files.writeString(folder.resolve("given"), "wrong");
-    String line = "policy --admin-token-file " + given + " --node " + cluster.node(0).url();
-    assertThat(dchat(line.split(" "))).isEqualTo(4);
-    assertThat(err.toString()).contains("Wrong admin token").doesNotContain("Sign in again");
-  }
-
-  @Test
   void a_token_file_from_an_editor_of_windows_is_read() throws IOException {
     for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
       Path given = folder.resolve("given");

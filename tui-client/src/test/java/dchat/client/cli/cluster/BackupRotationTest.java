@@ -197,8 +197,7 @@ class BackupRotationTest {
   }
 
   @Test
-  void auto_keeps_a_used_folder_full_until_it_is_switched_even_with_an_older_node()
-      throws Exception {
+  void auto_keeps_a_used_folder_full_until_it_is_switched() throws Exception {
     save(withFile(1, 1));
     Files.delete(folder.resolve(files().getFirst()));
     save(withFile(2, 1), "--incremental=auto");

@@ -338,12 +338,19 @@ final class Account {
     pausedUntil.ifPresent(end -> body.put("pausedUntil", end));
     for (ConversationId id : conversations()) {
       List<ChatEvent> items = in(id).filter(this::isUnreadItem).toList();
-      long count = in(id).filter(m -> m.index() > marker(id) && !"ann".equals(m.user())).count();
+      List<Long> unread =
+          in(id)
+              .filter(m -> m.index() > marker(id) && !"ann".equals(m.user()))
+              .map(ChatEvent::index)
+              .toList();
       boolean isIn = id.isDirect() || joined.contains(id.key());
       if (isIn || !items.isEmpty()) {
         ObjectNode entry = body.withArray(id.isDirect() ? "dms" : "rooms").addObject();
         entry.put(id.isDirect() ? "user" : "room", id.name()).put("joined", isIn);
-        entry.put("unread", id.isDirect() ? count : Math.min(1, count)).put("marker", marker(id));
+        entry.put("marker", marker(id));
+        unread.stream()
+            .skip(Math.max(0, unread.size() - (id.isDirect() ? 100 : 1)))
+            .forEach(entry.putArray("unreadIndexes")::add);
         entry.put("joinIndex", joinIndexes.getOrDefault(id.key(), 0L));
         entry.put("level", levels.getOrDefault(id.key(), Level.usual(id).wireName()));
         entry.put("mentions", items.size()).put("starred", starred.contains(id.key()));

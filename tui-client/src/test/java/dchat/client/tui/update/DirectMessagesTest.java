@@ -307,7 +307,7 @@ class DirectMessagesTest {
   void the_user_chooses_which_messages_ring() {
     c.enter("/notify none").sentDirect("bob", "psst");
     assertThat(c.commands).doesNotContain(new Cmd.Bell());
-    c.enter("/notify all").said("bob", "ops", "hello");
+    c.enter("/notify mentions").sentDirect("cat", "hello");
     assertThat(c.commands).contains(new Cmd.Bell());
   }
 

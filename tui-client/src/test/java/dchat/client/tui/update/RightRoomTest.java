@@ -83,14 +83,6 @@ class RightRoomTest {
   }
 
   @Test
-  void a_node_that_knows_no_ids_gets_the_message_without_one() {
-    c.enter("/room pricing")
-        .enter("hello")
-        .answered("id-1", new Outcome.Rejected<>(Command.Say.NO_IDS, "unknown field"));
-    assertThat(addresses()).containsExactly("pricing 5", "pricing -1");
-  }
-
-  @Test
   void a_stored_draft_stays_out_of_a_new_room_with_the_same_name() {
     c.enter("/room pricing").type("a secret");
     restart();

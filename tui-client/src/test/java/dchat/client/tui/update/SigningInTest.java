@@ -173,14 +173,6 @@ class SigningInTest {
   }
 
   @Test
-  void without_a_reason_from_an_older_node_its_own_words_are_shown() {
-    String detail = "Your access has ended. Ask an owner.";
-    c.signedIn(SESSION).stream(
-        new StreamEvent.SessionOver(Optional.of(SESSION), "session-ended", detail, false));
-    assertThat(c.screen()).contains(detail, "password of ann>");
-  }
-
-  @Test
   void the_reason_for_the_end_of_a_session_is_shown() {
     String reason = "Your account is deactivated.";
     c.signedIn(SESSION).stream(

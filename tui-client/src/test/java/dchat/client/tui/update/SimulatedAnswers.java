@@ -318,9 +318,7 @@ record SimulatedAnswers(SimulatedNode node) {
               .put("unread", Math.min(isDirect ? 100 : 1, unread.size()))
               .put("marker", isDirect ? conv.marker : Math.max(conv.marker, read))
               .put("mentions", items.size());
-      if (!node.isOld) {
-        list(entry, unread, isDirect ? 100 : 1, items).put("joinIndex", conv.joinIndex);
-      }
+      list(entry, unread, isDirect ? 100 : 1, items).put("joinIndex", conv.joinIndex);
       items.stream().limit(1).forEach(first -> entry.put("firstMention", first.index));
     }
   }

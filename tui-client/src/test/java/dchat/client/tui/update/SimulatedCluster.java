@@ -31,19 +31,8 @@ final class SimulatedCluster implements SimulationCluster {
 
   private Instant now = TestClient.START;
 
-  SimulatedCluster(String reader, boolean hasQuietHours, boolean isOld) {
+  SimulatedCluster(String reader, boolean hasQuietHours) {
     nodes = Stream.generate(() -> new SimulatedNode(reader, hasQuietHours)).limit(NODES).toList();
-    nodes.forEach(node -> node.isOld = isOld);
-  }
-
-  /**
-   * Older nodes count a thread's mentions as new replies, and don't say where they are. Nor do they
-   * report when a room was joined.
-   */
-  @Override
-  public boolean supports(Ingredient ingredient) {
-    return ingredient != Ingredient.THREADS && ingredient != Ingredient.REJOINING
-        || !nodes.getFirst().isOld;
   }
 
   private Outcome<Reply> commit(Function<SimulatedNode, Outcome<Reply>> entry) {

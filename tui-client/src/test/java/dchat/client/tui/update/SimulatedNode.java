@@ -36,9 +36,6 @@ final class SimulatedNode {
   final String reader;
   final boolean hasQuietHours;
 
-  /** Whether it sends only numbers for what is unread, like version 0.6.0. */
-  boolean isOld;
-
   boolean isLimited;
 
   /**
@@ -496,9 +493,6 @@ final class SimulatedNode {
 
   /** The item of a thread's last reply stands for all of its unread replies. */
   private Outcome<Reply> markItem(long item, boolean skipsThreads) {
-    if (isOld && skipsThreads) {
-      return rejected("invalid-parameter");
-    }
     for (Post post : posts.values()) {
       post.isRead |= post.item == item;
       post.isReminderRead |= post.reminder == item;

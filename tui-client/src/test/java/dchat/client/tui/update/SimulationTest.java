@@ -50,8 +50,7 @@ public class SimulationTest {
   }
 
   private static Map<Situation, Integer> simulate(long seed) {
-    return new Simulation(
-            new SimulatedCluster("ann", seed % 5 == 2, seed % 11 == 4), seed, "", seed % 8 == 3)
+    return new Simulation(new SimulatedCluster("ann", seed % 5 == 2), seed, "", seed % 8 == 3)
         .run();
   }
 

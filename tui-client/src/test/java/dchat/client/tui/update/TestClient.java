@@ -15,11 +15,11 @@ import dchat.client.api.common.VerificationStatus;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.QuietHours;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
 import dchat.client.api.rooms.UnreadSet;
-import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
@@ -50,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** A client without a terminal or cluster. The test sends messages and sets the clock. */
@@ -138,12 +139,13 @@ public final class TestClient {
     List<Room> all = new ArrayList<>(List.of(new Room(Room.GENERAL, START)));
     List.of(rooms).forEach(room -> all.add(new Room(room, START)));
     Map<ConversationId, Integer> counts = new HashMap<>();
+    all.forEach(room -> counts.put(ConversationId.room(room.name()), 0));
     unread.forEach((key, count) -> counts.put(ConversationId.parse(key), count));
     return stream(
         new StreamEvent.Snapshot(index, all, List.of(), Optional.of(unread(index, counts))));
   }
 
-  /** Returns counts as a node of version 0.3.0 reports them. */
+  /** Returns a report in which the latest indexes are unread. */
   static Unread unread(long cursor, Map<ConversationId, Integer> counts) {
     Map<ConversationId, Unread.Entry> entries = new HashMap<>();
     counts.forEach(
@@ -151,9 +153,10 @@ public final class TestClient {
             entries.put(
                 id,
                 new Unread.Entry(
-                    UnreadSet.of(Json.object().put("unread", count)),
+                    UnreadSet.EMPTY.messages(
+                        LongStream.rangeClosed(cursor - count + 1, cursor).boxed()),
                     0,
-                    Optional.empty(),
+                    Optional.of(Level.usual(id)),
                     false,
                     true,
                     0,

@@ -48,8 +48,8 @@ final class ThreadNode {
   final Set<String> followed = new HashSet<>();
   final Map<String, ThreadSummary.State> states = new HashMap<>();
 
-  /** Whether the counts name what is unread, which those of version 0.6.0 don't. */
-  boolean listsIndexes;
+  /** Whether the counts name the mentions. Real ones don't beyond the first 100. */
+  boolean listsMentions;
 
   /** The replies whose mentions are unread although the marker is beyond them. */
   final Set<Long> olderMentions = new HashSet<>();
@@ -381,9 +381,7 @@ final class ThreadNode {
                     .put("room", message(root).say().conversation().name())
                     .put("mentions", mentions.getOrDefault(root, 0))
                     .put("unread", Math.max(unread(root), olderMentions.size())));
-    if (listsIndexes) {
-      body.path("threads").forEach(thread -> listIndexes((ObjectNode) thread));
-    }
+    body.path("threads").forEach(thread -> listIndexes((ObjectNode) thread));
     return body.put("activity", body.path("threads").size());
   }
 
@@ -404,7 +402,11 @@ final class ThreadNode {
         }
       }
     }
-    thread.put("mentions", thread.path("mentionItems").size());
+    if (listsMentions) {
+      thread.put("mentions", thread.path("mentionItems").size());
+    } else {
+      thread.remove("mentionItems");
+    }
   }
 
   private JsonNode list() {

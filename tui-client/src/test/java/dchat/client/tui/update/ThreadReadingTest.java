@@ -422,7 +422,7 @@ class ThreadReadingTest {
     node.reply(root, "@ann look");
     replies(60);
     final long last = node.event(node.reply(root, "@ann again")).index();
-    node.listsIndexes = true;
+    node.listsMentions = true;
     node.delaysCounts = true;
     node.connect().press(THREAD);
     assertThat(c.screen()).contains("@ann look").doesNotContain("@ann again");
@@ -480,7 +480,7 @@ class ThreadReadingTest {
 
   @Test
   void end_does_not_give_up_a_mention_in_a_thread() {
-    node.listsIndexes = true;
+    node.listsMentions = true;
     node.followed.add(root);
     replies(40);
     long mention = node.event(node.reply(root, "@ann look")).index();
@@ -492,7 +492,7 @@ class ThreadReadingTest {
 
   @Test
   void a_thread_opens_at_its_first_unread_reply_and_not_among_the_own_ones() {
-    node.listsIndexes = true;
+    node.listsMentions = true;
     for (int i = 0; i < 150; i++) {
       node.commit(
           new Command.Say("own" + i, "ann", ConversationId.GENERAL, "mine")
@@ -505,7 +505,7 @@ class ThreadReadingTest {
 
   @Test
   void an_older_mention_does_not_make_a_thread_new_and_the_thread_opens_there() {
-    node.listsIndexes = true;
+    node.listsMentions = true;
     node.olderMentions.add(node.event(node.reply(root, "@ann look")).index());
     node.markers.put(root, node.event(replies(60).getLast()).index());
     node.connect();
