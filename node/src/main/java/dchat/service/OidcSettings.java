@@ -2,6 +2,7 @@ package dchat.service;
 
 import com.typesafe.config.Config;
 import dchat.chat.command.SsoCommand;
+import dchat.io.ByteOrderMark;
 import dchat.net.Subnet;
 import dchat.tls.Credentials;
 import dchat.tls.TlsException;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -130,7 +130,7 @@ public record OidcSettings(
     }
     try (InputStream content = Files.newInputStream(Path.of(file.get()))) {
       byte[] bytes = content.readNBytes(MAX_SECRET_BYTES);
-      String secret = new String(bytes, StandardCharsets.UTF_8).replace("\ufeff", "").strip();
+      String secret = ByteOrderMark.decodeLeniently(bytes).strip();
       if (secret.lines().count() != 1 || bytes.length == MAX_SECRET_BYTES) {
         throw new IllegalArgumentException(
             KEY + "client-secret-file must contain one line with the secret: " + file.get());

@@ -2,28 +2,19 @@ package dchat.webhook;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dchat.http.message.ProblemType;
+import dchat.io.ByteOrderMark;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.pekko.http.javadsl.model.ContentType;
 
 /** Turns bytes into text, by their byte-order mark or the declared charset. Never guesses. */
 final class Encoding {
-  private static final String MARK = "\uFEFF";
-
-  /** The mark of UTF-32LE begins with that of UTF-16LE, so it comes first. */
-  private static final List<Charset> WITH_MARK =
-      List.of(UTF_8, Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE);
-
   private Encoding() {}
 
   /**
@@ -55,11 +46,10 @@ final class Encoding {
    * @throws dchat.http.message.ProblemException if the bytes aren't a text in this charset
    */
   static String text(byte[] bytes, Charset declared) {
-    Charset charset =
-        WITH_MARK.stream().filter(one -> hasMark(bytes, one)).findFirst().orElse(declared);
+    Charset charset = ByteOrderMark.of(bytes, declared).charset();
     return decoded(bytes, charset)
         .filter(text -> !isMisread(text))
-        .map(text -> text.startsWith(MARK) ? text.substring(1) : text)
+        .map(ByteOrderMark::strip)
         .orElseThrow(
             () ->
                 ProblemType.BAD_REQUEST.exception(
@@ -75,12 +65,6 @@ final class Encoding {
     } catch (CharacterCodingException e) {
       return Optional.empty();
     }
-  }
-
-  private static boolean hasMark(byte[] bytes, Charset charset) {
-    byte[] mark = MARK.getBytes(charset);
-    return bytes.length >= mark.length
-        && Arrays.equals(bytes, 0, mark.length, mark, 0, mark.length);
   }
 
   /** UTF-16 without a mark can be valid UTF-8, with a control character for each letter. */

@@ -1,2 +1,2 @@
-/** Writes files so that they survive a crash or a power cut. */
+/** Writes files so that they survive a crash or a power cut, and reads byte-order marks. */
 package dchat.io;

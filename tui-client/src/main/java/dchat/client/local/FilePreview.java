@@ -4,10 +4,10 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.unicode.Sanitizer;
+import dchat.io.ByteOrderMark;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 
@@ -38,9 +38,6 @@ public final class FilePreview {
   }
 
   private static String decoded(byte[] bytes) {
-    // PowerShell writes UTF-16.
-    boolean isWide = bytes.length > 1 && bytes[0] == (byte) 0xff && bytes[1] == (byte) 0xfe;
-    String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-    return Sanitizer.text(Sanitizer.sendable(text));
+    return Sanitizer.text(Sanitizer.sendable(ByteOrderMark.decodeLeniently(bytes)));
   }
 }

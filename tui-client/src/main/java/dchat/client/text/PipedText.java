@@ -1,5 +1,6 @@
 package dchat.client.text;
 
+import dchat.io.ByteOrderMark;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,27 +24,13 @@ public final class PipedText {
 
   private PipedText() {}
 
-  /** An encoding, and the number of bytes at the beginning that only announce it. */
-  private record Encoding(Charset charset, int mark) {
-    static Encoding of(byte[] begin) {
-      int first = begin.length > 0 ? begin[0] & 0xFF : -1;
-      int second = begin.length > 1 ? begin[1] & 0xFF : -1;
-      if (first == 0xEF && second == 0xBB && begin.length > 2 && (begin[2] & 0xFF) == 0xBF) {
-        return new Encoding(StandardCharsets.UTF_8, 3);
-      }
-      if (first == 0xFF && second == 0xFE) {
-        return new Encoding(StandardCharsets.UTF_16LE, 2);
-      }
-      if (first == 0xFE && second == 0xFF) {
-        return new Encoding(StandardCharsets.UTF_16BE, 2);
-      }
-      // Without a mark, UTF-16 shows by the zero beside the first letter.
-      if (first > 0 && second == 0) {
-        return new Encoding(StandardCharsets.UTF_16LE, 0);
-      }
-      boolean bigEndian = first == 0 && second > 0;
-      return new Encoding(bigEndian ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8, 0);
+  /** Without a mark, UTF-16 shows by the zero beside the first letter. */
+  private static ByteOrderMark mark(byte[] begin) {
+    Charset unmarked = StandardCharsets.UTF_8;
+    if (begin.length > 1 && (begin[0] == 0) != (begin[1] == 0)) {
+      unmarked = begin[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
     }
+    return ByteOrderMark.of(begin, unmarked);
   }
 
   /**
@@ -62,26 +49,26 @@ public final class PipedText {
    * sentence for the user if it can't decode them.
    */
   public static Reader reader(InputStream in) throws IOException {
-    byte[] begin = new byte[3];
+    byte[] begin = new byte[ByteOrderMark.MAX_LENGTH];
     int count = Math.max(0, in.read(begin));
     // Don't wait for more after the first letter of something typed.
-    if (count > 0 && (begin[0] & 0xFF) >= 0x80) {
+    if (count > 0 && (begin[0] & 0xFF) >= 0xEF) {
       count += in.readNBytes(begin, count, begin.length - count);
     }
     byte[] known = Arrays.copyOf(begin, count);
-    Encoding encoding = Encoding.of(known);
-    InputStream rest = new ByteArrayInputStream(known, encoding.mark, count - encoding.mark);
-    return new StrictReader(new SequenceInputStream(rest, in), encoding.charset);
+    ByteOrderMark mark = mark(known);
+    InputStream rest = new ByteArrayInputStream(known, mark.length(), count - mark.length());
+    return new StrictReader(new SequenceInputStream(rest, in), mark.charset());
   }
 
   private static String decode(byte[] bytes) throws IOException {
-    Encoding encoding = Encoding.of(bytes);
-    ByteBuffer text = ByteBuffer.wrap(bytes, encoding.mark, bytes.length - encoding.mark);
+    ByteOrderMark mark = mark(bytes);
+    ByteBuffer text = ByteBuffer.wrap(bytes, mark.length(), bytes.length - mark.length());
     try {
-      return encoding.charset.newDecoder().decode(text).toString();
+      return mark.charset().newDecoder().decode(text).toString();
     } catch (CharacterCodingException e) {
       return Optional.of(new String(bytes, StandardCharsets.UTF_8))
-          .filter(lossy -> encoding.charset.equals(StandardCharsets.UTF_8))
+          .filter(lossy -> mark.charset().equals(StandardCharsets.UTF_8))
           .flatMap(PipedText::withoutHalves)
           .orElseThrow(() -> refusal(e));
     }

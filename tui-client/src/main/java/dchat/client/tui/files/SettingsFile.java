@@ -9,6 +9,7 @@ import dchat.client.local.StateFolder;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.text.Theme;
 import dchat.client.unicode.Sanitizer;
+import dchat.io.ByteOrderMark;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -86,10 +87,10 @@ public final class SettingsFile {
   }
 
   private List<String> lines(Charset charset) throws IOException {
-    String text = new String(Files.readAllBytes(file), charset);
-    String mark = new String("\uFEFF".getBytes(StandardCharsets.UTF_8), charset);
-    return Arrays.asList(
-        (text.startsWith(mark) ? text.substring(mark.length()) : text).split("\r?\n"));
+    byte[] bytes = Files.readAllBytes(file);
+    ByteOrderMark mark = ByteOrderMark.of(bytes, StandardCharsets.UTF_8);
+    int from = mark.charset().equals(StandardCharsets.UTF_8) ? mark.length() : 0;
+    return Arrays.asList(new String(bytes, from, bytes.length - from, charset).split("\r?\n"));
   }
 
   /** Parses the lines. Leaves out those that aren't TOML. */
