@@ -1,5 +1,6 @@
 package dchat.client.text;
 
+import dchat.time.Durations;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -8,9 +9,9 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,11 +23,6 @@ import java.util.stream.Stream;
 public final class TypedTime {
   private static final LocalTime MORNING = LocalTime.of(9, 0);
 
-  private static final Pattern AMOUNT =
-      Pattern.compile(
-          "(\\d{1,5} ?|an? )(m(?:in(?:ute)?s?)?|h(?:(?:ou)?rs?)?|d(?:ays?)?|w(?:eeks?)?)"
-              + "(?![a-z])(?: and)? ?");
-  private static final Pattern SECONDS = Pattern.compile("(\\d{1,5}) ?s(?:ec(?:ond)?s?)?");
   private static final Pattern DAY =
       Pattern.compile(
           "\\b(?:on )?(next )?"
@@ -88,18 +84,14 @@ public final class TypedTime {
     }
   }
 
-  /** Reads a length of time, which may also be in seconds alone: {@code 90s}, {@code 1h30m}. */
+  /** Reads a length of time: {@code 90s}, {@code 1h30m}. */
   static Optional<Duration> length(String typed) {
-    Matcher seconds = SECONDS.matcher(normalized(typed));
-    return seconds.matches()
-        ? Optional.of(Duration.ofSeconds(Long.parseLong(seconds.group(1))))
-        : sum(normalized(typed));
+    return Durations.parse(normalized(typed), ChronoUnit.SECONDS);
   }
 
+  /** Like the browser client, takes no seconds and at most five digits. */
   private static Optional<Duration> sum(String text) {
-    return AMOUNT.matcher(text).replaceAll("").isEmpty()
-        ? AMOUNT.matcher(text).results().map(TypedTime::duration).reduce(Duration::plus)
-        : Optional.empty();
+    return Durations.parse(text, ChronoUnit.MINUTES).filter(sum -> !text.matches(".*\\d{6}.*"));
   }
 
   private static String normalized(String typed) {
@@ -114,16 +106,6 @@ public final class TypedTime {
 
   private static String withoutDay(String text) {
     return DAY.matcher(text).replaceFirst("").strip();
-  }
-
-  private static Duration duration(MatchResult amount) {
-    long count = amount.group(1).startsWith("a") ? 1 : Long.parseLong(amount.group(1).strip());
-    return switch (amount.group(2).charAt(0)) {
-      case 'm' -> Duration.ofMinutes(count);
-      case 'h' -> Duration.ofHours(count);
-      case 'd' -> Duration.ofDays(count);
-      default -> Duration.ofDays(7 * count);
-    };
   }
 
   private static Optional<LocalTime> clock(String text) {

@@ -49,7 +49,7 @@ public final class InviteCommand implements Callable<Integer> {
       names = "--expires",
       paramLabel = "TIME",
       defaultValue = "7d",
-      description = "How long the invitation is valid: 12h, 7d. Default: ${DEFAULT-VALUE}.")
+      description = "How long the invitation is valid: 12h, 7d, 1d12h. Default: ${DEFAULT-VALUE}.")
   private String expires;
 
   @Option(

@@ -1,0 +1,2 @@
+/** Parses durations, and creates ids that begin with the time. */
+package dchat.time;
