@@ -1,6 +1,6 @@
 package dchat.client.bench;
 
-import dchat.client.api.messages.TimeOrderedIds;
+import dchat.time.TimeOrderedIds;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;

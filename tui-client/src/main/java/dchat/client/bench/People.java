@@ -1,6 +1,6 @@
 package dchat.client.bench;
 
-import dchat.client.api.messages.TimeOrderedIds;
+import dchat.time.TimeOrderedIds;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;

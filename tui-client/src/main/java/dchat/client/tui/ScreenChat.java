@@ -1,7 +1,6 @@
 package dchat.client.tui;
 
 import dchat.client.api.messages.MessageLink;
-import dchat.client.api.messages.TimeOrderedIds;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
@@ -14,6 +13,7 @@ import dchat.client.tui.update.Outgoing;
 import dchat.client.tui.update.Update;
 import dchat.client.tui.view.StatusLine;
 import dchat.client.tui.view.View;
+import dchat.time.TimeOrderedIds;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

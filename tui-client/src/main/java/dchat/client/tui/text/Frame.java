@@ -43,11 +43,4 @@ public record Frame(
     cells.get(row).forEach(cell -> text.append(cell.text()));
     return text.toString().stripTrailing();
   }
-
-  /** Returns the letters of a row's tones. */
-  public String tones(int row) {
-    StringBuilder letters = new StringBuilder();
-    cells.get(row).forEach(cell -> letters.append(cell.tone().letter()));
-    return letters.toString();
-  }
 }

@@ -10,6 +10,7 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.text.Frame;
 import dchat.client.tui.text.Tone;
+import dchat.client.tui.text.Tones;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.View;
 import dchat.client.unicode.Sanitizer;
@@ -190,7 +191,7 @@ class CodeTest {
           .forEach(
               (words, tone) -> {
                 int row = (int) c.screen().lines().takeWhile(line -> !line.contains(words)).count();
-                assertThat(frame.tones(row).charAt(frame.row(row).indexOf(words) + 2))
+                assertThat(Tones.of(frame, row).charAt(frame.row(row).indexOf(words) + 2))
                     .isEqualTo(tone.letter());
               });
     }

@@ -26,6 +26,7 @@ import dchat.client.tui.text.Frame;
 import dchat.client.tui.text.Paragraph;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
+import dchat.client.tui.text.Tones;
 import dchat.client.tui.view.Viewport;
 import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
@@ -241,7 +242,7 @@ class FoldingTest {
           .anyMatch(
               row ->
                   frame.row(row).contains("Ж")
-                      && frame.tones(row).indexOf(Tone.MATCH.letter()) >= 0);
+                      && Tones.of(frame, row).indexOf(Tone.MATCH.letter()) >= 0);
       if (c.model.pane().anchor().isPresent()) {
         assertThat(c.screen()).contains("Alt-r jumps back");
       }
@@ -276,6 +277,6 @@ class FoldingTest {
         .anyMatch(
             row ->
                 frame.row(row).contains("at Ж")
-                    && frame.tones(row).indexOf(Tone.MATCH.letter()) >= 0);
+                    && Tones.of(frame, row).indexOf(Tone.MATCH.letter()) >= 0);
   }
 }

@@ -18,6 +18,7 @@ import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.text.Frame;
+import dchat.client.tui.text.Tones;
 import dchat.client.tui.update.TestClient;
 import java.io.IOException;
 import java.net.URI;
@@ -51,7 +52,7 @@ class ViewGoldenTest {
     text.append("cursor ").append(frame.cursorRow()).append(' ').append(frame.cursorColumn());
     text.append("\n\n");
     for (int row = 0; row < frame.rows(); row++) {
-      text.append(frame.tones(row).replaceAll("\\.+$", "")).append('\n');
+      text.append(Tones.of(frame, row).replaceAll("\\.+$", "")).append('\n');
     }
     Path file = GOLDEN.resolve(name + ".txt");
     if (Boolean.getBoolean("dchat.golden.write")) {

@@ -1,8 +1,9 @@
-package dchat.chat.command;
+package dchat.time;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dchat.chat.command.ChatSyntax;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;

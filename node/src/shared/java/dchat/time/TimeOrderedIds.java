@@ -1,4 +1,4 @@
-package dchat.client.api.messages;
+package dchat.time;
 
 import java.security.SecureRandom;
 import java.time.InstantSource;
