@@ -1,10 +1,13 @@
 package dchat.client.importer.exports;
 
+import dchat.client.text.PipedText;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -277,6 +280,35 @@ final class Archive implements AutoCloseable {
       throw new FileNotFoundException(name);
     }
     return file.content().open();
+  }
+
+  /** Reads a text. */
+  interface TextReader<T> {
+    T read(Reader text) throws IOException;
+  }
+
+  /**
+   * Decodes a file strictly, because a repeated import can't repair the letters of a message.
+   *
+   * @throws UnusableExportException if it has another encoding
+   */
+  <T> T readText(String name, TextReader<T> reader) throws IOException {
+    try (InputStream content = open(name)) {
+      Reader text = PipedText.reader(content);
+      T result = reader.read(text);
+      // At the end of a file, the archive finds out whether it is damaged.
+      text.transferTo(Writer.nullWriter());
+      return result;
+    } catch (IOException e) {
+      if (e.getCause() instanceof CharacterCodingException) {
+        throw new UnusableExportException(
+            name
+                + " isn't UTF-8, so nothing was imported; use the original export, or convert the"
+                + " file to UTF-8",
+            e);
+      }
+      throw e;
+    }
   }
 
   @Override

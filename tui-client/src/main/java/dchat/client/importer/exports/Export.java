@@ -1,10 +1,8 @@
 package dchat.client.importer.exports;
 
-import java.io.BufferedReader;
+import dchat.io.ByteOrderMark;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -97,16 +95,12 @@ public final class Export implements AutoCloseable {
   }
 
   private static boolean isMattermost(Archive archive, String name) throws IOException {
-    try (var file =
-        new BufferedReader(new InputStreamReader(archive.open(name), StandardCharsets.UTF_8))) {
-      char[] start = new char[1_000];
-      int length = file.read(start);
-      return length > 0
-          && new String(start, 0, length)
-              .lines()
-              .findFirst()
-              .orElse("")
-              .matches(".*\"type\"\\s*:\\s*\"version\".*");
+    try (InputStream file = archive.open(name)) {
+      return ByteOrderMark.decodeLeniently(file.readNBytes(4_000))
+          .lines()
+          .findFirst()
+          .orElse("")
+          .matches(".*\"type\"\\s*:\\s*\"version\".*");
     }
   }
 }

@@ -5,12 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.client.tui.text.Emoji;
 import dchat.client.unicode.Sanitizer;
+import dchat.io.ByteOrderMark;
 import dchat.slack.SlackContent;
 import dchat.slack.SlackReader;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -83,15 +82,18 @@ final class MattermostExport {
   }
 
   private void each(Line reader) throws IOException {
-    try (var lines =
-        new BufferedReader(
-            new InputStreamReader(archive.open(file), StandardCharsets.UTF_8), 1 << 16)) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (!line.isBlank()) {
-          reader.read(line.startsWith("\uFEFF") ? line.substring(1) : line);
-        }
-      }
-    }
+    archive.readText(
+        file,
+        text -> {
+          var lines = new BufferedReader(text, 1 << 16);
+          for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            if (!line.isBlank()) {
+              // The file may have been joined from several.
+              reader.read(ByteOrderMark.strip(line));
+            }
+          }
+          return true;
+        });
   }
 
   private static Optional<JsonNode> parsed(String line) {

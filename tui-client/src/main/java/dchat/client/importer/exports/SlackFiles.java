@@ -5,10 +5,8 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.CharConversionException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,25 +33,23 @@ final class SlackFiles {
 
   /** Reads an array without counting damage, and returns whether the file is intact. */
   boolean scan(String file, Element reader) throws IOException {
-    boolean isList;
-    try (InputStream content = archive.open(file)) {
-      try (JsonParser json = JSON.createParser(content)) {
-        json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
-        isList = json.nextToken() == JsonToken.START_ARRAY;
-        while (isList && json.nextToken() != JsonToken.END_ARRAY) {
-          JsonNode element = JSON.readTree(json);
-          if (element.isObject()) {
-            reader.read(element);
-          }
+    return archive.readText(file, text -> scan(text, reader));
+  }
+
+  private static boolean scan(Reader text, Element reader) throws IOException {
+    try (JsonParser json = JSON.createParser(text)) {
+      json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+      boolean isList = json.nextToken() == JsonToken.START_ARRAY;
+      while (isList && json.nextToken() != JsonToken.END_ARRAY) {
+        JsonNode element = JSON.readTree(json);
+        if (element.isObject()) {
+          reader.read(element);
         }
-      } catch (JacksonException | CharConversionException e) {
-        // Jackson takes a file that begins with zeros for UTF-32.
-        isList = false;
       }
-      // At the end of a file, the archive finds out whether it is damaged.
-      content.transferTo(OutputStream.nullOutputStream());
+      return isList;
+    } catch (JacksonException e) {
+      return false;
     }
-    return isList;
   }
 
   /** Returns the elements of an array, or none if there is no such file. */
