@@ -320,8 +320,9 @@ class ImportedHistoryTest extends HttpTest {
     String people = "[{'id':'slack.U1','account':'bob'},{'id':'slack.U2'}]";
     ok(owner, "POST", "/v1/imports/slack/people", "{'people':" + people + "}");
     assertThat(ok(owner, "GET", "/v1/imports/slack/people", "").replace('"', '\''))
-        .isEqualTo("{'upgraded':true,'people':" + people + ",'newAccounts':[]}");
-    assertThat(ok(owner, "GET", "/v1/imports/mattermost/people", "")).contains("\"people\":[]");
+        .isEqualTo("{'upgraded':true,'people':" + people + ",'newAccounts':[],'first':false}");
+    assertThat(ok(owner, "GET", "/v1/imports/mattermost/people", ""))
+        .contains("\"people\":[]", "\"first\":true");
 
     String path = "/v1/imports/slack/direct-messages";
     String ten = IntStream.range(0, 10).mapToObj(i -> BOB).collect(Collectors.joining(","));

@@ -4,6 +4,7 @@ import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.event.PublicHistory;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -37,28 +38,38 @@ public final class ImportedPeople {
                 .list());
   }
 
-  /** Returns the accounts that were registered after the first import from a chat. */
-  public List<String> newAccounts(String chat) {
+  /** Returns the log index at which the first import from a chat began. */
+  public Optional<Long> began(String chat) {
     return reading.withHandle(
         handle ->
             handle
                 .createQuery(
                     // The room general is older than its import, so its first message counts.
                     """
-                    SELECT name FROM chat_account WHERE deleted_at IS NULL AND id > (
-                      SELECT min(began) FROM (
-                        SELECT nullif(log_index, 0) AS began FROM chat_accepted
-                          WHERE id >= 'import ' || :first AND id < 'import ' || :end
-                        UNION ALL SELECT log_index FROM chat_event WHERE log_index =
-                          (SELECT min(log_index) FROM chat_event WHERE conversation = 0 AND type = 'chat')
-                          AND substr(id, 1, length(:first)) = :first
-                        UNION ALL SELECT placeholder FROM chat_imported_person WHERE id = :history
-                      ) AS imports)
-                    ORDER BY id
+                    SELECT min(began) FROM (
+                      SELECT nullif(log_index, 0) AS began FROM chat_accepted
+                        WHERE id >= 'import ' || :first AND id < 'import ' || :end
+                      UNION ALL SELECT log_index FROM chat_event WHERE log_index =
+                        (SELECT min(log_index) FROM chat_event WHERE conversation = 0 AND type = 'chat')
+                        AND substr(id, 1, length(:first)) = :first
+                      UNION ALL SELECT placeholder FROM chat_imported_person WHERE id = :history
+                    ) AS imports
                     """)
                 .bind("first", chat + '.')
                 .bind("end", chat + '/')
                 .bind("history", history(chat))
+                .mapTo(Long.class)
+                .findOne());
+  }
+
+  /** Returns the accounts that were registered after a log index. */
+  public List<String> accountsAfter(long index) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .select(
+                    "SELECT name FROM chat_account WHERE deleted_at IS NULL AND id > ? ORDER BY id",
+                    index)
                 .mapTo(String.class)
                 .list());
   }

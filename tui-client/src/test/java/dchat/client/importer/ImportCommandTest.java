@@ -9,6 +9,7 @@ import dchat.client.fake.FakeNode.Request;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ImportCommandTest {
   private final FakeCluster cluster = new FakeCluster(1);
@@ -89,6 +92,56 @@ class ImportCommandTest {
     assertThat(out.toString()).contains("0  x7f3 \"Отдел\"");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"import.jsonl", "users.json", "channels.json", "ops/2012-12-14.json"})
+  void a_file_in_another_encoding_is_named_and_nothing_is_imported(String file) throws IOException {
+    String start = file.endsWith("l") ? "{\"type\":\"version\"}\n" : "";
+    String text = start + " ".repeat(100_000) + "[{\"text\":\"schöne Grüße\"}]";
+    Files.writeString(folder.resolve(file), text, Charset.forName("windows-1252"));
+
+    assertThat(run("--yes")).isEqualTo(ExitCode.FAILED);
+    assertThat(err.toString()).contains(file + " isn't UTF-8");
+    assertThat(changes()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+  void a_file_with_a_byte_order_mark_keeps_its_letters(String charset) throws IOException {
+    String slack = "\uFEFF[{\"id\":\"C1\",\"name\":\"grüße\"}]";
+    Files.writeString(folder.resolve("channels.json"), slack, Charset.forName(charset));
+    assertThat(run("--dry-run")).as("%s", err).isZero();
+
+    String mattermost =
+        """
+        \uFEFF{"type":"version","version":1}
+        \uFEFF{"type":"channel","channel":{"team":"t","name":"x","display_name":"Отдел","type":"O"}}
+        """;
+    Files.writeString(folder.resolve("import.jsonl"), mattermost, Charset.forName(charset));
+    assertThat(run("--dry-run")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("grüße", "Отдел");
+  }
+
+  @Test
+  void an_unconfirmed_match_cant_decide_whether_a_room_is_public() throws IOException {
+    Files.writeString(
+        folder.resolve("users.json"), "[{\"id\":\"U1\",\"name\":\"ann\",\"is_restricted\":true}]");
+    assertThat(run("--yes")).isEqualTo(ExitCode.USAGE);
+
+    Files.writeString(
+        folder.resolve("import.jsonl"),
+        """
+        {"type":"version","version":1}
+        {"type":"team","team":{"name":"t","type":"I"}}
+        {"type":"channel","channel":{"team":"t","name":"ops","type":"O"}}
+        {"type":"user","user":{"username":"ann","teams":[{"name":"t"}]}}
+        """);
+    cluster.node(0).respond("/v1/policy", "{\"guests\":\"deny\"}");
+    assertThat(run("--yes")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString().lines()).filteredOn(line -> line.endsWith("public: ann")).hasSize(2);
+    assertThat(changes()).isEmpty();
+    assertThat(run("--yes", "--confirm=ann")).as("%s", err).isZero();
+  }
+
   @Test
   void an_import_needs_agreement() {
     assertThat(run()).isEqualTo(ExitCode.USAGE);
@@ -140,7 +193,7 @@ class ImportCommandTest {
         "[{\"id\":\"G1\",\"name\":\"general\",\"members\":[\"U1\"]}]");
     cluster.node(0).respond("/v1/imports/slack.G1", "{\"room\":\"general-private\"}");
 
-    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(run("--yes", "--confirm=ann")).as("%s", err).isZero();
     assertThat(cluster.node(0).requests())
         .filteredOn(request -> request.path().equals("/v1/imports/slack.G1"))
         .hasSize(2)

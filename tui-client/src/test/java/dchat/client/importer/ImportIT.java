@@ -39,13 +39,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports into one real node. {@code -Ddchat.import.seeds=300} tries more random exports. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("extended")
 @Tag("upgrades")
 class ImportIT {
@@ -54,6 +58,7 @@ class ImportIT {
   private static final Pattern LABEL = Pattern.compile("\\[(?:[CD]\\w+/\\w+|direct)]");
   private static final Pattern NUMBER = Pattern.compile("(?m)^ *([\\d,]+)  (.*)$");
   private static final Pattern EXPOSED = Pattern.compile("The limited account (\\S+) reads");
+  private static final Pattern LIST_OPTION = Pattern.compile("--confirm-list=\\w+");
   private static final String GUEST = "~guest";
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -150,13 +155,14 @@ class ImportIT {
   private String importTwice(RandomChat chat) throws Exception {
     List<String> options = new ArrayList<>(chat.accountOptions());
     options.add(RandomExport.write(chat, folder).toString());
+    LIST_OPTION
+        .matcher(runAsAdministrator("--dry-run", options))
+        .results()
+        .forEach(option -> options.add(option.group()));
     String dryRun = runAsAdministrator("--dry-run", options);
     // A guest may have left a channel since the previous import.
     for (MatchResult guest : EXPOSED.matcher(dryRun).results().toList()) {
       administer("/v1/accounts/" + guest.group(1) + "/limited", "{\"rooms\":[]}");
-    }
-    if (dryRun.contains("match full members only by name: cat")) {
-      options.add("--confirm=cat");
     }
     String real = runAsAdministrator("--yes", options);
     assertThat(numbers(dryRun.replace("to import", "imported"), "Messages:"))
@@ -265,14 +271,15 @@ class ImportIT {
   void somebody_who_registers_later_gets_private_messages_when_an_owner_confirms_it()
       throws Exception {
     Path export = exportWithLatecomer();
-    assertThat(runAsAdministrator("--yes", List.of(export.toString())))
+    assertThat(runAsAdministrator("--yes", List.of("--confirm=bob", export.toString())))
         .contains("1  former, archived", "wait for 1 person without an account: lea");
     assertThat(texts("bob", "/v1/dms/lea-imported/messages")).containsExactly("among us");
     try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
       register(client, "lea");
     }
 
-    assertThat(runAsAdministrator("--yes", List.of(export.toString()))).contains("--confirm=lea");
+    assertThat(runAsAdministrator("--yes", List.of(export.toString())))
+        .contains("lea = lea, registered after");
     assertThat(partners("lea")).isEmpty();
     assertThat(get("lea", "/v1/rooms").findValuesAsText("name")).doesNotContain("plans");
     assertThat(get("lea", "/v1/accounts/lea/export").toString())
@@ -290,6 +297,80 @@ class ImportIT {
     sessions.remove("lea");
   }
 
+  /** Runs first, because real names count only in the first import from a chat. */
+  @Test
+  @Order(1)
+  void a_namesake_gets_nothing_and_the_right_person_gets_everything_later() throws Exception {
+    try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
+      for (String name : List.of("max", "msmith", "ida", "tom")) {
+        register(client, name);
+      }
+    }
+    setRealName("max", "Max Kim");
+    setRealName("ida", "Ida Berg");
+    String user =
+        "{'type':'user','user':{'username':'%s','first_name':'%s','last_name':'%s','teams':"
+            + "[{'name':'n','channels':[{'name':'wages'}]}]}}\n";
+    String post =
+        "{'type':'post','post':{'team':'n','channel':'%s','user':'max','create_at':1,'message':'%s'}}\n";
+    String direct =
+        "{'type':'direct_post','direct_post':{'channel_members':['%s','ida'],'user':'%<s','create_at':1,'message':'secret'}}\n";
+    String lines =
+        "{'type':'version','version':1}\n"
+            + "{'type':'channel','channel':{'team':'n','name':'wages','type':'P'}}\n"
+            + "{'type':'channel','channel':{'team':'n','name':'lunch','type':'O'}}\n"
+            + user.formatted("max", "Max", "Smith")
+            + user.formatted("ida", "Ida", "Berg")
+            + user.formatted("tom", "Tom", "Lind")
+            + post.formatted("wages", "secret")
+            + post.formatted("lunch", "pizza")
+            + direct.formatted("max")
+            + direct.formatted("tom");
+    String export = write(folder.resolve("namesake"), Map.of("import.jsonl", lines)).toString();
+
+    String first = runAsAdministrator("--yes", List.of(export));
+    assertThat(partners("max")).isEmpty();
+    assertThat(first)
+        .contains("max (Max Smith) = max (Max Kim)", "ida (Ida Berg) = ida (Ida Berg)");
+    assertThat(texts("ida", "/v1/dms/max-imported/messages")).containsExactly("secret");
+
+    // Neither a changed name nor a repetition replaces the confirmation, or undoes a match.
+    setRealName("ida", "Ida Holm");
+    setRealName("max", "Max Smith");
+    assertThat(runAsAdministrator("--yes", List.of(listOption(first), export), ExitCode.USAGE))
+        .contains("has changed");
+    setRealName("max", "Max Kim");
+    assertThat(runAsAdministrator("--yes", List.of(export))).doesNotContain("other readers");
+    assertThat(get("tom", "/v1/accounts/me").toString()).doesNotContain("Lind");
+    for (String name : List.of("max", "tom")) {
+      assertThat(get(name, "/v1/accounts/" + name + "/export").toString())
+          .doesNotContain("secret", "pizza");
+      assertThat(get(name, "/v1/rooms").findValuesAsText("name")).doesNotContain("wages");
+      assertThat(partners(name)).isEmpty();
+    }
+
+    String dryRun = runAsAdministrator("--dry-run", List.of("--account=max=msmith", export));
+    List<String> options = List.of("--account=max=msmith", listOption(dryRun), export);
+    runAsAdministrator("--yes", options);
+    for (String name : List.of("msmith", "tom")) {
+      assertThat(texts(name, "/v1/dms/ida/messages")).containsExactly("secret");
+      assertThat(texts(name, "/v1/rooms/wages/messages")).containsExactly("secret");
+    }
+    assertThat(get("msmith", "/v1/accounts/msmith/export").toString()).contains("pizza");
+    assertThat(get("tom", "/v1/accounts/me").toString()).contains("Tom Lind");
+    assertThat(partners("max")).isEmpty();
+    assertThat(runAsAdministrator("--yes", options)).contains("4  already here");
+    sessions.keySet().removeAll(List.of("max", "msmith", "ida", "tom"));
+  }
+
+  private void setRealName(String account, String name) throws Exception {
+    administer("/v1/accounts/" + account + "/display-name", "{\"displayName\":\"" + name + "\"}");
+  }
+
+  private static String listOption(String output) {
+    return LIST_OPTION.matcher(output).results().findFirst().orElseThrow().group();
+  }
+
   @Test
   void a_guest_is_limited_to_their_channels_which_stay_public() throws Exception {
     try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
@@ -304,7 +385,9 @@ class ImportIT {
                 "channels.json",
                     "[{'id':'V3','name':'inner'},{'id':'V4','name':'outer','members':['V2']}]"));
     List<String> options = List.of("--account=gil=gil", export.toString());
-    assertThat(runAsAdministrator("--dry-run", List.of("--unlimited=gil", export.toString())))
+    assertThat(
+            runAsAdministrator(
+                "--dry-run", List.of("--confirm=bob,gil", "--unlimited=gil", export.toString())))
         .doesNotContain("private", "limited accounts");
 
     assertThat(runAsAdministrator("--yes", options)).contains("limited accounts: gil", "Warning: ");
@@ -386,7 +469,7 @@ class ImportIT {
   void a_private_room_for_a_public_channel_is_checked_for_limited_readers() throws Exception {
     String cat = "{'id':'board2','name':'cat'}";
     String export = exportOfChannel("board", cat, "");
-    List<String> options = List.of("--confirm=cat", export);
+    List<String> options = List.of("--confirm=bob,cat", export);
     // Creates the private room that version 0.7.0 would have made for the whole team.
     write(
         Path.of(export),

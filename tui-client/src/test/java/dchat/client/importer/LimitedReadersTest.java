@@ -3,7 +3,7 @@ package dchat.client.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.importer.exports.Export;
-import dchat.client.importer.exports.People;
+import dchat.client.importer.exports.KnownPeople;
 import dchat.client.importer.exports.Readers;
 import dchat.client.importer.exports.Room;
 import dchat.client.importer.exports.Spool;
@@ -67,7 +67,7 @@ class LimitedReadersTest {
 
   private static List<Room> read(Path export, List<String> accounts, List<String> limited)
       throws IOException {
-    var people = new People(accounts, Map.of());
+    var people = KnownPeople.confirmed(accounts, Map.of());
     var readers = new Readers(people, false, Set.of(), limited::contains, Set.of());
     try (Spool spool = new Spool()) {
       Export.open(export, people, readers, spool, Optional.empty()).close();

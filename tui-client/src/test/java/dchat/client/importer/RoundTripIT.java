@@ -32,6 +32,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -235,7 +236,15 @@ class RoundTripIT {
             .resolve("ann.json")
             .toFile(),
         Map.of("chat", ann.chat().orElseThrow(), "token", ann.token(), "nodes", List.of(node)));
-    return run(Cli.command("import", "--yes", "--name", "ann", "--node", node, zip.toString()));
+    List<String> command =
+        new ArrayList<>(
+            Cli.command("import", "--dry-run", "--name", "ann", "--node", node, zip.toString()));
+    Pattern.compile("--confirm-list=\\w+")
+        .matcher(run(command))
+        .results()
+        .forEach(option -> command.add(option.group()));
+    command.set(command.indexOf("--dry-run"), "--yes");
+    return run(command);
   }
 
   private String run(List<String> command) throws Exception {

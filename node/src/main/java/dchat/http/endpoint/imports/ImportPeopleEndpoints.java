@@ -17,6 +17,7 @@ import dchat.http.message.Json;
 import dchat.http.message.Valid;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -59,8 +60,9 @@ public final class ImportPeopleEndpoints extends ImportingEndpoint {
           .withId(chosen.getValue())
           .ifPresent(account -> person.put("account", account.name()));
     }
-    people.newAccounts(chat).forEach(body.putArray("newAccounts")::add);
-    return body;
+    Optional<Long> began = people.began(chat);
+    began.map(people::accountsAfter).orElse(List.of()).forEach(body.putArray("newAccounts")::add);
+    return body.put("first", began.isEmpty() && list.isEmpty());
   }
 
   private HttpResponse choose(Request request, Authority by, String given) {

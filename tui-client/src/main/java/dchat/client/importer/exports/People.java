@@ -1,6 +1,7 @@
 package dchat.client.importer.exports;
 
 import dchat.client.api.Names;
+import dchat.client.importer.exports.Match.Basis;
 import java.text.Normalizer;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,18 +24,17 @@ public final class People {
   /**
    * A person here.
    *
-   * @param former the name in the other chat, with the real name if the account is called
-   *     differently
    * @param account empty without an account
    */
-  public record Author(String former, String name, Optional<String> account) {}
+  public record Author(String name, Optional<String> account) {}
 
   private final Map<String, String> accounts = new TreeMap<>();
   private final Map<String, String> chosen = new LinkedHashMap<>();
   private final Map<String, Person> known = new LinkedHashMap<>();
   private final Map<String, Author> authors = new LinkedHashMap<>();
   private final Set<String> taken = new HashSet<>();
-  private final List<String> confirmed;
+  private final Map<String, String> displayNames;
+  private final Choices choices;
   private final Function<String, EarlierImports> earlierImports;
 
   /** The ids under which the cluster knows people, by their ids in the export. */
@@ -43,31 +43,27 @@ public final class People {
   /** The ids of those who can't read their direct messages or private rooms yet. */
   private final Set<String> waiting = new HashSet<>();
 
+  /** By the ids of people. */
+  private final Map<String, Match> matches = new LinkedHashMap<>();
+
   private String chat = "";
   private EarlierImports earlier = EarlierImports.NONE;
-  private Optional<AccountMatches> matches = Optional.empty();
+  private Optional<AccountMatches> settled = Optional.empty();
   private List<String> wrongConfirmations = List.of();
 
-  /** Creates the people of a first import. */
-  public People(List<String> accounts, Map<String, String> chosen) {
-    this(accounts, chosen, List.of(), chat -> EarlierImports.NONE);
-  }
-
   /**
-   * @param accounts the names of all accounts
-   * @param chosen accounts by names in the other chat; empty for none
-   * @param confirmed accounts that belong to the people whom they match
+   * @param displayNames of all accounts, by their names; empty for none
    * @param earlierImports looks up {@code slack} or {@code mattermost}
    */
   public People(
-      List<String> accounts,
-      Map<String, String> chosen,
-      List<String> confirmed,
+      Map<String, String> displayNames,
+      Choices choices,
       Function<String, EarlierImports> earlierImports) {
-    this.confirmed = confirmed.stream().map(String::strip).toList();
+    this.displayNames = displayNames;
+    this.choices = choices;
     this.earlierImports = earlierImports;
-    accounts.forEach(account -> this.accounts.put(key(account), account));
-    chosen.forEach((former, account) -> this.chosen.put(former.strip(), account));
+    displayNames.keySet().forEach(account -> accounts.put(key(account), account));
+    choices.chosen().forEach((former, account) -> chosen.put(former.strip(), account));
   }
 
   static String key(String name) {
@@ -104,19 +100,24 @@ public final class People {
     return known.values();
   }
 
-  /**
-   * Returns the account that may read what this user could read. A name alone isn't enough if the
-   * user is deactivated, or if it was registered after an import had shown everybody which names
-   * are worth taking.
-   */
+  /** Returns the account that may read what this user could read. */
   private Optional<String> reader(String id) {
-    AccountMatches found = settle();
-    return found
-        .account(id)
-        .filter(
-            account ->
-                found.isChosen(id)
-                    || known.get(id).isActive() && !earlier.newAccounts().contains(account));
+    settle();
+    return Optional.ofNullable(matches.get(id)).filter(Match::grantsAccess).map(Match::account);
+  }
+
+  /** Returns all users who match an account. */
+  public List<Match> matches() {
+    settle();
+    return List.copyOf(matches.values());
+  }
+
+  /** Returns the accounts that were here before the first import, and need a confirmation. */
+  public List<String> doubtfulAccounts() {
+    return matches().stream()
+        .filter(match -> match.basis() == Basis.NAME_ONLY)
+        .map(Match::account)
+        .toList();
   }
 
   /** Returns the accounts that may read a private conversation, and notes who has to wait. */
@@ -146,7 +147,7 @@ public final class People {
    */
   Author inPrivate(String id, String... otherwise) {
     Author author = of(id, otherwise);
-    return new Author(author.former(), author.name(), reader(id));
+    return new Author(author.name(), reader(id));
   }
 
   Room.Participant participant(String id) {
@@ -176,12 +177,15 @@ public final class People {
   }
 
   /**
-   * Returns the accounts that were chosen or confirmed for this import, by the ids under which the
-   * cluster knows people; empty for none.
+   * Returns the accounts that were chosen, confirmed or accepted for this import, by the ids under
+   * which the cluster knows people; empty for none.
    */
   public Map<String, String> decisions() {
     Map<String, String> decisions = new TreeMap<>();
     settle().decided().forEach((id, account) -> decisions.put(importId(id), account));
+    matches.values().stream()
+        .filter(match -> match.basis() == Basis.SAME_REAL_NAME)
+        .forEach(match -> decisions.put(importId(match.id()), match.account()));
     decisions.entrySet().removeAll(earlier.chosen().entrySet());
     return decisions;
   }
@@ -205,11 +209,12 @@ public final class People {
     return known.keySet().stream().flatMap(id -> reader(id).stream()).distinct().toList();
   }
 
-  /** Returns the accounts that get a full member's access only because the names match. */
+  /** Returns the accounts that match a full member, and that no owner has confirmed. */
   public List<String> membersByName() {
-    return known.values().stream()
-        .filter(one -> one.kind() != Person.Kind.GUEST && !settle().isChosen(one.id()))
-        .flatMap(one -> reader(one.id()).stream())
+    return matches().stream()
+        .filter(match -> match.basis() == Basis.SAME_REAL_NAME || match.basis() == Basis.NAME_ONLY)
+        .filter(match -> known.get(match.id()).kind() != Person.Kind.GUEST)
+        .map(Match::account)
         .toList();
   }
 
@@ -252,47 +257,91 @@ public final class People {
     return author;
   }
 
-  /** Returns everybody who has written something or was mentioned, and everybody in the list. */
-  public List<Author> all() {
+  /** Returns the names of the users, authors and mentioned people who match no account. */
+  public List<String> unmatched() {
     settle();
-    return List.copyOf(authors.values());
+    return authors.keySet().stream()
+        .filter(id -> !matches.containsKey(id))
+        .map(id -> authors.get(id).name())
+        .toList();
   }
 
-  /** Returns the real names of people who have an account, by its name. */
+  /** Returns the real names of people with a confirmed account, by its name. */
   public Map<String, String> realNames() {
-    settle();
     Map<String, String> names = new TreeMap<>();
-    known.forEach(
-        (id, person) ->
-            authors
-                .get(id)
-                .account()
-                .filter(account -> !person.realName().isEmpty())
-                .ifPresent(account -> names.put(account, person.realName())));
+    matches().stream()
+        .filter(Match::grantsAccess)
+        .forEach(match -> names.put(match.account(), known.get(match.id()).realName()));
+    names.values().removeIf(String::isEmpty);
     return names;
   }
 
   private AccountMatches settle() {
-    if (matches.isEmpty()) {
+    if (settled.isEmpty()) {
       Map<String, String> remembered =
           known.keySet().stream()
               .filter(id -> earlier.chosen().containsKey(importId(id)))
               .collect(Collectors.toMap(id -> id, id -> earlier.chosen().get(importId(id))));
       var found = new AccountMatches(known.values(), accounts, remembered, chosen);
-      wrongConfirmations = confirmed.stream().filter(account -> !found.confirm(account)).toList();
-      matches = Optional.of(found);
-      known.forEach(
-          (id, person) -> found.account(id).ifPresent(account -> addAuthor(person, account)));
+      wrongConfirmations =
+          choices.confirmed().stream()
+              .map(String::strip)
+              .filter(account -> !found.confirm(account))
+              .toList();
+      judge(found);
+      if (choices.listCode().equals(Optional.of(Match.code(matches.values())))) {
+        matches.values().stream()
+            .filter(Match::needsConfirmation)
+            .forEach(match -> found.confirm(match.account()));
+        judge(found);
+      }
+      settled = Optional.of(found);
+      matches.values().forEach(this::addAuthor);
       known.forEach(
           (id, person) -> authors.computeIfAbsent(id, i -> withoutAccount(person.names())));
     }
-    return matches.get();
+    return settled.get();
   }
 
-  private void addAuthor(Person person, String account) {
-    taken.add(key(account));
-    String former = person.login().equalsIgnoreCase(account) ? account : person.description();
-    authors.put(person.id(), new Author(former, account, Optional.of(account)));
+  private void judge(AccountMatches found) {
+    var realNames = new RealNames(known.values());
+    for (Person person : known.values()) {
+      found
+          .account(person.id())
+          .ifPresent(
+              account -> {
+                String shown = displayNames.getOrDefault(account, "");
+                Basis basis =
+                    found.isChosen(person.id())
+                        ? Basis.CHOSEN
+                        : basis(person, account, realNames.identify(person, account, shown));
+                matches.put(
+                    person.id(),
+                    new Match(person.id(), person.description(), account, shown, basis));
+              });
+    }
+  }
+
+  private Basis basis(Person person, String account, boolean isIdentified) {
+    if (!person.isActive()) {
+      return Basis.DEACTIVATED_USER;
+    }
+    if (earlier.newAccounts().contains(account)) {
+      return Basis.LATE;
+    }
+    // Whoever got nothing from the first import may have changed their real name since.
+    return isIdentified && earlier.isFirst() ? Basis.SAME_REAL_NAME : Basis.NAME_ONLY;
+  }
+
+  /** A message keeps its account for good, so a likely namesake doesn't even get public ones. */
+  private void addAuthor(Match match) {
+    taken.add(key(match.account()));
+    boolean isOther =
+        !match.grantsAccess()
+            && RealNames.differ(known.get(match.id()).realName(), match.displayName());
+    authors.put(
+        match.id(),
+        new Author(match.account(), isOther ? Optional.empty() : Optional.of(match.account())));
   }
 
   private Author withoutAccount(List<String> names) {
@@ -302,7 +351,7 @@ public final class People {
             .findFirst()
             .orElseGet(() -> unique(valid(names.getFirst(), "somebody"), taken));
     taken.add(key(name));
-    return new Author(names.getFirst(), name, Optional.empty());
+    return new Author(name, Optional.empty());
   }
 
   /** Returns the name with characters that names can have here. */

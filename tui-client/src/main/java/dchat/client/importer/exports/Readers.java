@@ -34,6 +34,7 @@ public final class Readers {
   private final Predicate<String> isLimited;
   private final Set<String> exempt;
   private final Map<Team, Circle> circles = new IdentityHashMap<>();
+  private final Set<String> presumedInsiders = new HashSet<>();
   private final Map<String, Set<String>> excluded = new LinkedHashMap<>();
 
   /**
@@ -73,7 +74,13 @@ public final class Readers {
                     .filter(all -> guestsMayRead && team.access() == Team.Access.CLOSED))
             .flatMap(names -> names)
             .toList();
-    if (outside.isEmpty() || publicTeams.contains(team.name())) {
+    if (publicTeams.contains(team.name())) {
+      return Optional.empty();
+    }
+    if (outside.isEmpty()) {
+      if (team.access() == Team.Access.CLOSED) {
+        presumedInsiders.addAll(people.accounts());
+      }
       return Optional.empty();
     }
     excluded.computeIfAbsent(team.name(), name -> new LinkedHashSet<>()).addAll(outside);
@@ -108,6 +115,19 @@ public final class Readers {
   /** Returns the accounts that read all public rooms, but match no active user of the export. */
   public List<String> strangers() {
     return people.strangers().stream().filter(isLimited.negate()).toList();
+  }
+
+  /**
+   * Returns the unconfirmed accounts that decide whether a room is public, which can't be changed
+   * later. A guest's account can't be limited yet, and a namesake would read a closed team's rooms.
+   */
+  public List<String> unsettled() {
+    List<String> guests = people.guestMatches();
+    return people.doubtfulAccounts().stream()
+        .filter(
+            name ->
+                presumedInsiders.contains(name) || guests.contains(name) && !exempt.contains(name))
+        .toList();
   }
 
   /** Members are expected to register. Most guests were there for one project and won't. */

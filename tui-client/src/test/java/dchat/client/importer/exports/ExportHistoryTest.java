@@ -31,7 +31,7 @@ class ExportHistoryTest {
               "[{'ts':'1','user':'U3','text':'a'},{'ts':'2','user':'U5','text':'b'}]");
 
   @TempDir private Path folder;
-  private People people = new People(ACCOUNTS, Map.of());
+  private People people = KnownPeople.confirmed(ACCOUNTS, Map.of());
 
   private ReadExport read(Map<String, String> files) throws IOException {
     return ReadExport.of(
@@ -143,8 +143,9 @@ class ExportHistoryTest {
 
   @Test
   void a_new_account_or_the_name_of_a_deactivated_user_opens_nothing_private() throws IOException {
-    var earlier = new EarlierImports(Map.of("slack.U2", ""), Set.of("cat"));
-    people = new People(ACCOUNTS, Map.of(), List.of(), chat -> earlier);
+    var earlier =
+        new EarlierImports(false, Map.of("slack.U1", "ann", "slack.U2", ""), Set.of("cat"));
+    people = KnownPeople.of(ACCOUNTS, Map.of(), List.of("ann"), earlier);
     ReadExport export = slack(PRIVATE);
 
     assertThat(export.readers("board")).isEqualTo("ann");
@@ -160,8 +161,9 @@ class ExportHistoryTest {
 
   @Test
   void an_owner_confirms_accounts_and_overrides_earlier_choices() throws IOException {
-    var earlier = new EarlierImports(Map.of("slack.U2", ""), Set.of("bob", "cat"));
-    people = new People(ACCOUNTS, Map.of("bob", "bob"), List.of("Cat", "old"), chat -> earlier);
+    var earlier =
+        new EarlierImports(false, Map.of("slack.U1", "ann", "slack.U2", ""), Set.of("bob", "cat"));
+    people = KnownPeople.of(ACCOUNTS, Map.of("bob", "bob"), List.of("Cat", "old"), earlier);
     ReadExport export = slack(PRIVATE);
 
     assertThat(export.readers("board")).isEqualTo("ann bob cat");

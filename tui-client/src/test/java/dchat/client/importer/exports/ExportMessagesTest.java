@@ -25,7 +25,7 @@ class ExportMessagesTest {
   @TempDir private Path folder;
 
   private ReadExport read(Map<String, String> files) throws IOException {
-    var people = new People(List.of("ann"), Map.of());
+    var people = KnownPeople.confirmed(List.of("ann"), Map.of());
     return ReadExport.of(
         folder, files, people, new Readers(people, true, Set.of(), account -> false, Set.of()));
   }

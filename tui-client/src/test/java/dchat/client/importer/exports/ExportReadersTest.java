@@ -42,7 +42,7 @@ class ExportReadersTest {
   private Readers readers;
 
   private ReadExport read(Map<String, String> files, String... accounts) throws IOException {
-    people = new People(List.of(accounts), chosen);
+    people = KnownPeople.confirmed(List.of(accounts), chosen);
     readers = new Readers(people, guestsMayRead, publicTeams, account -> false, Set.of());
     return ReadExport.of(folder, files, people, readers);
   }
@@ -163,7 +163,7 @@ class ExportReadersTest {
     chosen = Map.of("alex.berg", "alex");
     assertThat(read(TWO_CALLED_ALEX, "alex").readers("salaries")).isEqualTo("alex");
     assertThat(people.wrongChoices()).isEmpty();
-    assertThat(people.all().getFirst().former()).isEqualTo("alex.berg (Alex Berg)");
+    assertThat(people.matches().getFirst().person()).isEqualTo("alex.berg (Alex Berg)");
   }
 
   @Test

@@ -54,7 +54,8 @@ class ExportTest {
       """;
 
   @TempDir private Path folder;
-  private final People people = new People(List.of("ANN", "caro"), Map.of("carol", "caro"));
+  private final People people =
+      KnownPeople.confirmed(List.of("ANN", "caro"), Map.of("carol", "caro"));
   private final Readers readers = new Readers(people, true, Set.of(), account -> false, Set.of());
   private Spool spool;
 

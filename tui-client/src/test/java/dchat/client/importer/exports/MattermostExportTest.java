@@ -26,7 +26,7 @@ class MattermostExportTest {
   @TempDir Path folder;
 
   private ReadExport read(String lines, String... accounts) throws IOException {
-    var people = new People(List.of(accounts), Map.of());
+    var people = KnownPeople.confirmed(List.of(accounts), Map.of());
     return ReadExport.of(
         folder,
         Map.of("import.jsonl", CHAT + lines),

@@ -27,7 +27,7 @@ class OwnExportTest {
   @TempDir Path folder;
 
   private ReadExport read(String lines) throws IOException {
-    var people = new People(List.of("ann"), Map.of());
+    var people = KnownPeople.confirmed(List.of("ann"), Map.of());
     return ReadExport.of(
         folder,
         Map.of("import.jsonl", lines),
