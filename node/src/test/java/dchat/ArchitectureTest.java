@@ -91,7 +91,8 @@ class ArchitectureTest {
           "dchat.slack",
           "dchat.backup",
           "dchat.net",
-          "dchat.io");
+          "dchat.io",
+          "dchat.time");
 
   /** The state machine and its features are one layer, because they share each transaction. */
   static final List<String> CHAT =
@@ -317,7 +318,13 @@ class ArchitectureTest {
       classes()
           .that()
           .resideInAnyPackage(
-              "dchat.manual", "dchat.audit", "dchat.slack", "dchat.backup", "dchat.net", "dchat.io")
+              "dchat.manual",
+              "dchat.audit",
+              "dchat.slack",
+              "dchat.backup",
+              "dchat.net",
+              "dchat.io",
+              "dchat.time")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
@@ -327,6 +334,7 @@ class ArchitectureTest {
               "dchat.backup",
               "dchat.net",
               "dchat.io",
+              "dchat.time",
               "java..",
               "com.fasterxml.jackson..");
 
