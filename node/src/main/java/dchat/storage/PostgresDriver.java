@@ -85,7 +85,7 @@ public final class PostgresDriver extends Driver {
                   PGProperty.PG_DBNAME.getOrDefault(all),
                   PGProperty.PG_HOST.getOrDefault(all),
                   PGProperty.PG_PORT.getOrDefault(all),
-                  reason(e) + tlsAdvice(e, all)),
+                  reason(e)),
           e.getSQLState());
     }
   }
@@ -139,14 +139,6 @@ public final class PostgresDriver extends Driver {
             IN_USE);
       }
     }
-  }
-
-  /** The server's message may be translated, but it names the file or SSL in every language. */
-  private static String tlsAdvice(SQLException e, Properties all) {
-    return PGProperty.SSL_MODE.getOrDefault(all).equals("disable")
-            && reason(e).matches(".*(pg_hba|SSL|TLS).*")
-        ? "; if the server requires TLS, set dchat.storage.postgres.ca to its CA's certificate"
-        : "";
   }
 
   private static String reason(SQLException e) {

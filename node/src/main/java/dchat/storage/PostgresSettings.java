@@ -16,8 +16,8 @@ import java.util.Properties;
  *
  * @param port 1 to 65535
  * @param password empty if the server requires none
- * @param ca PEM file with the CA of the server's certificate, whose name is checked too; empty for
- *     no encryption
+ * @param ca PEM file with the CA of the server's certificate, whose name is checked too; if empty,
+ *     TLS is used unverified when the server offers it
  */
 public record PostgresSettings(
     String host,
@@ -124,7 +124,7 @@ public record PostgresSettings(
         // Fetch results in parts, because a snapshot reads whole tables.
         + "&defaultRowFetchSize=500"
         + ca.map(file -> "&sslmode=verify-full&sslrootcert=" + encoded(file.toString()))
-            .orElse("&sslmode=disable");
+            .orElse("&sslmode=prefer");
   }
 
   Properties credentials() {

@@ -336,26 +336,6 @@ class PostgresDataTest {
   }
 
   @Test
-  void a_server_that_refuses_unencrypted_connections_leads_to_the_setting() {
-    String rule = "hostnossl %s all 127.0.0.1/32 reject".formatted(database.database());
-    sql(
-        "COPY (SELECT) TO PROGRAM 'sed -i \"1i " + rule + "\" pg_hba.conf'",
-        "SELECT pg_reload_conf()");
-    Await.until(
-        "the server has read the rule",
-        WITHIN,
-        () -> {
-          try {
-            new DataPlace.Postgres(database).isNew();
-            return false;
-          } catch (StorageException e) {
-            return true;
-          }
-        });
-    assertRefused(database, NODE0, "requires TLS, set dchat.storage.postgres.ca");
-  }
-
-  @Test
   void a_failed_connection_is_reported_in_one_line() {
     String where = "can't use PostgreSQL database %s at 127.0.0.1:%d: ";
     assertRefused(

@@ -1,10 +1,15 @@
 package dchat.storage;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.nio.file.StandardOpenOption.APPEND;
+
 import dchat.process.FreePorts;
+import dchat.tls.TlsFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -121,6 +126,25 @@ public final class PostgresServer implements AutoCloseable {
         "-o",
         options,
         "start");
+  }
+
+  /**
+   * Restarts the server with TLS on.
+   *
+   * @param rules lines that come first in pg_hba.conf
+   */
+  void offerTls(TlsFiles keys, String... rules) throws IOException {
+    crash();
+    Path data = Path.of(data());
+    for (var file : Map.of("server.crt", keys.certificate(), "server.key", keys.key()).entrySet()) {
+      Path copy = Files.copy(file.getValue(), data.resolve(file.getKey()), REPLACE_EXISTING);
+      Files.setOwner(copy, Files.getOwner(data));
+      Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-------"));
+    }
+    Files.writeString(data.resolve("postgresql.conf"), "ssl = on\n", APPEND);
+    Path hba = data.resolve("pg_hba.conf");
+    Files.writeString(hba, String.join("\n", rules) + "\n" + Files.readString(hba));
+    start();
   }
 
   /** Stops the server like a power cut, except that the operating system's cache survives. */
