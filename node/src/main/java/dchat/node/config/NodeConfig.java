@@ -13,7 +13,7 @@ import com.typesafe.config.ConfigValue;
 import dchat.node.config.StartException.BadSettings;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Combines the layers of configuration: system properties, the command line, the node's file,
@@ -66,7 +67,7 @@ public final class NodeConfig {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new BadSettings("can't read configuration file " + file);
     }
-    refuseUtf16(file);
+    requireUtf8(file);
     try {
       // The library finds included files only beside a file whose folder it knows.
       return ConfigFactory.parseFile(
@@ -79,21 +80,26 @@ public final class NodeConfig {
     }
   }
 
-  /** Some editors of Windows use this encoding, in which every key would be unknown. */
-  private static void refuseUtf16(Path file) {
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] start = in.readNBytes(2);
-      if (start.length == 2 && (start[0] == 0 || start[1] == 0 || (start[0] & start[1]) == -2)) {
-        throw new BadSettings(file + " is in UTF-16. Save it as UTF-8.");
+  /**
+   * The library would replace what it can't decode, and so change paths and passwords. UTF-16
+   * without a byte-order mark decodes, but is full of NULs.
+   */
+  private static void requireUtf8(Path file) {
+    String problem = file + " isn't UTF-8 text. Save it as UTF-8.";
+    try {
+      if (Files.readString(file).contains("\0")) {
+        throw new BadSettings(problem);
       }
+    } catch (CharacterCodingException e) {
+      throw new BadSettings(problem, e);
     } catch (IOException e) {
       throw new BadSettings("can't read configuration file " + file, e);
     }
   }
 
   /**
-   * Refuses included files that don't exist. HOCON ignores them, and a node without its list of
-   * peers begins a chat of its own.
+   * Refuses included files that don't exist or aren't UTF-8. HOCON ignores missing ones, and a node
+   * without its list of peers begins a chat of its own.
    */
   private record CompleteIncludes(Path file, Optional<ConfigIncluder> usual)
       implements ConfigIncluder, ConfigIncluderFile {
@@ -104,14 +110,33 @@ public final class NodeConfig {
 
     @Override
     public ConfigObject include(ConfigIncludeContext context, String what) {
+      namesFor(what)
+          .flatMap(name -> Stream.ofNullable(context.relativeTo(name)))
+          .flatMap(found -> Stream.ofNullable(found.origin().filename()))
+          .forEach(CompleteIncludes::check);
       return existing(what, () -> usual.orElseThrow().include(complete(context), what));
     }
 
     @Override
     public ConfigObject includeFile(ConfigIncludeContext context, File what) {
+      namesFor(what.getPath()).forEach(CompleteIncludes::check);
       return existing(
           what,
           () -> ((ConfigIncluderFile) usual.orElseThrow()).includeFile(complete(context), what));
+    }
+
+    /** HOCON lets an include omit the extension. */
+    private static Stream<String> namesFor(String what) {
+      List<String> extensions = List.of(".conf", ".json", ".properties");
+      return extensions.stream().anyMatch(what::endsWith)
+          ? Stream.of(what)
+          : extensions.stream().map(what::concat);
+    }
+
+    private static void check(String name) {
+      if (new File(name).canRead()) {
+        requireUtf8(Path.of(name));
+      }
     }
 
     private ConfigObject existing(Object what, Supplier<ConfigObject> included) {

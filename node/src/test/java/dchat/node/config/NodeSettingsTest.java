@@ -298,13 +298,40 @@ class NodeSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "UTF-16LE", "UTF-16BE"})
-  void a_file_in_utf_16_is_refused_with_what_to_do(String encoding) throws Exception {
-    Path file = temp.resolve("node.conf");
-    Files.write(file, "dchat.node.id = node0".getBytes(encoding));
+  @ValueSource(strings = {"windows-1252", "UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE"})
+  void a_file_that_is_not_utf_8_is_refused_by_name(String encoding) throws Exception {
+    Path other = temp.resolve("other.conf");
+    String text = encoding.startsWith("UTF-16") ? "/srv/office" : "/srv/Büro";
+    Files.write(other, "dchat.node.data = \"%s\"".formatted(text).getBytes(encoding));
+    Files.writeString(temp.resolve("between.conf"), "include \"other.conf\"");
+
+    assertIsNotUtf8(other, other);
+    for (String include :
+        List.of(
+            "\"other.conf\"",
+            "\"other\"",
+            "\"between.conf\"",
+            "required(\"other.conf\")",
+            "\"" + other + "\"",
+            "file(\"" + other + "\")",
+            "file(\"" + temp + "/other\")")) {
+      assertIsNotUtf8(write("include " + include), other);
+    }
+  }
+
+  private static void assertIsNotUtf8(Path loaded, Path named) {
     assertThatExceptionOfType(StartException.BadSettings.class)
-        .isThrownBy(() -> NodeConfig.load(Optional.of(file), ConfigFactory.empty()))
-        .withMessage(file + " is in UTF-16. Save it as UTF-8.");
+        .isThrownBy(() -> NodeConfig.load(Optional.of(loaded), ConfigFactory.empty()))
+        .withMessage(named + " isn't UTF-8 text. Save it as UTF-8.");
+  }
+
+  @Test
+  void files_in_utf_8_may_begin_with_a_byte_order_mark() throws Exception {
+    Files.writeString(temp.resolve("other.conf"), "\uFEFFdchat.node.data = \"/srv/Büro\"");
+    Path file = write("\uFEFFinclude \"other.conf\"");
+    assertThat(
+            NodeConfig.load(Optional.of(file), ConfigFactory.empty()).getString("dchat.node.data"))
+        .isEqualTo("/srv/Büro");
   }
 
   @Test
