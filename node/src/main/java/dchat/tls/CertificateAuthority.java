@@ -1,6 +1,5 @@
 package dchat.tls;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -11,11 +10,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.ECParameterSpec;
@@ -33,29 +30,20 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.bouncycastle.asn1.ASN1EncodableVector;
-import org.bouncycastle.asn1.ASN1Encoding;
-import org.bouncycastle.asn1.ASN1Integer;
-import org.bouncycastle.asn1.DERBitString;
-import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.ExtensionsGenerator;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.asn1.x509.TBSCertificate;
-import org.bouncycastle.asn1.x509.Time;
-import org.bouncycastle.asn1.x509.V3TBSCertificateGenerator;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * The certificate authority of one cluster. It is derived from a secret of 32 bytes, so every
@@ -280,68 +268,40 @@ public final class CertificateAuthority {
   private X509Certificate sign(
       X500Name subject, PublicKey owner, List<String> hosts, Duration lifetime)
       throws GeneralSecurityException {
+    Instant now = Instant.now();
+    var builder =
+        new JcaX509v3CertificateBuilder(
+            new X500Name("CN=" + name),
+            new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS),
+            Date.from(now.minus(CLOCK_TOLERANCE)),
+            Date.from(now.plus(lifetime)),
+            subject,
+            owner);
+    var ids = new JcaX509ExtensionUtils();
+    boolean isCa = owner.equals(keys.getPublic());
+    int usage = isCa ? KeyUsage.keyCertSign : KeyUsage.digitalSignature;
     try {
-      var algorithm = new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256);
-      Instant now = Instant.now();
-      var body = new V3TBSCertificateGenerator();
-      body.setSerialNumber(
-          new ASN1Integer(new BigInteger(SERIAL_BITS, RANDOM).setBit(SERIAL_BITS)));
-      body.setSignature(algorithm);
-      body.setIssuer(new X500Name("CN=" + name));
-      body.setSubject(subject);
-      body.setStartDate(new Time(Date.from(now.minus(CLOCK_TOLERANCE))));
-      body.setEndDate(new Time(Date.from(now.plus(lifetime))));
-      body.setSubjectPublicKeyInfo(SubjectPublicKeyInfo.getInstance(owner.getEncoded()));
-      body.setExtensions(extensions(owner, hosts).generate());
-      TBSCertificate unsigned = body.generateTBSCertificate();
-      Signature signature = Signature.getInstance("SHA256withECDSA");
-      signature.initSign(keys.getPrivate());
-      signature.update(unsigned.getEncoded(ASN1Encoding.DER));
-      var parts = new ASN1EncodableVector();
-      parts.add(unsigned);
-      parts.add(algorithm);
-      parts.add(new DERBitString(signature.sign()));
-      byte[] der = new DERSequence(parts).getEncoded(ASN1Encoding.DER);
-      return (X509Certificate)
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(der));
-    } catch (IOException e) {
+      builder
+          .addExtension(
+              Extension.subjectKeyIdentifier, false, ids.createSubjectKeyIdentifier(owner))
+          .addExtension(
+              Extension.authorityKeyIdentifier,
+              false,
+              ids.createAuthorityKeyIdentifier(keys.getPublic()))
+          .addExtension(Extension.basicConstraints, true, new BasicConstraints(isCa))
+          .addExtension(Extension.keyUsage, true, new KeyUsage(usage));
+      if (!isCa) {
+        var names = hosts.stream().map(CertificateAuthority::name).toArray(GeneralName[]::new);
+        KeyPurposeId[] uses = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+        builder
+            .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names))
+            .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(uses));
+      }
+      var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(keys.getPrivate());
+      return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
+    } catch (IOException | OperatorCreationException e) {
       throw new GeneralSecurityException("can't encode the certificate of " + subject, e);
     }
-  }
-
-  private ExtensionsGenerator extensions(PublicKey owner, List<String> hosts)
-      throws GeneralSecurityException, IOException {
-    boolean authority = owner.equals(keys.getPublic());
-    var extensions = new ExtensionsGenerator();
-    extensions.addExtension(
-        Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(identifier(owner)));
-    extensions.addExtension(
-        Extension.authorityKeyIdentifier,
-        false,
-        new AuthorityKeyIdentifier(identifier(keys.getPublic())));
-    extensions.addExtension(Extension.basicConstraints, true, new BasicConstraints(authority));
-    extensions.addExtension(
-        Extension.keyUsage,
-        true,
-        new KeyUsage(authority ? KeyUsage.keyCertSign : KeyUsage.digitalSignature));
-    if (!authority) {
-      GeneralName[] names =
-          hosts.stream().map(CertificateAuthority::name).toArray(GeneralName[]::new);
-      extensions.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
-      extensions.addExtension(
-          Extension.extendedKeyUsage,
-          false,
-          new ExtendedKeyUsage(
-              new KeyPurposeId[] {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth}));
-    }
-    return extensions;
-  }
-
-  /** RFC 5280, section 4.2.1.2, method 1. */
-  private static byte[] identifier(PublicKey key) throws GeneralSecurityException {
-    return MessageDigest.getInstance("SHA-1")
-        .digest(SubjectPublicKeyInfo.getInstance(key.getEncoded()).getPublicKeyData().getBytes());
   }
 
   private static GeneralName name(String host) {

@@ -12,16 +12,20 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
-/** Reads PEM, the format used by openssl, Kubernetes and certificate authorities. */
+/**
+ * Reads PEM, the format used by openssl, Kubernetes and certificate authorities. Bouncy Castle's
+ * parser misses blocks that are indented, on one line or after a byte-order mark, and loading it
+ * would delay each start.
+ */
 final class Pem {
   /** Type, headers (of encrypted keys in an old format), and content. */
   private static final Pattern BLOCK =
@@ -30,7 +34,6 @@ final class Pem {
               + " \\1-----");
 
   private static final String PKCS8 = "PRIVATE KEY";
-  private static final String UNREADABLE = " has a private key that can't be read";
 
   private Pem() {}
 
@@ -40,24 +43,24 @@ final class Pem {
    * @throws TlsException if there is none, or one that can't be read
    */
   static List<X509Certificate> certificates(String text, Path file) {
-    List<X509Certificate> certificates = new ArrayList<>();
-    Matcher block = BLOCK.matcher(text);
-    while (block.find()) {
-      if (block.group(1).equals("CERTIFICATE")) {
-        certificates.add(certificate(block.group(3), file));
-      }
-    }
+    List<X509Certificate> certificates =
+        BLOCK
+            .matcher(text)
+            .results()
+            .filter(block -> block.group(1).equals("CERTIFICATE"))
+            .map(block -> certificate(block, file))
+            .toList();
     if (certificates.isEmpty()) {
       throw new TlsException(file + " has no certificate in PEM");
     }
-    return List.copyOf(certificates);
+    return certificates;
   }
 
-  private static X509Certificate certificate(String base64, Path file) {
+  private static X509Certificate certificate(MatchResult block, Path file) {
     try {
       return (X509Certificate)
           CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(decode(base64)));
+              .generateCertificate(new ByteArrayInputStream(decode(block)));
     } catch (CertificateException | IllegalArgumentException e) {
       throw new TlsException(file + " has a certificate that can't be read", e);
     }
@@ -76,51 +79,35 @@ final class Pem {
             "%s is encrypted; store the key without a password: openssl pkey -in %s -out NEW"
                 .formatted(file, file));
       }
-      if (type.equals(PKCS8)) {
-        return pkcs8(decode(block.group(3), file), file, owner);
-      }
-      if (type.endsWith(" " + PKCS8)) {
-        return pkcs8(wrapped(decode(block.group(3), file), file, owner), file, owner);
+      if (type.equals(PKCS8) || type.endsWith(" " + PKCS8)) {
+        return key(block, file, owner);
       }
     }
     throw new TlsException(file + " has no private key in PEM");
   }
 
-  /** Adds the algorithm, which the older formats PKCS#1 (RSA) and SEC 1 (EC) lack. */
-  private static byte[] wrapped(byte[] key, Path file, PublicKey owner) {
+  private static PrivateKey key(MatchResult block, Path file, PublicKey owner) {
     try {
-      return new PrivateKeyInfo(
-              SubjectPublicKeyInfo.getInstance(owner.getEncoded()).getAlgorithm(),
-              ASN1Primitive.fromByteArray(key))
-          .getEncoded();
-    } catch (IOException e) {
-      throw new TlsException(file + UNREADABLE, e);
-    }
-  }
-
-  private static PrivateKey pkcs8(byte[] key, Path file, PublicKey owner) {
-    try {
+      byte[] pkcs8 = block.group(1).equals(PKCS8) ? decode(block) : wrapped(decode(block), owner);
       return KeyFactory.getInstance(owner.getAlgorithm())
-          .generatePrivate(new PKCS8EncodedKeySpec(key));
+          .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
     } catch (InvalidKeySpecException e) {
       throw new TlsException(
           "%s isn't an %s key like the one in its certificate"
               .formatted(file, owner.getAlgorithm()),
           e);
-    } catch (NoSuchAlgorithmException e) {
-      throw new TlsException(file + UNREADABLE, e);
+    } catch (IOException | NoSuchAlgorithmException | IllegalArgumentException e) {
+      throw new TlsException(file + " has a private key that can't be read", e);
     }
   }
 
-  private static byte[] decode(String base64, Path file) {
-    try {
-      return decode(base64);
-    } catch (IllegalArgumentException e) {
-      throw new TlsException(file + UNREADABLE, e);
-    }
+  /** Adds the algorithm, which the older formats PKCS#1 (RSA) and SEC 1 (EC) lack. */
+  private static byte[] wrapped(byte[] key, PublicKey owner) throws IOException {
+    var algorithm = SubjectPublicKeyInfo.getInstance(owner.getEncoded()).getAlgorithm();
+    return new PrivateKeyInfo(algorithm, ASN1Primitive.fromByteArray(key)).getEncoded();
   }
 
-  private static byte[] decode(String base64) {
-    return Base64.getMimeDecoder().decode(base64);
+  private static byte[] decode(MatchResult block) {
+    return Base64.getMimeDecoder().decode(block.group(3));
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,28 @@ class OpenSslFilesTest {
     assertThat(folder.resolve("ec.key")).content().contains("BEGIN EC PRIVATE KEY");
     selfSigned("ec.key", "DNS:" + HOST);
     load(HOST);
+  }
+
+  /** Editors, YAML and environment variables do this to PEM, and some proxies want one file. */
+  @Test
+  void files_may_be_reformatted_and_contain_other_things() throws Exception {
+    openssl("ecparam -name prime256v1 -genkey -out ec.key");
+    selfSigned("ec.key", "DNS:" + HOST);
+    String certificate = Files.readString(folder.resolve("cert.pem"));
+    String both = certificate + Files.readString(folder.resolve("key.pem"));
+    for (String text :
+        List.of(
+            "\uFEFF" + both,
+            both.indent(4),
+            both.replace("\n", "\r\n"),
+            both.replace("\n", " "),
+            both.replace("\n", ""),
+            certificate.replaceAll("(?m)^", "# ") + both,
+            "-----BEGIN DH PARAMETERS-----\nMAA=\n-----END DH PARAMETERS-----\n" + both)) {
+      Files.writeString(folder.resolve("cert.pem"), text);
+      Files.writeString(folder.resolve("key.pem"), text);
+      load(HOST);
+    }
   }
 
   @Test
