@@ -198,7 +198,8 @@ class ArchitectureTest {
 
   /** Reads the class files, because ArchUnit doesn't see the types in a switch's patterns. */
   @ArchTest
-  static void six_classes_use_the_internals_of_pekko(JavaClasses classes) throws IOException {
+  static void only_these_classes_use_the_internals_of_pekko(JavaClasses classes)
+      throws IOException {
     Set<String> users = new TreeSet<>();
     for (JavaClass type : classes) {
       try (var file = type.getSource().orElseThrow().getUri().toURL().openStream()) {
@@ -212,6 +213,7 @@ class ArchitectureTest {
             "dchat.http.ConnectionGate",
             "dchat.http.HttpListener",
             "dchat.http.api.TargetClient",
+            "dchat.node.PeerListener",
             "dchat.raft.OutboundStreams",
             "dchat.raft.Quarantines",
             "dchat.webhook.ProgramClient");

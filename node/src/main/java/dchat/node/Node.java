@@ -28,12 +28,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.remote.RemoteTransportException;
-import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,9 +97,14 @@ public final class Node {
           lifecycle,
           ActorSystem.create(
               NodeGuardian.create(
-                  settings, tls, data, origin, adminToken(settings), config -> setup(tls, config)),
+                  settings,
+                  tls,
+                  data,
+                  origin,
+                  adminToken(settings),
+                  config -> PeerListener.setup(config, tls.peers())),
               SYSTEM_NAME,
-              setup(tls, actorConfig(settings, data))));
+              PeerListener.setup(actorConfig(settings, data), tls.peers())));
     } catch (RemoteTransportException e) {
       data.close();
       throw new InTheWay(e.getMessage(), e);
@@ -217,13 +219,6 @@ public final class Node {
             ConfigFactory.parseMap(data.journal().slick(), "storage")
                 .atPath("pekko-persistence-jdbc.shared-databases.slick"))
         .withFallback(settings.config());
-  }
-
-  private static ActorSystemSetup setup(NodeTls tls, Config config) {
-    BootstrapSetup base = BootstrapSetup.create(config);
-    return tls.peers()
-        .map(peers -> base.and(SSLEngineProviderSetup.create(system -> new PeerTlsEngines(peers))))
-        .orElseGet(() -> ActorSystemSetup.create(base));
   }
 
   /** Checks the ports before the data folder is opened, so that a wrong port changes nothing. */

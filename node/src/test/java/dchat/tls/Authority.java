@@ -21,8 +21,10 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.ASN1EncodableVector;
 import org.bouncycastle.asn1.ASN1Encoding;
@@ -104,6 +106,23 @@ public final class Authority {
   /** Returns the context of a server that presents this certificate. */
   public static SSLContext serverContext(TlsFiles files)
       throws GeneralSecurityException, IOException {
+    return context(keyManagers(files), null);
+  }
+
+  /** Returns the context of a peer that presents this certificate and trusts this authority. */
+  public SSLContext peerContext(TlsFiles files) throws GeneralSecurityException, IOException {
+    return context(keyManagers(files), trustManagers());
+  }
+
+  private static SSLContext context(KeyManager[] keys, TrustManager[] trust)
+      throws GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys, trust, null);
+    return context;
+  }
+
+  private static KeyManager[] keyManagers(TlsFiles files)
+      throws GeneralSecurityException, IOException {
     X509Certificate own =
         Pem.certificates(files.read().certificate(), files.certificate()).getFirst();
     PrivateKey key = Pem.key(files.read().key(), files.key(), own.getPublicKey());
@@ -112,21 +131,21 @@ public final class Authority {
     store.setKeyEntry("own", key, new char[0], new X509Certificate[] {own});
     KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
     keys.init(store, new char[0]);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), null, null);
-    return context;
+    return keys.getKeyManagers();
   }
 
   /** Returns the context of a client that trusts only this authority. */
   public SSLContext clientContext() throws GeneralSecurityException, IOException {
+    return context(null, trustManagers());
+  }
+
+  private TrustManager[] trustManagers() throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     store.setCertificateEntry("ca", certificate);
     TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
     trust.init(store);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
-    return context;
+    return trust.getTrustManagers();
   }
 
   private X509Certificate sign(
