@@ -144,6 +144,10 @@ public final class Node {
     return lifecycle;
   }
 
+  ActorSystem<?> system() {
+    return system;
+  }
+
   NodeId id() {
     return settings.id();
   }
@@ -172,7 +176,6 @@ public final class Node {
           log.warn("{} stopped: {}", settings.id(), why);
       case StopReason.Outvoted(String why, var cluster) ->
           log.warn("{} stopped: {}", settings.id(), why);
-      case StopReason.CutOff(String why) -> log.warn("{} starts again: {}", settings.id(), why);
       case StopReason.Failed(String why) -> log.error("{} stopped: {}", settings.id(), why);
     }
     boolean endsProcess = reason instanceof StopReason.Asked || reason instanceof StopReason.Failed;

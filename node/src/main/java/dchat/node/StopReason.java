@@ -23,12 +23,6 @@ public sealed interface StopReason extends CoordinatedShutdown.Reason {
    */
   record Outvoted(String why, JoinedCluster cluster) implements StopReason {}
 
-  /**
-   * Another node ignores everything from this actor system from now on, because Pekko has
-   * quarantined it. The node continues with a new one.
-   */
-  record CutOff(String why) implements StopReason {}
-
   /** The node can't continue. */
   record Failed(String why) implements StopReason {}
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.remote.artery.Association;
 import org.junit.jupiter.api.AfterEach;
@@ -36,22 +37,24 @@ class QuarantineTest {
   }
 
   @Test
-  void a_quarantined_node_starts_again() {
+  void nodes_that_quarantine_each_other_talk_again_without_a_restart() {
+    peer.spawn(QuarantineWatch.create());
     Node node = Node.start(settings());
-    String address = "127.0.0.1:" + ports.get(1);
-    var connections = new PeerConnections(peer.system());
-    Association association = RemoteKit.association(peer, address);
-    Await.until(
-        "the nodes are connected",
-        Duration.ofSeconds(60),
-        () -> {
-          connections.send(address, "nobody", "hello");
-          return association.associationState().uniqueRemoteAddress().isDefined();
-        });
-
-    association.quarantine("by the test");
-
-    assertThat(node.awaitEnd()).isInstanceOf(StopReason.CutOff.class);
+    try {
+      Association there = RemoteKit.association(node.system(), RemoteKit.addressOf(peer));
+      Association back = RemoteKit.association(peer, "127.0.0.1:" + ports.get(1));
+      awaitMessage(node.system(), peer, "before");
+      for (int round = 0; round < 5; round++) {
+        back.quarantine("by the test");
+        awaitMessage(node.system(), peer, "after-one-" + round);
+        back.quarantine("by the test");
+        there.quarantine("by the test");
+        awaitMessage(node.system(), peer, "after-both-" + round);
+      }
+    } finally {
+      node.stop(new StopReason.Asked("test"));
+    }
+    assertThat(node.awaitEnd()).isInstanceOf(StopReason.Asked.class);
   }
 
   /** Two followers that ignore each other can't replace their leader. */
@@ -59,20 +62,20 @@ class QuarantineTest {
   void a_node_talks_to_a_peer_again_that_it_has_quarantined() {
     ActorTestKit other = RemoteKit.create();
     try {
-      peer.spawn(QuarantineWatch.create(reason -> {}));
+      peer.spawn(QuarantineWatch.create());
       String there = RemoteKit.addressOf(other);
-      awaitMessage(peer, other, "before");
+      awaitMessage(peer.system(), other, "before");
 
       RemoteKit.association(peer, there).quarantine("by the test");
 
-      awaitMessage(peer, other, "after");
-      awaitMessage(other, peer, "back");
+      awaitMessage(peer.system(), other, "after");
+      awaitMessage(other.system(), peer, "back");
     } finally {
       other.shutdownTestKit();
     }
   }
 
-  private static void awaitMessage(ActorTestKit from, ActorTestKit to, String actor) {
+  private static void awaitMessage(ActorSystem<?> from, ActorTestKit to, String actor) {
     var received = new AtomicBoolean();
     to.spawn(
         Behaviors.<String>receiveMessage(
@@ -81,7 +84,7 @@ class QuarantineTest {
               return Behaviors.same();
             }),
         actor);
-    var connections = new PeerConnections(from.system());
+    var connections = new PeerConnections(from);
     Await.until(
         "the message has arrived: " + actor,
         Duration.ofSeconds(20),

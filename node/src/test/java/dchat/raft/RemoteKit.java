@@ -5,6 +5,7 @@ import java.util.Map;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.remote.RemoteActorRefProvider;
 import org.apache.pekko.remote.artery.ArteryTransport;
@@ -35,18 +36,22 @@ public final class RemoteKit {
   }
 
   public static String addressOf(ActorTestKit kit) {
-    return "127.0.0.1:" + artery(kit).defaultAddress().getPort().orElseThrow();
+    return "127.0.0.1:" + artery(kit.system()).defaultAddress().getPort().orElseThrow();
   }
 
   /**
    * @param peer its {@code host:port}
    */
   public static Association association(ActorTestKit kit, String peer) {
-    return artery(kit).association(AddressFromURIString.parse("pekko://" + NAME + "@" + peer));
+    return association(kit.system(), peer);
   }
 
-  private static ArteryTransport artery(ActorTestKit kit) {
-    var system = (ExtendedActorSystem) Adapter.toClassic(kit.system());
+  public static Association association(ActorSystem<?> system, String peer) {
+    return artery(system).association(AddressFromURIString.parse("pekko://" + NAME + "@" + peer));
+  }
+
+  private static ArteryTransport artery(ActorSystem<?> typed) {
+    var system = (ExtendedActorSystem) Adapter.toClassic(typed);
     return (ArteryTransport) ((RemoteActorRefProvider) system.provider()).transport();
   }
 }
