@@ -30,6 +30,7 @@ import org.apache.pekko.stream.IgnoreComplete$;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.TLSProtocol;
+import org.apache.pekko.stream.ThrottleMode;
 import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -54,7 +55,10 @@ final class PeerListener extends Setup {
   private static final int BACKLOG = 100;
 
   /** Handshakes use the thread of consensus, so a flood has to wait in the kernel. */
-  private static final int ACCEPTS_PER_SECOND = 100;
+  private static final int ACCEPTS_PER_SECOND = 10;
+
+  /** Each peer opens two connections, and all of them do when this node starts. */
+  private static final int ACCEPTS_AT_ONCE = 40;
 
   private static final Field BINDING = field("serverBinding");
   private static final Field INBOUND = field("inboundConnectionFlow");
@@ -112,7 +116,11 @@ final class PeerListener extends Setup {
                   false,
                   scala.concurrent.duration.Duration.Inf())
               .<Tcp.IncomingConnection, Future<Tcp.ServerBinding>>asJava()
-              .throttle(ACCEPTS_PER_SECOND, Duration.ofSeconds(1))
+              .throttle(
+                  ACCEPTS_PER_SECOND,
+                  Duration.ofSeconds(1),
+                  ACCEPTS_AT_ONCE,
+                  ThrottleMode.shaping())
               .to(Sink.foreach(connection -> accept(connection, artery)))
               .run(artery.materializer());
       // Artery closes this port when it shuts down.

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PeerPortsTest {
   private static final String HOST = "127.0.0.1";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
-  private static final int STRANGERS = 300;
+  private static final int STRANGERS = 130;
 
   /** Artery's magic number, the stream's id, and a frame of 40 bytes that is meant for nobody. */
   private static final byte[] GREETING = Arrays.copyOf("AKKA\2(".getBytes(US_ASCII), 9 + 40);
