@@ -13,19 +13,21 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that offers TLS. The servers of all other tests don't. */
 @Tag("gate")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PostgresTlsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres().withOwnServer();
 
   @TempDir static Path folder;
-  private static TlsFiles keys;
+  private TlsFiles keys;
 
   @BeforeAll
-  static void offerTls() throws Exception {
+  void offerTls() throws Exception {
     keys = new Authority("the CA").issue(folder.resolve("server"), "postgres");
     POSTGRES
         .server()
