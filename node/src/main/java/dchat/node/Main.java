@@ -217,7 +217,6 @@ final class Main implements Callable<Integer> {
         case StopReason.Failed failed -> {
           return FAILED;
         }
-        case StopReason.CutOff cutOff -> {}
         case StopReason.Contradicted(var why, var cluster) -> node.lifecycle().repair(cluster);
         case StopReason.Outvoted(var why, var cluster) -> {
           pauseBeforeRepair(settings, repairs.next(System.nanoTime()));
