@@ -24,21 +24,17 @@ async function createPrivate(answers, chats = {}) {
 }
 
 test('a room that was created private is opened unchanged', async () => {
-  const seen = await createPrivate({ PUT: done(201), GET: listed({ private: true }) });
+  const seen = await createPrivate({ PUT: done(201) });
+  assert.deepEqual(seen, { methods: ['PUT'], opened: true, problem: '' });
+});
+
+test('a private room of that name is opened', async () => {
+  const seen = await createPrivate({ PUT: done(200), GET: listed({ private: true }) });
   assert.deepEqual(seen, { methods: ['PUT', 'GET'], opened: true, problem: '' });
 });
 
-test('a room that a node of 0.2.0 has created public is made private before it is opened', async () => {
-  const seen = await createPrivate({ PUT: done(201), GET: listed({}), PATCH: done(200) });
-  assert.deepEqual(seen, { methods: ['PUT', 'GET', 'PATCH'], opened: true, problem: '' });
-});
-
-test('a room that could not be made private is not opened', async () => {
-  const seen = await createPrivate({
-    PUT: done(201),
-    GET: refused(503, 'no-quorum'),
-    PATCH: refused(503, 'no-quorum'),
-  });
+test('a room of that name that may be public is not opened', async () => {
+  const seen = await createPrivate({ PUT: done(200), GET: refused(503, 'no-quorum') });
   assert.equal(seen.opened, false);
   assert.match(seen.problem, /#board may be public/);
 });

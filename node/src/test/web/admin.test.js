@@ -21,7 +21,6 @@ test('each page has a URL, and none of them is that of a room', () => {
     assert.equal(routeOf(hashOf({ ...opened(), admin })).admin, admin);
   }
   assert.deepEqual([routeOf('#/admin/people').chat, routeOf('#/admin/people').admin], ['#admin', undefined]);
-  assert.equal(routeOf('#/general/manage').admin, 'admin');
 });
 
 test('a page outlasts signing in, hides the conversation, and closes when one is opened', () => {

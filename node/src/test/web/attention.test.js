@@ -33,6 +33,7 @@ const counts = (ops, more) => ({
   cursor: 1000,
   rooms: [entry('general'), entry('alerts'), entry('ops', ops)],
   dms: [],
+  activity: 0,
   ...more,
 });
 const start = (unread, more) =>
@@ -175,7 +176,7 @@ test('counts from before a marker of another device don’t make a room bold aga
     ['read', { index: 1002, room: 'ops', marker: 1001 }],
   ];
   const [read] = receive(signedIn({}), ...events);
-  const late = after(read, { type: 'unread', ...counts({ unread: 1 }, { cursor: 1001 }) });
+  const late = after(read, { type: 'unread', ...counts({ unread: 1, unreadIndexes: [1001] }, { cursor: 1001 }) });
   assert.equal(late.chats['#ops'].unread, 0);
 });
 
@@ -369,8 +370,8 @@ const notified = (index, more) => ({ tag: '#ops', chat: '#ops', line: { id: `m${
 test('a notification stays until its message is read, even if later ones are not', () => {
   assert.equal(isObsolete(signedIn(AWAY), notified(130)), false);
   assert.equal(isObsolete(signedIn({ ...AWAY, marker: 140 }), notified(130)), false);
-  assert.equal(isObsolete(signedIn({ unread: 1, marker: 129 }), notified(130)), false);
-  assert.equal(isObsolete(signedIn({ unread: 1, marker: 130 }), notified(130)), true);
+  assert.equal(isObsolete(signedIn({ unread: 1, unreadIndexes: [161], marker: 129 }), notified(130)), false);
+  assert.equal(isObsolete(signedIn({ unread: 1, unreadIndexes: [161], marker: 130 }), notified(130)), true);
   assert.equal(isObsolete(after(signedIn(AWAY), { type: 'become', me: null }), notified(130)), true);
 });
 

@@ -27,7 +27,7 @@ function effectOf({ method, path, body }) {
 
 function effectsOf(typed) {
   const rooms = [...JOINED, 'random'].map((name) => ({ name, topic: '' }));
-  const unread = { cursor: 2, rooms: JOINED.map((room) => ({ room, joined: true })), dms: [] };
+  const unread = { cursor: 2, rooms: JOINED.map((room) => ({ room, joined: true })), dms: [], activity: 0 };
   let model = opened({ me: MEMBER, current: '#ops' }, snapshot({ rooms, unread }));
   model = { ...model, data: { '/v1/accounts/me': { role: 'moderator' }, '/v1/people': { people: [] } } };
   const calls = [];

@@ -170,18 +170,18 @@ test('what was deleted isn’t unread any more', () => {
 });
 
 test('a node counts what this page hasn’t loaded', () => {
-  const bob = withDirect({ unread: 12, lastIndex: 9 });
+  const bob = withDirect({ unread: 3, unreadIndexes: [3, 5, 9], lastIndex: 9 });
   const away = after(bob, { type: 'open', chat: '#general' });
-  assert.deepEqual(receive(away, ['read', { user: 'bob', marker: 3 }])[1], [{ do: 'unread', own: true }]);
+  assert.deepEqual(receive(away, ['read', { user: 'bob', marker: 3 }])[0].chats['@bob'].unread, 2);
   assert.deepEqual(receive(away, ['dm_delete', { from: 'bob', to: 'ann', message: 'm5' }])[1], [{ do: 'unread' }]);
-  const counted = after(away, { type: 'unread', cursor: 11, rooms: [], dms: [{ user: 'bob', unread: 0, gone: true }, { user: 'bob', unread: 11 }] });
-  assert.equal(counted.chats['@bob'].unread, 11);
+  const counted = after(away, { type: 'unread', cursor: 11, rooms: [], dms: [{ user: 'bob', unread: 0, gone: true }, { user: 'bob', unread: 3, unreadIndexes: [3, 9, 10] }] });
+  assert.equal(counted.chats['@bob'].unread, 3);
   const dm = (index) => ['dm', { index, id: 'd' + index, from: 'bob', to: 'ann', text: 'x', at: AT }];
-  assert.equal(receive(counted, dm(10), dm(12))[0].chats['@bob'].unread, 12);
+  assert.equal(receive(counted, dm(10), dm(12))[0].chats['@bob'].unread, 4);
 });
 
 test('a new account with the name of a deleted one keeps its unread messages', () => {
-  const dms = [{ user: 'bob', unread: 3, lastIndex: 9 }, { user: 'bob', unread: 0, lastIndex: 2, gone: true }];
+  const dms = [{ user: 'bob', unread: 3, unreadIndexes: [3, 5, 9], lastIndex: 9 }, { user: 'bob', unread: 0, lastIndex: 2, gone: true }];
   for (const order of [dms, [...dms].reverse()]) {
     const [model] = receive(firstModel({ ...kept, me: MEMBER }), snapshot({ unread: { rooms: [], dms: order } }));
     assert.equal(model.chats['@bob'].unread, 3);

@@ -14,10 +14,10 @@ const answer = (name) => JSON.parse(readFileSync(`${process.env.EXAMPLES}/answer
 const before = onEvent(firstModel({ ...kept, me: { name: 'bob', token: 't' } }), { type: 'snapshot', id: null, data: read('snapshot.json') })[0];
 
 test('messages appear as nodes send them', () => {
-  const { lines, topic, unread } = before.chats['#ops'];
+  const { lines, topic } = before.chats['#ops'];
   assert.deepEqual(lines.map((line) => line.text), ['bye', '', 'first', 'second']);
   assert.deepEqual([lines[2].pinned, Object.keys(lines[2].reactions), lines[3].quote.text, lines[3].files[0].name], [true, ['👍'], 'first', 'log.txt']);
-  assert.deepEqual([topic, unread, before.chats['@ann'].unread], ['what breaks', 3, 2]);
+  assert.equal(topic, 'what breaks');
 });
 
 for (const file of readdirSync(FOLDER)) {
@@ -29,9 +29,8 @@ for (const file of readdirSync(FOLDER)) {
 }
 
 test('rooms and unread counts are read as nodes send them', () => {
-  const { chats } = after(opened({ me: before.me }), { type: 'open', chat: '@ann' }, { type: 'open', chat: '#general' },
-    { type: 'rooms', rooms: answer('rooms').rooms }, { type: 'unread', ...answer('unread') });
-  assert.deepEqual([chats['#ops'].topic, chats['#ops'].unread, chats['@ann'].unread], ['what breaks', 3, 2]);
+  const { chats } = after(opened({ me: before.me }), { type: 'rooms', rooms: answer('rooms').rooms }, { type: 'unread', ...answer('unread-in-joined') });
+  assert.deepEqual([chats['#ops'].topic, chats['#ops'].unread, chats['#general'].mentions], ['what breaks', 1, 1]);
 });
 
 test('people and the own role are read as nodes send them', () => {

@@ -57,7 +57,7 @@ test('a room is read under its new name if a later event of the same batch renam
 });
 
 test('a guessed number of unread messages is corrected when a node confirms the marker', () => {
-  const dms = [{ user: 'bob', unread: 1, marker: 0, conversationId: 3 }];
+  const dms = [{ user: 'bob', unread: 1, unreadIndexes: [8], marker: 0, conversationId: 3 }];
   const guessed = after(started(), { type: 'mark-read', chat: '@bob' }, { type: 'unread', cursor: 10, rooms: [], dms });
   const own = { index: 10, id: 'd10', from: 'ann', to: 'bob', text: 'hello' };
   const [model] = receive(guessed, ['dm', own], ['read', { index: 11, user: 'bob', marker: 9 }]);
@@ -72,7 +72,7 @@ test('what was read under the former id of a direct conversation is marked again
 
   const fresh = page('@bob', 12, { lines: [line(13)], since: 13 });
   const [changed, commands] = update(read, fresh);
-  const dms = [{ user: 'bob', unread: 1, marker: 0, conversationId: 12 }];
+  const dms = [{ user: 'bob', unread: 1, unreadIndexes: [13], marker: 0, conversationId: 12 }];
   const counted = after(changed, fresh, { type: 'unread', cursor: 13, rooms: [], dms });
   assert.deepEqual(update(counted, shown(13, 13))[1], [{ do: 'mark-read', chat: '@bob', index: 13 }]);
   assert.ok(commands.some((command) => command.do === 'unread'));

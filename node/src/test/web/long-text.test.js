@@ -98,7 +98,7 @@ test('the offer waits for a node, and only its second button notifies', async ()
   assert.equal(asked.length, 1);
 });
 
-test('without an answer, or with that of an older node, the offer lists all names', async () => {
+test('without an answer, or with an incomplete one, the offer lists all names', async () => {
   for (const answer of [{ data: null }, { data: { notified: 1 } }]) {
     const { offer, asked } = offering();
     offer.render();

@@ -33,15 +33,6 @@ test('a marker from scrolling does not cancel a request to read the mentions of 
   );
 });
 
-test('a node of 0.4.0 gets the marker again without its conditions', async () => {
-  const { markers, requests } = page();
-  markers.add(READ, TOKEN);
-  markers.send();
-  requests[0].answer({ status: 400, data: { code: 'unknown-field' } });
-  await settled();
-  assert.deepEqual(requests[1].body, { index: 20 });
-});
-
 test('after a reload, the stream starts when a node has the last marker', async () => {
   const first = page();
   first.markers.add(READ, TOKEN);

@@ -16,10 +16,11 @@ const START = snapshot({
   lines: [line(1), line(2), line(3, { room: 'ops', replies: 1, threadVersion: 4 }), reply(4)],
   unread: {
     rooms: [
-      { room: 'general', joined: true, unread: 1, marker: 1, mentions: 0 },
+      { room: 'general', joined: true, unread: 1, unreadIndexes: [2], marker: 1, mentions: 0 },
       { room: 'ops', joined: true },
     ],
     dms: [],
+    activity: 0,
   },
 });
 
@@ -339,7 +340,7 @@ test('the copy is bounded', async () => {
 
 test('a room is read again if the reader was out of it for a moment', async () => {
   const { device, page } = await visited();
-  const counts = (cursor, joined) => ({ type: 'unread', cursor, rooms: [{ room: 'ops', joined }], dms: [] });
+  const counts = (cursor, joined) => ({ type: 'unread', cursor, rooms: [{ room: 'ops', joined }], dms: [], activity: 0 });
   device.lines = [...device.lines, line(6, { room: 'ops' })];
   await page.receive(['preferences', { index: 7 }]);
   await page.tell(counts(5, false), counts(7, true));
@@ -351,7 +352,7 @@ test('a room is read again if it was left and joined between two counts', async 
   const { device, page } = await visited();
   device.lines = [...device.lines, line(6, { room: 'ops' })];
   await page.receive(['preferences', { index: 7 }]);
-  await page.tell({ type: 'unread', cursor: 7, rooms: [{ room: 'ops', joined: true, joinIndex: 7 }], dms: [] });
+  await page.tell({ type: 'unread', cursor: 7, rooms: [{ room: 'ops', joined: true, joinIndex: 7 }], dms: [], activity: 0 });
   await device.pass(1000, 10);
   assert.ok(device.stored().includes('line 6'));
 });

@@ -72,12 +72,6 @@ test('a text keeps the id of the room in which it was begun, and stays with its 
   assert.equal(after(page, { type: 'retry', id: 'x1' }).outbox[0].conversationId, 5);
 });
 
-test('a node of 0.4.0 gets a message without the id of its room', async () => {
-  const model = after(opened({}, snapshot({ rooms: [{ name: 'general', conversationId: 0 }] })), sent('hi'));
-  const { requests } = await deliver(model, (count) => (count === 1 ? problem(400, 'unknown-field') : ok));
-  assert.deepEqual(requests.map(({ body }) => body.conversationId), [0, undefined]);
-});
-
 test('a room in slow mode doesn’t hold up another one', async () => {
   const model = after(firstModel(kept), sent('slow', { id: 'x0', chat: '#slow' }), sent('quick', { id: 'x1' }));
   const { page } = await deliver(model, (_, path, body) => (body.room === 'slow' ? problem(429, 'slow-mode', 60_000) : ok),

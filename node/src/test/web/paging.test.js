@@ -115,8 +115,8 @@ test('the paging groups stay known after a failed request, and after signing in 
 test('an edit of the message that paged doesn’t pass a pause', () => {
   const edit = { ...paging(5, called), index: 6, message: 'm5' };
   const [model] = receive(SILENCED['a pause'](member()), ['message_edit', edit]);
-  const rooms = [{ room: 'general', joined: true, mentions: 1, unread: 1 }];
-  const counts = { type: 'unread', cursor: 6, rooms, dms: [], pausedUntil: model.pausedUntil };
+  const rooms = [{ room: 'general', joined: true, mentions: 1, unread: 1, unreadIndexes: [5] }];
+  const counts = { type: 'unread', cursor: 6, rooms, dms: [], activity: 0, pausedUntil: model.pausedUntil };
   assert.deepEqual(update(model, counts)[1], []);
 });
 

@@ -109,7 +109,6 @@ const FAILURES = [
   [sent('refused', { reason: 'HTTP 403: BadJwtToken' }), /rejected/],
   [sent('busy', { reason: 'HTTP 406' }), /Try again/],
   [sent('from-a-later-version'), /from-a-later-version/],
-  [{ status: 404, data: { code: 'not-found' } }, /older version/],
   [{ status: 429, data: { code: 'too-many-attempts', detail: 'Too many tests.' } }, /Too many tests/],
   [{ status: 0, data: null }, /No node answers/],
 ];

@@ -54,7 +54,7 @@ test('after an upgrade, the page reloads once and keeps its position', async () 
   assert.deepEqual([formerPosition().start, formerPosition()], [{ index: 2, exact: true }, {}]);
 });
 
-test('the same version and a node of 0.5.0 cause no reload', async () => {
+test('the same version and an answer without a version cause no reload', async () => {
   for (const version of ['a', null]) assert.equal(await tabOf(() => version).reloadsAfter(5), 0);
 });
 

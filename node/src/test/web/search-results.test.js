@@ -41,7 +41,7 @@ test('filters are suggested, and then their values', () => {
   assert.equal(after('login:')[0], 'login: from:');
 });
 
-test('only a search with a date has a time zone, which nodes of earlier versions refuse', () => {
+test('only a search with a date has a time zone, which a node may not know', () => {
   assert.doesNotMatch(api.search('fish from:ann').path, /timeZone/);
   assert.match(api.search('fish Before:2026').path, /&timeZone=\w/);
 });

@@ -14,6 +14,7 @@ const counts = (room, more) => ({
   cursor: 9,
   rooms: [{ room: 'general', joined: true, marker: 2, ...room }],
   dms: [],
+  activity: 0,
   ...more,
 });
 const lines = [line(2, { cause: 'mention' }), line(5), line(7)];
@@ -36,12 +37,6 @@ test('an open Activity panel reloads after a stored marker, but not after an ord
   const [model] = receive(started(), ['chat', line(10, { cause: 'mention' })]);
   assert.equal(revision(receive(model, ['chat', line(11)])[0]), revision(model));
   assert.notEqual(revision(receive(model, ['read', { index: 11, room: 'general', marker: 10 }])[0]), revision(model));
-});
-
-test('the number of an older node stays until it has answered again', () => {
-  const model = started({}, { dms: [{ user: 'bob', unread: 3 }] });
-  const result = receive(model, ['read', { index: 10, user: 'bob', marker: 4 }]);
-  assert.deepEqual([calls(result[0]), asks(result)], [3, true]);
 });
 
 test('mentions beyond the listed ones count, too', () => {
@@ -95,7 +90,7 @@ test('a room is loaded again if it was left and joined between two counts', () =
   assert.deepEqual([general(model).lines, commands], [[], [{ do: 'open', chat: '#general' }]]);
 });
 
-test('a mention that an older node has counted is read when the reader scrolls to it', () => {
+test('a mention that a node has counted but not listed is read when the reader scrolls to it', () => {
   const model = started({ marker: 7, mentions: 1, firstMention: 2 });
   const below = after(model, shown(5, 7, { started: model.pane.start }));
   assert.deepEqual(update(below, shown(2, 7))[1], [{ do: 'read-items', chat: '#general', messages: [2] }]);
@@ -146,13 +141,6 @@ test('a post joins its room even if the stream has left that room before it is s
   assert.deepEqual(requests({ state: 'sent', index: 10 }), ['/v1/rooms/general/members/me']);
 });
 
-test('an older node is asked again when a message arrives that its number was ahead of', () => {
-  const model = after(started({ marker: 7 }), counts({ marker: 9, unread: 1 }, { cursor: 10 }), shown(2, 7));
-  assert.equal(asks(receive(model, ['chat', line(10)])), true);
-  const [later] = receive(model, ['chat', line(10)], ['chat', line(11)], ['chat', line(12)]);
-  assert.deepEqual(update(later, shown(11, 11, { moved: true }))[1], [], 'no marker passes it meanwhile');
-});
-
 test('an open thread leaves its root unread after that was marked so, until the conversation is opened again', () => {
   const tell = (model, message) => update(model, { pane: 'thread/m2', ...message }, IN_THREAD);
   const page = { type: 'page', place: 'latest', root: lines[0], lines: [], marker: 2 };
@@ -175,13 +163,6 @@ test('the first unread direct message is read even if what lies between it and t
   const listed = started({}, { dms: [{ user: 'bob', marker: 1, unread: 1, unreadIndexes: [7] }] });
   const model = after(withChat(listed, '@bob', { lines: [line(7)] }), { type: 'open', chat: '@bob', line: line(7) });
   assert.equal(calls(after(model, shown(7, 7))), 0);
-});
-
-test('the line above new messages stays when an older node has not yet received the marker', () => {
-  const model = started({ unread: 1 });
-  const read = after(model, shown(2, 7, { started: model.pane.start }));
-  const late = counts({ unread: 1 }, { pending: [{ chat: '#general', index: 7 }] });
-  assert.equal(general(after(read, late)).newAfter, 2);
 });
 
 test('a room is loaded again when a lagging stream has passed a rejoin that the counts reported first', () => {

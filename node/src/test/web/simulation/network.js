@@ -31,9 +31,8 @@ export class Network {
     this.dice = dice;
     const pageSize = dice.pick([8, 8, 100]);
     const hasQuietHours = dice.chance(0.2);
-    const listsIndexes = dice.chance(0.9);
-    this.leader = new SimulatedNode(pageSize, hasQuietHours, listsIndexes);
-    this.follower = new SimulatedNode(pageSize, hasQuietHours, listsIndexes);
+    this.leader = new SimulatedNode(pageSize, hasQuietHours);
+    this.follower = new SimulatedNode(pageSize, hasQuietHours);
   }
 
   /** Replaces the globals through which a page reaches the world. */

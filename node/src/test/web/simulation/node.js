@@ -76,8 +76,7 @@ export class SimulatedNode {
   limitedAt = 0;
 
   /** @param {number} pageSize small pages make short conversations need several */
-  constructor(pageSize, hasQuietHours = false, listsIndexes = true) {
-    this.listsIndexes = listsIndexes;
+  constructor(pageSize, hasQuietHours = false) {
     this.hasQuietHours = hasQuietHours;
     this.pageSize = pageSize;
     this.direct = this.add({ id: 1, direct: true });
@@ -444,7 +443,6 @@ export class SimulatedNode {
     messages.filter((one) => one.index > Math.max(marker, since) && isInRoom(one) && isNews(one));
 
   indexes(messages, items) {
-    if (!this.listsIndexes) return {};
     const mentionItems = items
       .map(({ index, message }) => ({ index, messageIndex: message?.index }))
       .sort((a, b) => (a.messageIndex ?? a.index) - (b.messageIndex ?? b.index));

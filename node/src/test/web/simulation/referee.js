@@ -183,8 +183,6 @@ export class Referee {
 
   /** Neither a mention nor the first unread message stays unread while the reader looks at it. */
   checkScreen(page) {
-    // A marker must not pass an unseen mention, unless it is from an edit. Older nodes don't say whether it is.
-    const positionOf = (item) => (this.node.listsIndexes ? item : item.message).index;
     for (const { chat, pane, screen } of page.isVisible ? page.views() : []) {
       const after = pane.overlooked?.after ?? Infinity;
       const first = chat.lines.find((line) => line.index > after && counts(page.model, line));
@@ -199,7 +197,7 @@ export class Referee {
         const first =
           pane.id !== MAIN
             ? root && this.node.unreadIn(root)[0]
-            : where.joined && !mentions.some((item) => positionOf(item) < index) && this.node.news(where)[0];
+            : where.joined && !mentions.some((item) => item.index < index) && this.node.news(where)[0];
         if (pane.id !== MAIN && root?.marker >= root?.replies.at(-1).index)
           assert.equal(
             hasNew(page.model, openThread(page.model).root),
@@ -207,7 +205,7 @@ export class Referee {
             `not read: thread ${root.id}`,
           );
         // Without all indexes of a direct conversation, only its loaded messages can show that none was skipped.
-        const isListed = !where.direct || (this.node.listsIndexes && this.node.news(where).length < MAX_UNREAD);
+        const isListed = !where.direct || this.node.news(where).length < MAX_UNREAD;
         const isInDoubt = pane.id === MAIN && !isListed && chat.older && chat.lines[0].index > where.marker + 1;
         assert.ok(first !== message || isInDoubt, `not read: message ${index}`);
         // After "Mark as unread", none of the conversation's messages are read, not even in its open thread.

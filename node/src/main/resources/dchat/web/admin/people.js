@@ -39,7 +39,7 @@ export const deletion = (name) => ({
   call: adminApi.deleteAccount(name, 'keep'),
 });
 
-/** Reads the links to the provider for `ssoLinkOf`, and shows nothing. Older nodes have none. @param {Props} props */
+/** Reads the links to the provider for `ssoLinkOf`, and shows nothing. @param {Props} props */
 export const SsoLinks = (props) =>
   'sso.name' in (props.model.data[POLICY] ?? {})
     ? h(

@@ -13,7 +13,7 @@ import { checkPolicy } from './policy-questions.js';
 import { POLICY_WORDS, keysWithoutWords } from './policy-words.js';
 import { setting } from './setting.js';
 
-/** Leaves out the keys that an older node lacks. @param {Props} props @param {any} policy @param {Record<string, Words>} words */
+/** Leaves out the keys that the policy lacks. @param {Props} props @param {any} policy @param {Record<string, Words>} words */
 export const policySettings = (props, policy, words) =>
   Object.keys(words)
     .filter((key) => key in policy)

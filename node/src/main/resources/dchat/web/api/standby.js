@@ -6,7 +6,7 @@
 
 import { LONGEST_TIMEOUT, STANDBY_DELAY, STANDBY_REFRESH, STANDBY_WINDOW } from './timings.js';
 
-/** Nodes before 0.8.0 close a connection after 60 idle seconds. */
+/** Many proxies close a connection after 60 idle seconds. */
 const EXPIRY = 58_000;
 
 /** A crowd's handshakes would fill one reconnect spread. They aren't urgent, and mostly go to a node that has just started. */

@@ -47,7 +47,7 @@ export const LONGEST_SEARCH_PAUSE = 6500;
 export const PROBE_HEAD_START = 300;
 /** After a move, optional requests are skipped for at least this long. */
 export const SETTLING = 5000;
-/** Nodes before 0.8.0 close a connection after 60 idle seconds. */
+/** Many proxies close a connection after 60 idle seconds. */
 export const STANDBY_REFRESH = 45_000;
 /** Pages that have moved together spread their next handshakes over the window, once the failover is over. */
 export const STANDBY_DELAY = 5000;

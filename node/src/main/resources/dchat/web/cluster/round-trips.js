@@ -11,7 +11,7 @@ import { h } from '../preact.js';
 
 /**
  * @param {{electionTimeoutMs?: {min: number, max: number}, members: {id: string, roundTripMs?: number | null}[]}} reply
- * @returns {Timing | undefined} nothing for a node of an earlier version
+ * @returns {Timing | undefined} nothing if the reply has no timing
  */
 export function timingOf({ electionTimeoutMs, members }) {
   if (!electionTimeoutMs) return undefined;

@@ -1,5 +1,5 @@
 // @ts-check
-/** A video's duration travels as a comment at the start of its preview. Older nodes remove it. */
+/** A video's duration travels as a comment at the start of its preview. */
 
 /** @param {Blob} jpeg @param {number} seconds infinite if a recording doesn't state it */
 export function withDuration(jpeg, seconds) {

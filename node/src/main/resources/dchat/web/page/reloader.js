@@ -77,7 +77,6 @@ export class Reloader {
   /** Returns the version or the member that a reload would bring. */
   async difference() {
     const headers = await pageHeaders(TICK);
-    // Nodes before 0.6.0 don't send this, and their page would never reload itself.
     const version = headers.get('X-DChat-Page');
     if (version !== pageVersion()) return version;
     const permitted = headers.get('Content-Security-Policy')?.match(/https?:\/\/[^ ;*]+/g) ?? [];

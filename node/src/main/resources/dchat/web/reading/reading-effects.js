@@ -50,7 +50,7 @@ export function readingEffects(world, spread) {
   }
 
   /**
-   * Reads the items of Activity about some messages, or all of a conversation. Older nodes list them only there.
+   * Reads the items of Activity about some messages, or all of a conversation.
    *
    * @param {{chat: Key, messages?: number[], upTo: number}} shown @param {number} [before]
    * @returns {Promise<unknown>} whether it has to be tried again

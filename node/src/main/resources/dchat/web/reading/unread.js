@@ -24,10 +24,10 @@ export const unreadSets = (unreadIndexes, mentionItems) => ({
   firstMention: mentionItems.length && (mentionItems[0].messageIndex ?? mentionItems[0].index),
 });
 
-/** Reads an entry of /v1/unread. Nodes before 0.7.0 send only numbers. @param {any} entry @param {number} cursor */
-export function setsIn({ unread = 0, unreadIndexes, mentions = 0, mentionItems = [], firstMention = 0 }, cursor) {
+/** Reads an entry of /v1/unread. It may count more mentions than it lists. @param {any} entry */
+export function setsIn({ unreadIndexes = [], mentions = 0, mentionItems = [], firstMention = 0 }) {
   const rest = Array(mentions - mentionItems.length).fill({ index: firstMention, isPlaceholder: true });
-  return unreadSets(unreadIndexes ?? Array(mentionItems.length ? 0 : unread).fill(cursor), [...mentionItems, ...rest]);
+  return unreadSets(unreadIndexes, [...mentionItems, ...rest]);
 }
 
 /** @param {Unread} sets @param {number} marker */

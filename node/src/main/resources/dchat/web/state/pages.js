@@ -19,7 +19,6 @@ export function pageReader(world) {
     const recent = await get(call, { after, patience: MAX_BEHIND });
     // Without a majority, some messages may be on dead nodes only.
     const answer = recent.passing && recent.status !== 429 ? await get(call) : recent;
-    // Nodes before 0.5.0 may state an index that is later than their answer.
     const since = Math.max(journal.from, Math.min(cursor, answer.applied || cursor));
     return answer === OBSOLETE ? null : { ...answer, since, isBehind: (answer.applied || after) < after };
   };

@@ -81,7 +81,7 @@ export const withoutRead = (threads, { thread, index }) =>
 
 /** Applies the threads of an answer of /v1/unread. @param {Model} model @param {any} answer @returns {Model} */
 export function withThreadCounts(model, { cursor, rooms, dms, threads = [], activity = 0, pending = [] }) {
-  const listed = threads.map((/** @type {any} */ one) => ({ ...one, ...setsIn(one, cursor) }));
+  const listed = threads.map((/** @type {any} */ one) => ({ ...one, ...setsIn(one) }));
   const unreadThreads = pending.reduce(withoutRead, listed);
   const rest = [...rooms, ...dms].reduce((sum, { mentions = 0 }) => sum - mentions, activity);
   // Activity would flash for a reply that was read on arrival.
