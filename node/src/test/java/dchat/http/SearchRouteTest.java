@@ -26,6 +26,7 @@ class SearchRouteTest extends HttpTest {
     String first = "/v1/search?q=from:ann+in:general&limit=1";
     String older = first + "&before=" + ann.get(first).json().path("prev").asText();
     assertThat(ann.values(older, "id")).containsExactly("m1");
+    assertThat(ann.get(first).json().has("stoppedEarly")).isFalse();
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dchat.chat.search;
 
-import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.conversation.Conversations;
@@ -27,12 +26,12 @@ final class MessageSearch {
   private static final int MAX_CANDIDATES = 1_000;
 
   /**
-   * After so many lookups, the search ends. This happens only if tens of thousands of messages
-   * contain all words, but not the phrase.
+   * How many messages a request reads in vain before it stops: they have all words, but not the
+   * phrase.
    */
-  private static final int MAX_LOOKUPS = 30;
+  static final int MAX_MISSES = 25_000;
 
-  /** With more hidden rooms than this, their messages are looked up in vain. */
+  /** The index skips so many hidden rooms from the start, and others once the search meets them. */
   private static final int MAX_HIDDEN_ROOMS = 200;
 
   /** A search with its names looked up. The index uses the scope, the chat's tables the rest. */
@@ -61,10 +60,10 @@ final class MessageSearch {
   }
 
   /**
-   * Returns matches in rooms and direct messages that the reader may see, newest first. Whether
-   * there are more doesn't depend on messages that are hidden from the reader.
+   * Returns matches in rooms and direct messages that the reader may see, newest first. Where the
+   * search stops doesn't depend on messages that are hidden from the reader.
    */
-  Page<ChatEvent> run(Question question, int limit) {
+  SearchPage run(Question question, int limit, int maxMisses) {
     SearchQuery query = question.query();
     OptionalLong reader = question.account();
     Optional<List<Place>> only = lookUp(reader, names -> places(names, question));
@@ -77,7 +76,7 @@ final class MessageSearch {
             .distinct()
             .toList();
     if (only.isPresent() && places.isEmpty()) {
-      return Page.of(List.of(), limit);
+      return SearchPage.last(List.of());
     }
     // Earlier rooms may have had the same name.
     long after = places.stream().mapToLong(place -> Math.max(0, place.id())).min().orElse(0);
@@ -90,27 +89,45 @@ final class MessageSearch {
             authors,
             query.needsFile(),
             query.period());
-    return find(new Plan(query.words(), query.wanted(), scope, places), question.before(), limit);
+    var plan = new Plan(query.words(), query.wanted(), scope, places);
+    return find(plan, question.before(), limit, maxMisses);
   }
 
-  private Page<ChatEvent> find(Plan plan, long olderThan, int limit) {
+  /** Counts readable messages, never lookups, whose number depends on hidden ones. */
+  private SearchPage find(Plan plan, long olderThan, int limit, int maxMisses) {
     List<ChatEvent> found = new ArrayList<>();
+    var hidden = new HiddenRanges();
+    int misses = 0;
     long before = olderThan;
-    int max = limit + 1;
-    for (int lookup = 0; lookup < MAX_LOOKUPS && found.size() <= limit; lookup++) {
-      List<Long> candidates = candidates(plan, before, max);
-      if (!candidates.isEmpty()) {
-        chat.inTransaction(handle -> readable(handle, candidates, plan)).stream()
-            .filter(event -> matches(event, plan))
-            .forEach(found::add);
+    for (int max = limit + 1; ; max = Math.min(2 * max, MAX_CANDIDATES)) {
+      Scope scope = hidden.narrow(plan.scope(), before);
+      List<Long> candidates = candidates(plan, scope, before, max);
+      List<ChatEvent> readable =
+          candidates.isEmpty()
+              ? List.of()
+              : chat.inTransaction(handle -> readable(handle, candidates, plan));
+      for (ChatEvent message : readable) {
+        if (!matches(message, plan)) {
+          if (++misses == maxMisses) {
+            return new SearchPage(found, Optional.of(message.index()), true);
+          }
+        } else if (found.size() == limit) {
+          return new SearchPage(found, Optional.of(found.getLast().index()), false);
+        } else {
+          found.add(message);
+        }
       }
-      if (candidates.size() < max) {
-        break;
+      if (candidates.size() == max) {
+        before = candidates.getLast();
+        if (readable.size() < max) {
+          hidden.add(chat, candidates, scope.reader().orElse(0));
+        }
+      } else if (scope.after() > plan.scope().after()) {
+        before = scope.after() + 1;
+      } else {
+        return SearchPage.last(found);
       }
-      before = candidates.getLast();
-      max = Math.min(2 * max, MAX_CANDIDATES);
     }
-    return Page.of(found, limit);
   }
 
   private static boolean matches(ChatEvent message, Plan plan) {
@@ -177,7 +194,7 @@ final class MessageSearch {
     long complete = indexed.getAsLong();
     var scope = new Scope(reader, List.of(), hidden, 0, authors, false, Period.ALWAYS);
     var plan = new Plan("", Wanted.of(""), scope, List.of());
-    return !find(plan, Long.MAX_VALUE, 1).items().isEmpty()
+    return !find(plan, Long.MAX_VALUE, 1, MAX_MISSES).items().isEmpty()
         || chat.withHandle(
             handle ->
                 select(handle, "SELECT 1 FROM chat_event WHERE log_index > :after", plan, "LIMIT 1")
@@ -204,9 +221,8 @@ final class MessageSearch {
                 .list());
   }
 
-  private List<Long> candidates(Plan plan, long before, int max) {
+  private List<Long> candidates(Plan plan, Scope scope, long before, int max) {
     Wanted wanted = plan.wanted();
-    Scope scope = plan.scope();
     return index.withHandle(
         handle -> {
           long complete = indexed.getAsLong();

@@ -158,13 +158,13 @@ final class PostgresWords implements SearchWords {
           "(low IS NULL OR low = :me OR high = :me"
               + " OR low = 0 AND terms @@ CAST(:person AS tsquery))");
       values.putAll(Map.of("me", me, "person", quoted(SearchWords.person(me))));
-      if (!scope.hidden().isEmpty()) {
-        conditions.add("(room IS NULL OR room NOT IN (<hidden>))");
-        lists.put("hidden", scope.hidden());
-      }
     } else {
       conditions.add("room IN (<places>)");
       lists.put("places", scope.places());
+    }
+    if (!scope.hidden().isEmpty()) {
+      conditions.add("(room IS NULL OR room NOT IN (<hidden>))");
+      lists.put("hidden", scope.hidden());
     }
     if (!scope.authors().isEmpty()) {
       conditions.add("author IN (<authors>)");

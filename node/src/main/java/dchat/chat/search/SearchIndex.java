@@ -2,10 +2,8 @@ package dchat.chat.search;
 
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStorageException;
-import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.SqlDialect;
-import dchat.chat.event.ChatEvent;
 import dchat.chat.event.Event;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.event.PublicHistory;
@@ -416,9 +414,13 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
    *
    * @throws InvalidSearchException if a filter names a person or a room that the reader can't know
    */
-  public Page<ChatEvent> search(Question question, int limit) {
+  public SearchPage search(Question question, int limit) {
+    return search(question, limit, MessageSearch.MAX_MISSES);
+  }
+
+  SearchPage search(Question question, int limit, int maxMisses) {
     try {
-      return search.run(question, limit);
+      return search.run(question, limit, maxMisses);
     } catch (RuntimeException e) {
       if (noticesDamage(e)) {
         wake();

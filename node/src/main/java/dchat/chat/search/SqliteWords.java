@@ -163,7 +163,7 @@ final class SqliteWords implements SearchWords {
       conditions.add(anyOf(TimeTerms.covering(scope.period())));
     }
     String query = String.join(" AND ", conditions);
-    return scope.hidden().isEmpty() || !scope.places().isEmpty()
+    return scope.hidden().isEmpty()
         ? query
         : "(" + query + ") NOT " + anyOf(scope.hidden().stream().map(SqliteWords::place));
   }

@@ -135,7 +135,8 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
       if (answer === OBSOLETE) return;
       const withMatches = (message, i) => ({ ...message, matches: { ...answer.data.matches?.[i], searched: message.text } });
       const found = answer.ok ? inLines(answer.data.messages.map(withMatches)) : [];
-      dispatch({ type: 'found', text, found, more: answer.data?.prev, append: Boolean(before), problem: answer.reason, missingSince: answer.data?.missingSince });
+      const { prev: more, missingSince, stoppedEarly } = answer.data ?? {};
+      dispatch({ type: 'found', text, found, more, append: Boolean(before), problem: answer.reason, missingSince, stoppedEarly });
     },
 
     /** Unlike a page, a quote never comes from a lagging node, which may not know of the reader's removal. */

@@ -213,10 +213,12 @@ const HANDLERS = {
     dialog: dialog && !dialog.kind ? model.dialog && { ...model.dialog, ...dialog } : dialog,
   }),
 
-  found(model, { text, found, more, append, problem = '', missingSince }) {
+  found(model, { text, found, more, append, problem = '', missingSince, stoppedEarly }) {
     if (text !== model.search.text) return model;
+    // The cursor stays, so that the reader can try again.
+    if (append && problem) return { ...model, search: { ...model.search, problem, busy: false } };
     const all = append ? [...(model.search.found ?? []), ...found] : found;
-    return { ...model, search: { ...model.search, found: all, more, problem, busy: false, missingSince } };
+    return { ...model, search: { ...model.search, found: all, more, problem, busy: false, missingSince, stoppedEarly } };
   },
 
   search: (model, { text, more }) => {

@@ -217,12 +217,14 @@ export function dayWords(at, now) {
 export const dayIn = (at, now) => dayWords(at, now).replace(/^(Today|Yesterday|Tomorrow)$/, (word) => word.toLowerCase());
 
 /** Tells how a search went, and what it can't find yet. @param {import('../state/model.js').Model['search']} search @param {number} now */
-export function searchStatus({ found, more, busy, problem, missingSince }, now) {
+export function searchStatus({ found, more, busy, problem, missingSince, stoppedEarly }, now) {
   if (problem || busy || !found) return problem || (busy ? 'Searching …' : '');
-  const count = `${found.length}${more ? ' or more' : ''} found`;
-  return missingSince
-    ? `${count}. Messages since ${dayIn(missingSince, now)}, ${timeOf(missingSince)}, can’t be found yet: search is still being prepared.`
-    : count;
+  const notes = [
+    stoppedEarly && 'Older messages haven’t been searched yet.',
+    missingSince && `Messages since ${dayIn(missingSince, now)}, ${timeOf(missingSince)}, can’t be found yet: search is still being prepared.`,
+  ].filter(Boolean).join(' ');
+  const count = `${found.length} ${stoppedEarly ? 'found so far' : more ? 'or more found' : 'found'}`;
+  return notes ? `${count}. ${notes}` : count;
 }
 
 /** "3 s", "4 min", "2 h" @param {number} millis */

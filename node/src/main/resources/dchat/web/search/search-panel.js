@@ -53,16 +53,16 @@ export class SearchPanel extends Component {
     stops[Math.max(0, Math.max(0, stops.indexOf(event.target)) + step)]?.focus();
   }
 
-  /** The button disappears, so the focus moves to the last result. */
+  /** The button disappears, so the focus moves to the last result, or to the status above. */
   showOlder() {
     const { text, more } = this.props.model.search;
-    this.page.querySelector('li:last-child .hit')?.focus({ preventScroll: true });
+    [...this.page.querySelectorAll('[role=status], .hit')].at(-1).focus({ preventScroll: true });
     this.props.actions.dispatch({ type: 'search', text, more });
   }
 
   /** @param {Props} props */
   render({ model, actions }) {
-    const { found, more, busy, problem } = model.search;
+    const { found, more, busy, problem, stoppedEarly } = model.search;
     const input = h('input', {
       type: 'search',
       'aria-label': LABEL,
@@ -75,6 +75,8 @@ export class SearchPanel extends Component {
       h('button', { type: 'button', title, onClick: () => this.type(text, true) }, label),
     );
     const results = (found ?? []).map((message) => h('li', { key: message.index }, hit(message, model, actions)));
+    const status = searchStatus(model.search, model.now);
+    const older = stoppedEarly ? 'Search older messages' : 'Show older results';
     return h(
       'div',
       {
@@ -84,9 +86,9 @@ export class SearchPanel extends Component {
       },
       h('form', { role: 'search', onSubmit: (/** @type {Event} */ event) => this.submit(event) }, input),
       h('div', { class: 'filters', role: 'group', 'aria-label': 'Filters' }, filters),
-      h('p', { role: 'status', class: problem ? 'faint problem' : 'faint' }, searchStatus(model.search, model.now)),
+      h('p', { role: 'status', tabIndex: -1, class: problem ? 'faint problem' : 'faint' }, status),
       h('ol', null, results),
-      more && !busy && h('button', { class: 'older', onClick: () => this.showOlder() }, 'Show older results'),
+      more && !busy && h('button', { class: 'older', onClick: () => this.showOlder() }, older),
     );
   }
 }

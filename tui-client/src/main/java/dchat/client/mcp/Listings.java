@@ -34,6 +34,9 @@ record Listings(String tool, View view, JsonNode args) {
     var shown = found.lines().stream().filter(hit -> view.shows(hit.conversation())).toList();
     ObjectNode result = page(shown, this::excerpt, ChatEvent::index, found.older());
     found.missingSince().ifPresent(at -> result.put("notYetSearchableSince", Results.time(at)));
+    if (found.stoppedEarly()) {
+      result.put("incomplete", "Older messages haven't been searched yet. Go on with nextCursor.");
+    }
     return result;
   }
 

@@ -32,6 +32,7 @@ final class StubChat implements AutoCloseable {
   final List<JsonNode> posts = new CopyOnWriteArrayList<>();
   final ArrayNode misnamed = Results.object().arrayNode();
   volatile int notified;
+  volatile boolean stopsSearches;
   final ArrayNode pages = Results.object().arrayNode();
   volatile boolean confirmsPosts = true;
   volatile String token = "first";
@@ -120,7 +121,12 @@ final class StubChat implements AutoCloseable {
               .put("confirm", false)
               .setAll(Map.of("misnamed", misnamed, "pages", pages));
       case "rooms", "unread" -> conversations(json, uri.getQuery().contains("archived"));
-      case "search" -> json.putArray("messages").addAll(page(uri, json, any -> true).reversed());
+      case "search" -> {
+        json.putArray("messages").addAll(page(uri, json, any -> true).reversed());
+        if (stopsSearches) {
+          json.put("prev", "7").put("stoppedEarly", true);
+        }
+      }
       case "activity" -> {
         for (ObjectNode one : page(uri, json, any -> true).reversed()) {
           json.withArray("items").addObject().put("index", index(one)).set("message", one);

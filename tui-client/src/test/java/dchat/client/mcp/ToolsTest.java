@@ -108,6 +108,15 @@ class ToolsTest {
   }
 
   @Test
+  void a_search_that_stopped_early_does_not_look_like_an_empty_one() {
+    assertThat(call("search", "query", "x").has("incomplete")).isFalse();
+    chat.stopsSearches = true;
+    JsonNode found = call("search", "query", "x");
+    assertThat(found.path("incomplete").asText()).contains("nextCursor");
+    assertThat(found.path("nextCursor").asText()).isEqualTo("search:7");
+  }
+
+  @Test
   void a_limited_author_is_marked_as_external() {
     chat.say(1, "ops", "hello");
     chat.say(2, "ops", "hello").put("user", "Gus");

@@ -6,13 +6,13 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Page;
 import dchat.chat.account.Account;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.message.AttachedFile;
 import dchat.chat.search.InvalidSearchException;
 import dchat.chat.search.Match;
 import dchat.chat.search.SearchIndex;
+import dchat.chat.search.SearchPage;
 import dchat.chat.search.SearchQuery;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
@@ -179,13 +179,16 @@ public final class SearchEndpoints extends Endpoint {
         index
             .missingSinceMillis(complete)
             .filter(at -> at < services.clock().millis() - FOUND_WITHIN.toMillis());
-    Page<ChatEvent> found = checked(() -> index.search(question, limit));
+    SearchPage found = checked(() -> index.search(question, limit));
     ObjectNode body = Json.object().putPOJO("messages", found.items());
     ArrayNode matches = body.putArray("matches");
     found.items().forEach(message -> addMatches(matches.addObject(), message, question.query()));
-    body.put("more", found.more())
-        .put("prev", found.more() ? Pages.cursor(found.items().getLast().index()) : null)
+    body.put("more", found.next().isPresent())
+        .put("prev", found.next().map(Pages::cursor).orElse(null))
         .put("indexedUpTo", complete);
+    if (found.stoppedEarly()) {
+      body.put("stoppedEarly", true);
+    }
     missingSince.ifPresent(at -> body.put("missingSince", Json.time(at)));
     return Json.response(body);
   }

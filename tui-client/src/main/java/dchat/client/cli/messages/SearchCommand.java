@@ -74,9 +74,13 @@ public final class SearchCommand implements Callable<Integer> {
     found
         .missingSince()
         .ifPresent(at -> err.println("messages since " + Formats.time(at) + " can't be found yet"));
+    String more =
+        found.stoppedEarly()
+            ? "the search stopped early; to search older messages"
+            : "for older ones";
     found
         .older()
-        .ifPresent(cursor -> err.println("for older ones, add --before " + Sanitizer.line(cursor)));
+        .ifPresent(cursor -> err.println(more + ", add --before " + Sanitizer.line(cursor)));
     err.flush();
     return found.lines().stream().map(SearchCommand::line).toList();
   }

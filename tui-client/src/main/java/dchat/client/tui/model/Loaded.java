@@ -13,9 +13,14 @@ import java.util.stream.Stream;
  *
  * @param older the cursor for the next page; empty after the last one
  * @param missingSince messages from this time on can't be found yet
+ * @param stoppedEarly whether a search stopped before its last page was full
  */
 public record Loaded(
-    List<Entry> entries, Optional<String> older, Optional<Instant> missingSince, int pages) {
+    List<Entry> entries,
+    Optional<String> older,
+    Optional<Instant> missingSince,
+    boolean stoppedEarly,
+    int pages) {
   public static final Loaded NONE = of(Stream.empty());
 
   /** Returns a list that has no further page. */
@@ -24,7 +29,7 @@ public record Loaded(
   }
 
   private static Loaded of(Stream<Entry> entries, Optional<Long> before) {
-    return new Loaded(entries.toList(), before.map(String::valueOf), Optional.empty(), 1);
+    return new Loaded(entries.toList(), before.map(String::valueOf), Optional.empty(), false, 1);
   }
 
   public static Loaded of(Activity page) {
@@ -41,7 +46,7 @@ public record Loaded(
     Stream<Entry> hits =
         page.lines().stream()
             .map(hit -> new Entry.Found(hit, Optional.ofNullable(page.matches().get(hit.index()))));
-    return new Loaded(hits.toList(), page.older(), page.missingSince(), 1);
+    return new Loaded(hits.toList(), page.older(), page.missingSince(), page.stoppedEarly(), 1);
   }
 
   private static Entry entry(FollowedThreads.Item item) {
@@ -62,6 +67,6 @@ public record Loaded(
   /** Adds the next page. */
   public Loaded followedBy(Loaded next) {
     List<Entry> all = Stream.concat(entries.stream(), next.entries.stream()).toList();
-    return new Loaded(all, next.older, next.missingSince, pages + 1);
+    return new Loaded(all, next.older, next.missingSince, next.stoppedEarly, pages + 1);
   }
 }

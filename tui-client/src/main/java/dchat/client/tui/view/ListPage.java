@@ -127,6 +127,10 @@ public final class ListPage {
       return Row.wrap(
           List.of(), limit.formatted(list.loaded().entries().size()), Tone.QUIET, width);
     }
+    if (list.loaded().stoppedEarly()) {
+      String stop = "%d found so far; the search stopped early, and Down searches older messages";
+      return Row.wrap(List.of(), stop.formatted(choices.all().size()), Tone.WARNING, width);
+    }
     if (choices.all().isEmpty()) {
       return Row.wrap(List.of(), whyEmpty(), Tone.QUIET, width);
     }

@@ -92,6 +92,16 @@ class RoomCommandsTest {
   }
 
   @Test
+  void a_search_that_stopped_early_says_how_to_go_on() {
+    node.respond(
+        "/v1/search", "{\"messages\":[],\"more\":true,\"prev\":\"9\",\"stoppedEarly\":true}");
+    assertThat(dchat("search 10.0.4.12")).isZero();
+    assertThat(out.toString()).isEmpty();
+    assertThat(err.toString().strip())
+        .isEqualTo("the search stopped early; to search older messages, add --before 9");
+  }
+
+  @Test
   void a_private_room_is_left_only_with_consent() {
     node.respond("/v1/rooms/ops", "{\"index\":7,\"private\":true,\"members\":3}");
     assertThat(dchat("room leave ops")).isEqualTo(2);

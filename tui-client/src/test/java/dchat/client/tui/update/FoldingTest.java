@@ -234,7 +234,11 @@ class FoldingTest {
       var matches = new Matches(List.of(new Matches.Range(at, at + 1)), List.of());
       var results =
           new SearchResults(
-              List.of(message(text)), Optional.empty(), Map.of(1L, matches), Optional.empty());
+              List.of(message(text)),
+              Optional.empty(),
+              Map.of(1L, matches),
+              Optional.empty(),
+              false);
       c.answerLast(Request.Search.class, new Outcome.Done<>(results)).press(Key.Name.ENTER);
       Frame frame = c.view.draw(c.model);
       assertThat(IntStream.range(0, frame.rows()))
@@ -270,7 +274,7 @@ class FoldingTest {
     var matches = new Matches(List.of(new Matches.Range(15, 16)), List.of());
     var results =
         new SearchResults(
-            List.of(message(text)), Optional.empty(), Map.of(1L, matches), Optional.empty());
+            List.of(message(text)), Optional.empty(), Map.of(1L, matches), Optional.empty(), false);
     c.answerLast(Request.Search.class, new Outcome.Done<>(results)).press(Key.Name.ENTER);
     Frame frame = c.view.draw(c.model);
     assertThat(IntStream.range(0, frame.rows()))

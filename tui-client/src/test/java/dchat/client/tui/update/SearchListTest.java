@@ -6,7 +6,9 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Session;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Library;
 import dchat.client.api.messages.SearchResults;
+import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Request;
 import java.time.Duration;
@@ -36,7 +38,7 @@ class SearchListTest {
             .toList();
     return c.answerLast(
         Request.Search.class,
-        new Outcome.Done<>(new SearchResults(hits, Optional.empty(), Map.of(), older)));
+        new Outcome.Done<>(new SearchResults(hits, Optional.empty(), Map.of(), older, false)));
   }
 
   @Test
@@ -57,5 +59,18 @@ class SearchListTest {
     c.answerLast(Request.Search.class, new Outcome.Rejected<>("bad", "no"))
         .pass(Duration.ofSeconds(3));
     assertThat(c.requests(Request.Search.class)).hasSize(2);
+  }
+
+  @Test
+  void a_search_that_stopped_early_says_so_and_goes_on_when_the_reader_asks() {
+    var stopped = Json.object().put("more", true).put("prev", "next").put("stoppedEarly", true);
+    c.answerLast(Request.Search.class, new Outcome.Done<>(Library.results(stopped, "ann")));
+    assertThat(c.pass(Duration.ofSeconds(3)).screen())
+        .contains("0 found so far", "Down searches older messages")
+        .doesNotContain("nothing found");
+    assertThat(c.requests(Request.Search.class)).hasSize(1);
+    assertThat(c.press(Key.Name.DOWN).requests(Request.Search.class).getLast().cursor())
+        .contains("next");
+    assertThat(found(Optional.empty(), 7).screen()).contains("fish 7").doesNotContain("so far");
   }
 }

@@ -265,7 +265,7 @@ class UpdateTest {
   void older_results_are_loaded_at_the_end_of_the_list() {
     var first =
         new SearchResults(
-            found("one", "two").lines(), Optional.empty(), Map.of(), Optional.of("c"));
+            found("one", "two").lines(), Optional.empty(), Map.of(), Optional.of("c"), false);
     c.enter("/search from:bob").answerLast(Request.Search.class, new Outcome.Done<>(first));
     assertThat(c.screen()).contains("the newest 2 messages; there are older ones");
     c.press(Key.Name.DOWN);
@@ -287,7 +287,8 @@ class UpdateTest {
       c.press(Key.Name.ESCAPE).enter("/search fish");
       c.answerLast(
           Request.Search.class,
-          new Outcome.Done<>(new SearchResults(some.lines(), since, Map.of(), Optional.empty())));
+          new Outcome.Done<>(
+              new SearchResults(some.lines(), since, Map.of(), Optional.empty(), false)));
       assertThat(c.screen()).contains("Messages since Fri 20 Nov 2026 14:00 can't be found yet");
     }
   }
