@@ -85,8 +85,7 @@ public final class EventRows {
       (SELECT n.text FROM chat_mention n WHERE n.message = %s),
       coalesce((SELECT y.cause FROM chat_activity y WHERE y.message = %s AND y.account = :me),
         CASE WHEN %s THEN 'thread' END),
-      %s, chat_event.conversation
-    FROM chat_event
+      chat_event.conversation, %s
     """
         .formatted(
             room,
@@ -144,8 +143,8 @@ public final class EventRows {
                     row.getString(14),
                     row.getString(15))
                 .with(Mentioned.stored(row.getString(16), row.getString(17)))
-                .with(ThreadColumns.read(row, 18, row.getLong(1))));
-    long conversation = row.getLong(20);
+                .with(ThreadColumns.read(row, 19, row.getLong(1))));
+    long conversation = row.getLong(18);
     return row.wasNull() ? event : event.inRoom(conversation);
   }
 

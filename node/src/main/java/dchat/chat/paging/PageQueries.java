@@ -59,11 +59,11 @@ public final class PageQueries {
    *
    * @param mine whether the reader is in one of its groups or their second groups
    */
-  public record Open(long id, String state, int rounds, boolean mine, ChatEvent message) {}
+  public record Open(long id, PageState state, int rounds, boolean mine, ChatEvent message) {}
 
   /** Returns the open pages before an id that an account may read, newest first. */
   public Page<Open> open(long account, long before, int limit) {
-    record Row(long id, String state, int rounds, boolean mine) {}
+    record Row(long id, PageState state, int rounds, boolean mine) {}
     return reading.inTransaction(
         handle -> {
           Page<Row> rows =
@@ -83,7 +83,7 @@ public final class PageQueries {
                           (row, context) ->
                               new Row(
                                   row.getLong(1),
-                                  row.getString(2),
+                                  PageState.of(row.getString(2)),
                                   row.getInt(3),
                                   row.getBoolean(4)))
                       .list(),
@@ -108,14 +108,14 @@ public final class PageQueries {
             handle
                 .createQuery(
                     "SELECT "
-                        + PageStatus.COLUMN
+                        + PageStatus.COLUMNS
                         + READABLE
                         + " AND p.message IN (<ids>) AND "
                         + PageStatus.IS_SHOWN
                         + " ORDER BY p.message")
                 .bind("me", account)
                 .bindList("ids", ids)
-                .map((row, context) -> PageStatus.parse(row.getString(1)))
+                .map((row, context) -> PageStatus.read(row, 1))
                 .list());
   }
 

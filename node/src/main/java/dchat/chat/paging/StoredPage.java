@@ -2,7 +2,6 @@ package dchat.chat.paging;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Locale;
 
 /**
  * The latest page of a thread. {@code V50__paging.sql} describes the fields.
@@ -16,7 +15,7 @@ record StoredPage(
     long room,
     long sender,
     long startedAtMillis,
-    State state,
+    PageState state,
     int rounds,
     long lastRound,
     long changedAtMillis,
@@ -45,35 +44,6 @@ record StoredPage(
         WHERE g.root = p.root AND g.active = 1), 0)\
       """;
 
-  /** A page's state, with its notice. The texts name nobody, so no erasure has to find them. */
-  enum State {
-    WAITING(""),
-    UNANSWERED("Nobody has answered this page. Type /take, or react with ✅, to take it."),
-    TAKEN("Somebody has taken this page."),
-    OFF("This page has stopped, because paging was turned off."),
-    DELETED("This page has stopped, because its message was deleted."),
-    ARCHIVED("This page has stopped, because the room was archived."),
-    RESTORED("This page has stopped, because the chat was restored from a backup.");
-
-    final String notice;
-
-    State(String notice) {
-      this.notice = notice;
-    }
-
-    String code() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-
-    boolean lacksAnswer() {
-      return this == WAITING || this == UNANSWERED;
-    }
-
-    boolean isStopped() {
-      return !lacksAnswer() && this != TAKEN;
-    }
-  }
-
   static StoredPage read(ResultSet row) throws SQLException {
     return new StoredPage(
         row.getLong(1),
@@ -81,7 +51,7 @@ record StoredPage(
         row.getLong(3),
         row.getLong(4),
         row.getLong(5),
-        State.valueOf(row.getString(6).toUpperCase(Locale.ROOT)),
+        PageState.of(row.getString(6)),
         row.getInt(7),
         row.getLong(8),
         row.getLong(9),
@@ -94,7 +64,7 @@ record StoredPage(
   }
 
   boolean isTakenAndUnresolved() {
-    return state == State.TAKEN && !isResolved();
+    return state == PageState.TAKEN && !isResolved();
   }
 
   boolean isOpen() {
@@ -102,6 +72,6 @@ record StoredPage(
   }
 
   boolean isWaiting() {
-    return state == State.WAITING && !isResolved();
+    return state == PageState.WAITING && !isResolved();
   }
 }

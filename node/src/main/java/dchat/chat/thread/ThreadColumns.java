@@ -26,32 +26,38 @@ public final class ThreadColumns {
    */
   private static final String IS_NEW =
       """
-      CASE WHEN f.since IS NOT NULL THEN f.last_reply > f.marker
-        ELSE :me > 0 AND l.account IS DISTINCT FROM :me AND t.last_reply > coalesce(f.marker,
-          (SELECT nullif(p.marker, 0) FROM chat_membership p
-            WHERE p.conversation = t.conversation AND p.account = :me), :me)
+      CASE WHEN t.root IS NULL OR chat_event.thread IS NOT NULL THEN FALSE
+        WHEN f.since IS NOT NULL THEN f.last_reply > f.marker
+        ELSE :me > 0 AND t.last_reply > coalesce(f.marker,
+            (SELECT nullif(own.marker, 0) FROM chat_membership own
+              WHERE own.conversation = t.place AND own.account = :me), :me)
+          AND NOT EXISTS (SELECT 1 FROM chat_event l
+            WHERE l.log_index = t.last_reply AND l.account = :me)
           AND NOT EXISTS (SELECT 1 FROM chat_mark WHERE name = 'imported' AND target = t.last_reply)
       END\
       """;
 
-  private static final String THREAD =
-      " WHERE t.root = coalesce(chat_event.thread, chat_event.log_index))";
+  /** The subqueries hide columns that {@code chat_event} has too, which callers don't qualify. */
+  private static final String FROM =
+      """
+       FROM chat_event LEFT JOIN (SELECT root, conversation AS place, replies, last_reply, authors,
+        state, changed_index FROM chat_thread) t
+        ON t.root = coalesce(chat_event.thread, chat_event.log_index)
+      """
+          + ThreadSummary.WITH_PAGE;
 
-  /** Two columns for lists of events, without what the reader follows. */
+  /** The last columns and the tables for lists of events, without what the reader follows. */
   public static final String SHARED =
-      ROOT + ", (SELECT '00' || " + ThreadSummary.COLUMN + " FROM " + ThreadSummary.TABLES + THREAD;
+      ROOT + ", t.root, FALSE, FALSE, " + ThreadSummary.COLUMNS + FROM;
 
-  /** The same columns, with whether {@code :me} follows the thread and has read it. */
+  /** The same, with whether {@code :me} follows the thread and has read it. */
   public static final String PERSONAL =
-      ROOT
-          + ", (SELECT CASE WHEN f.since IS NULL THEN '0' ELSE '1' END || CASE WHEN "
-          + IS_NEW
-          + " THEN '1' ELSE '0' END || "
-          + ThreadSummary.COLUMN
-          + " FROM "
-          + ThreadSummary.TABLES
-          + " LEFT JOIN chat_follower f ON f.root = t.root AND f.account = :me"
-          + THREAD;
+      """
+      %s, t.root, f.since IS NOT NULL, %s, %s %s
+      LEFT JOIN (SELECT root, since, marker, last_reply FROM chat_follower WHERE account = :me) f
+        ON f.root = t.root
+      """
+          .formatted(ROOT, IS_NEW, ThreadSummary.COLUMNS, FROM);
 
   private ThreadColumns() {}
 
@@ -78,20 +84,20 @@ public final class ThreadColumns {
   }
 
   /**
-   * Reads the two columns from this one on.
+   * Reads the columns from this one on.
    *
    * @param index the event's
    */
   public static Threading read(ResultSet row, int column, long index) throws SQLException {
     String root = row.getString(column);
-    String thread = row.getString(column + 1);
-    if (root == null ? thread == null : root.isEmpty()) {
+    boolean hasThread = row.getLong(column + 1) > 0;
+    if (root == null ? !hasThread : root.isEmpty()) {
       return Threading.NONE;
     }
     ThreadSummary summary =
-        thread == null ? ThreadSummary.empty(index) : ThreadSummary.parse(thread.substring(2));
+        hasThread ? ThreadSummary.read(row, column + 4) : ThreadSummary.empty(index);
     if (root == null) {
-      return new Threading.Root(summary, thread.charAt(0) == '1', thread.charAt(1) == '1');
+      return new Threading.Root(summary, row.getBoolean(column + 2), row.getBoolean(column + 3));
     }
     String[] parts = root.split(" ", 3);
     return new Threading.Within(

@@ -1,6 +1,8 @@
 package dchat.chat.thread;
 
 import dchat.chat.paging.PageStatus;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,32 +27,34 @@ public record ThreadSummary(
   /** The most names that a summary has. */
   public static final int MAX_AUTHORS = 5;
 
-  /** Selects the text for {@link #parse} from {@link #TABLES}. Names have no space and no comma. */
-  static final String COLUMN =
-      "t.replies || ' ' || t.last_reply || ' ' || coalesce(l.at, 0) || ' ' || t.authors || ' ' ||"
-          + " coalesce(t.state, '') || ' ' || coalesce((SELECT "
-          + PageStatus.COLUMN
-          + " FROM chat_page p WHERE p.root = t.root AND "
-          + PageStatus.IS_SHOWN
-          + "), '') || ' ' || t.changed_index";
+  /** Selects nine columns for {@link #read} from the thread {@code t} and {@link #WITH_PAGE}. */
+  static final String COLUMNS =
+      """
+      t.replies, t.last_reply, (SELECT l.at FROM chat_event l WHERE l.log_index = t.last_reply),
+        t.authors, t.state, t.changed_index,
+      """
+          + PageStatus.COLUMNS;
 
-  /** The thread {@code t} with its last reply {@code l}. */
-  static final String TABLES = "chat_thread t LEFT JOIN chat_event l ON l.log_index = t.last_reply";
+  /** Joins the page {@code p} to the thread {@code t}. */
+  static final String WITH_PAGE =
+      " LEFT JOIN chat_page p ON p.root = t.root AND " + PageStatus.IS_SHOWN;
 
   /** Returns the summary of a thread whose replies are all deleted. */
   static ThreadSummary empty(long version) {
     return new ThreadSummary(0, 0, 0, List.of(), Optional.empty(), Optional.empty(), version);
   }
 
-  static ThreadSummary parse(String stored) {
-    String[] parts = stored.split(" ");
+  /** Reads {@link #COLUMNS} from this column on. */
+  static ThreadSummary read(ResultSet row, int column) throws SQLException {
+    String authors = row.getString(column + 3);
+    boolean hasPage = row.getLong(column + 6) > 0;
     return new ThreadSummary(
-        Long.parseLong(parts[0]),
-        Long.parseLong(parts[1]),
-        Long.parseLong(parts[2]),
-        parts[3].isEmpty() ? List.of() : List.of(parts[3].split(",")),
-        Optional.of(parts[4]).filter(state -> !state.isEmpty()),
-        Optional.of(parts[5]).filter(page -> !page.isEmpty()).map(PageStatus::parse),
-        Long.parseLong(parts[6]));
+        row.getLong(column),
+        row.getLong(column + 1),
+        row.getLong(column + 2),
+        authors.isEmpty() ? List.of() : List.of(authors.split(",")),
+        Optional.ofNullable(row.getString(column + 4)),
+        hasPage ? Optional.of(PageStatus.read(row, column + 6)) : Optional.empty(),
+        row.getLong(column + 5));
   }
 }

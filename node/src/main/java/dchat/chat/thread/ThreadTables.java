@@ -154,11 +154,11 @@ public record ThreadTables(Statements sql) {
   public ThreadSummary summary(long root, long index) throws SQLException {
     return sql.first(
             "SELECT "
-                + ThreadSummary.COLUMN
-                + " FROM "
-                + ThreadSummary.TABLES
+                + ThreadSummary.COLUMNS
+                + " FROM chat_thread t"
+                + ThreadSummary.WITH_PAGE
                 + " WHERE t.root = ?",
-            row -> ThreadSummary.parse(row.getString(1)),
+            row -> ThreadSummary.read(row, 1),
             root)
         .orElseGet(() -> ThreadSummary.empty(index));
   }

@@ -21,6 +21,7 @@ import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.DirectUnread;
 import dchat.chat.message.ConversationHistory.Unread;
 import dchat.chat.message.MessageDetails;
+import dchat.chat.paging.PageState;
 import dchat.chat.paging.PageStatus;
 import dchat.chat.thread.UnreadThreads;
 import java.io.IOException;
@@ -49,6 +50,7 @@ public final class ChatJson {
         .addSerializer(ChatEvent.class, serializer(ChatJson::writeEvent))
         .addSerializer(PersonalEvent.class, serializer(ChatJson::writePersonal))
         .addSerializer(UnreadThreads.Entry.class, serializer(ThreadJson::writeListed))
+        .addSerializer(PageState.class, serializer((json, state) -> json.writeString(state.code())))
         .addSerializer(PageStatus.class, serializer(ThreadJson::writePage))
         .addSerializer(ListedRoom.class, serializer(ChatJson::writeListed))
         .addSerializer(QuietHours.class, serializer(ChatJson::writeQuietHours))

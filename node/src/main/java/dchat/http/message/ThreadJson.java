@@ -63,7 +63,7 @@ final class ThreadJson {
   static void writePage(JsonGenerator json, PageStatus page) throws IOException {
     json.writeStartObject();
     json.writeNumberField("id", page.id());
-    json.writeStringField("state", page.state());
+    json.writeStringField("state", page.state().code());
     if (page.takenBy().isPresent()) {
       json.writeStringField("takenBy", page.takenBy().get());
     }

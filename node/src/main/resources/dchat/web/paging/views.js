@@ -25,7 +25,7 @@ export function pageTag(model, page) {
   if (!page) return null;
   const taker = h('bdi', { translate: false }, page.takenBy && shownName(model, page.takenBy));
   const taken = page.takenBy ? ['Taken by ', taker] : 'Taken';
-  const words = { waiting: 'Paging', unanswered: 'Nobody answered' }[page.state] ?? taken;
+  const words = { waiting: 'Paging', unanswered: 'Nobody answered', taken }[page.state] ?? 'Page';
   return h('span', { class: `alert-state page-${page.state}` }, words);
 }
 

@@ -187,7 +187,7 @@ class PageRulesTest {
     assertThat(after(0)).containsExactly("taken by ann");
     assertThat(take("bob", page)).isEqualTo("ok");
     assertThat(queries.statuses(people.account("bob"), List.of(page)))
-        .containsExactly(new PageStatus(page, "taken", Optional.of("ann")));
+        .containsExactly(new PageStatus(page, PageState.TAKEN, Optional.of("ann")));
     assertThat(after(600)).isEmpty();
   }
 
@@ -415,7 +415,7 @@ class PageRulesTest {
             .collect(Collectors.joining(" "));
     boolean isNoticeInRoom =
         "dchat".equals(event.user()) && !((Threading.Within) threading).threadOnly();
-    return page.map(it -> it.state() + it.takenBy().map(" by "::concat).orElse(""))
+    return page.map(it -> it.state().code() + it.takenBy().map(" by "::concat).orElse(""))
             .orElse("no page")
         + (called.isEmpty() ? "" : ", calls " + called)
         + (isNoticeInRoom ? ", in the room" : "");

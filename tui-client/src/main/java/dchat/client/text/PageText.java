@@ -25,7 +25,7 @@ public final class PageText {
     PageCalls.Message said = page.message();
     String start = (page.mine() ? "* " : "  ") + page.id() + "  " + Formats.time(said.at());
     return "%s  %s  #%s %s: %s"
-        .formatted(start, page.state(), said.room(), said.user(), said.text());
+        .formatted(start, page.state().wireName(), said.room(), said.user(), said.text());
   }
 
   /** Counts the pages of each taker, because somebody else may have been faster. */

@@ -1,6 +1,7 @@
 package dchat.client.api.messages;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.threads.PageState;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.ThreadSummary;
 import java.time.Instant;
@@ -190,7 +191,7 @@ public record ChatEvent(
         && details
             .threading()
             .page()
-            .filter(page -> "waiting".equals(page.state()) && page.id() <= index)
+            .filter(page -> page.state() == PageState.WAITING && page.id() <= index)
             .isPresent();
   }
 

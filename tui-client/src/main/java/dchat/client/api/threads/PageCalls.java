@@ -21,7 +21,10 @@ public final class PageCalls {
 
   /** An open page. */
   public record Item(
-      long id, String state, boolean mine, @JsonSetter(nulls = Nulls.FAIL) Message message) {}
+      long id,
+      @JsonSetter(nulls = Nulls.FAIL) PageState state,
+      boolean mine,
+      @JsonSetter(nulls = Nulls.FAIL) Message message) {}
 
   /** The message that started a page. */
   public record Message(String room, String user, String text, Instant at) {}

@@ -87,10 +87,12 @@ public final class ThreadRows {
   private static Row.Span badge(Model model, PageStatus page) {
     String taker =
         page.takenBy().map(name -> " by " + model.chat().displayNames().of(name)).orElse("");
-    String open = "unanswered".equals(page.state()) ? "[Nobody answered] " : "[Paging] ";
-    return page.isTaken()
-        ? new Row.Span("[Taken" + taker + "] ", Tone.GOOD)
-        : new Row.Span(open, Tone.ERROR);
+    return switch (page.state()) {
+      case WAITING -> new Row.Span("[Paging] ", Tone.ERROR);
+      case UNANSWERED -> new Row.Span("[Nobody answered] ", Tone.ERROR);
+      case TAKEN -> new Row.Span("[Taken" + taker + "] ", Tone.GOOD);
+      case UNKNOWN -> new Row.Span("[Page] ", Tone.WARNING);
+    };
   }
 
   private static Optional<Row.Span> state(Line line) {

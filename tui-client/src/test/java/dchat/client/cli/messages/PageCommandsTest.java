@@ -106,6 +106,13 @@ class PageCommandsTest {
   }
 
   @Test
+  void a_state_of_a_newer_node_is_listed_as_unknown() {
+    serve(page(8, "snoozed", true));
+    assertThat(dchat("page list")).isZero();
+    assertThat(out.toString()).contains("unknown", "#ops bob: disk");
+  }
+
+  @Test
   void taking_all_leaves_the_pages_of_other_groups() {
     serve(page(7, "waiting", false));
     assertThat(dchat("page take --all")).isEqualTo(ExitCode.REJECTED);

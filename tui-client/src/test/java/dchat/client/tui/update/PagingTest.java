@@ -158,7 +158,7 @@ class PagingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"taken", "unanswered"})
+  @ValueSource(strings = {"taken", "unanswered", "of-a-newer-node"})
   void a_round_that_arrives_after_the_end_is_silent(String state) {
     receive(paged(reply(101, "round", root(100, "dev", state))));
     assertThat(ann.bells()).isZero();
