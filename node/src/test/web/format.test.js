@@ -32,7 +32,7 @@ for (const { rule, text, lines, mentions, found: names, rooms = [], hosts = [] }
 }
 
 test('without an answer of a node, @channel among columns still needs a confirmation', () => {
-  assert.match(questionFor('Mon    ann\nTue    bob\nWed    @channel', null), /^@channel may notify/);
+  assert.match(questionFor('Mon    ann\nTue    bob\nWed    @channel', null).reason, /^@channel may notify/);
 });
 
 test('finding pairs takes as many steps as there are signs', () => {

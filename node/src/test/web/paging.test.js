@@ -190,7 +190,8 @@ test('/take on a highlighted message or beside an open thread never takes anothe
 test('/take beside a page that is already taken confirms nothing, and a new call ends a confirmation', async () => {
   const [model] = receive(member(), ['chat', paging(5)], reply(6, 'taken'));
   assert.equal(await takenIn(after(model, { type: 'open', chat: '#general', thread: 'm5' }), '/take'), undefined);
-  assert.equal(receive({ ...model, notice: 'You have taken the page.' }, ['chat', paging(7, called)])[0].notice, '');
+  const noticeAfter = (notice) => receive({ ...model, notice, takenNotice: 'Yours.' }, ['chat', paging(7, called)])[0].notice;
+  assert.deepEqual(['Yours.', 'Link copied.'].map(noticeAfter), ['', 'Link copied.']);
 });
 
 test('pages are read if the groups arrive before the people', () => {
@@ -223,16 +224,16 @@ test('people in a paging group or its second group learn that pages get through'
 
 test('the question names the groups that the node lists, and a large audience too', () => {
   const question = questionFor('@oncall @here', { notified: 30, pages: ['oncall'] }, []);
-  assert.equal(question, 'This pages @oncall until somebody takes it. This notifies 30 people.');
-  assert.equal(questionFor('@oncall', { notified: 1 }, ['oncall']), '');
+  assert.equal(question.reason, 'This pages @oncall until somebody takes it. This notifies 30 people.');
+  assert.equal(questionFor('@oncall', { notified: 1 }, ['oncall']).reason, '');
 });
 
 test('Enter confirms a large audience, but not a page', async () => {
   Object.assign(globalThis, { CSS: { supports: () => true }, matchMedia: () => ({ matches: false }) });
   const { Composer } = await import('./composer/composer.js');
   function confirms(audience) {
-    const reason = questionFor('@oncall', audience, []);
-    const model = { ...member(), outbox: [{ id: 'x', chat: '#general', who: 'ann', state: 'asking', reason }] };
+    const question = { ...(audience && questionFor('@oncall', audience, [])), reason: 'Other words.' };
+    const model = { ...member(), outbox: [{ id: 'x', chat: '#general', who: 'ann', state: 'asking', ...question }] };
     const sent = [];
     const actions = { attached: () => [], dispatch: ({ type }) => sent.push(type) };
     const props = { model, pane: model.pane, chat: model.chats['#general'], actions };
@@ -243,6 +244,7 @@ test('Enter confirms a large audience, but not a page', async () => {
   }
   assert.equal(confirms({ notified: 30 }), true);
   assert.equal(confirms({ notified: 30, pages: ['oncall'] }), false);
+  assert.equal(confirms(null), false, 'a stored question without the field may be about a page');
 });
 
 test('the commands of paging complete last', () => {
@@ -255,8 +257,8 @@ test('without a node, the offline copy decides the question, but not for edits, 
   const nodes = { ask: async () => ({ status: 0, data: null }) };
   const outbox = new Outbox(nodes, () => model, assert.fail);
   const ask = (more) => outbox.question({ id: 'x', chat: '#ops', text: 'Help, @OnCall!', ...more }, 't');
-  assert.equal(await ask(), 'This pages @oncall until somebody takes it.');
-  for (const more of [{ kind: 'edit' }, { chat: '@bob' }, { text: '`@oncall`' }]) assert.equal(await ask(more), '');
+  assert.equal((await ask()).reason, 'This pages @oncall until somebody takes it.');
+  for (const more of [{ kind: 'edit' }, { chat: '@bob' }, { text: '`@oncall`' }]) assert.equal((await ask(more)).reason, '');
 });
 
 test('the offer to sign in again appears at the node’s time, until it is dismissed', () => {

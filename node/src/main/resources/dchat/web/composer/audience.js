@@ -9,12 +9,11 @@ export const EVERYBODY = ['here', 'channel', 'all', 'everyone'];
 /** The sender is asked above this number of people. */
 const MANY = 20;
 const MAX_NAMES = 5;
-const PAGES = 'This pages @';
 
 /** @typedef {{notified: number, pages?: string[], unreachable?: string[], misnamed?: {typed: string, accounts: string[]}[]}} Audience */
 
 /**
- * Returns what the sender has to confirm, or an empty string.
+ * Returns what the sender has to confirm; its reason is empty if there is nothing.
  *
  * @param {string} text
  * @param {Audience | null} audience null if no node has answered in time
@@ -23,14 +22,13 @@ const PAGES = 'This pages @';
 export function questionFor(text, audience, paging = null) {
   const known = () => mentionsIn(text, paging ?? []).map((mention) => mention.slice(1).toLowerCase());
   const paged = paging ? [...new Set(audience ? audience.pages : known())] : [];
-  const page = paged.length ? `${PAGES}${paged.join(' and @')} until somebody takes it.` : '';
+  const page = paged.length ? `This pages @${paged.join(' and @')} until somebody takes it.` : '';
   const [everybody] = audience ? [] : mentionsIn(text, EVERYBODY);
   const many = audience && audience.notified > MANY && `This notifies ${audience.notified} people.`;
-  return [page, many, everybody && `${everybody} may notify many people.`].filter(Boolean).join(' ');
+  const reason = [page, many, everybody && `${everybody} may notify many people.`].filter(Boolean).join(' ');
+  // A double Enter must not wake anybody, so a page needs the button.
+  return { reason, takesEnter: !paged.length };
 }
-
-/** A double Enter must not wake anybody, so a page needs the button. @param {{reason?: string}} line */
-export const takesEnter = ({ reason }) => !reason?.startsWith(PAGES);
 
 /** @param {string} text @param {string[]} names */
 const mentionsIn = (text, names) =>

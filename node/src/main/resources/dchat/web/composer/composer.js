@@ -9,7 +9,6 @@ import { commandKey, copy, isComposing, isEnter, isTouch, replaceText } from '..
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Externals, FormatOffer, Question, Statuses, TooLong, askingIn } from './notes.js';
-import { takesEnter } from './audience.js';
 import { Completion } from './completion.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
 import { run } from './slash.js';
@@ -174,7 +173,7 @@ export class Composer extends Component {
       event.preventDefault();
       if (event.altKey || (event.ctrlKey && !addsLines)) {
         replaceText(input, '\n');
-      } else if (asking && takesEnter(asking) && !input.value && !event.repeat && !this.props.actions.attached(this.props.chat.key).length) {
+      } else if (asking && asking.takesEnter && !input.value && !event.repeat && !this.props.actions.attached(this.props.chat.key).length) {
         this.props.actions.dispatch({ type: 'confirm', id: asking.id });
       } else {
         this.send();

@@ -11,7 +11,6 @@
  * @typedef {Writing & {label: string, verb: string, onChoose: OnChoose}} Offering
  */
 
-import { takesEnter } from './audience.js';
 import { Component, h } from '../preact.js';
 import { api } from '../api/calls.js';
 import { shownName, statusOf } from '../accounts/directory.js';
@@ -42,7 +41,7 @@ export function Question({ model, pane, actions }) {
     h('p', null, h('b', null, line.reason), h('small', { dir: 'auto' }, oneLine(line.text))),
     h(
       'button',
-      { class: 'main', title: takesEnter(line) ? 'Enter in the empty input' : undefined, onClick: answer('confirm') },
+      { class: 'main', title: line.takesEnter ? 'Enter in the empty input' : undefined, onClick: answer('confirm') },
       line.kind ? 'Save anyway' : 'Send anyway',
     ),
     h('button', { title: 'Esc', onClick: answer('rewrite') }, 'Keep editing'),

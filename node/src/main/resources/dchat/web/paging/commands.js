@@ -44,7 +44,9 @@ export function takenWords(model, asked, pages) {
 /** @param {Model} model @param {Actions} actions @param {Page[]} pages */
 export async function take(model, actions, pages) {
   const { ok, data } = await actions.change(api.takePages(pages.map(({ id }) => id)), api.pages());
-  if (ok) actions.set({ notice: takenWords(model, pages.length, data.pages) });
+  if (!ok) return;
+  const notice = takenWords(model, pages.length, data.pages);
+  actions.set({ notice, takenNotice: notice });
 }
 
 /** The list may lack pages in rooms that the reader hasn't joined, so it is read first. @param {Actions} actions @param {boolean} all */

@@ -2,7 +2,7 @@
 /**
  * Which groups page, and which pages wait for somebody to take them. Pure.
  *
- * @typedef {{id: number, state: string, takenBy?: string}} Page   state: "waiting", "taken" or "unanswered"
+ * @typedef {{id: number, state: 'waiting' | 'taken' | 'unanswered', takenBy?: string}} Page
  * @typedef {Page & {mine: boolean, message: Line}} Listed         mine: it calls one of the reader's groups
  * @typedef {{name: string, members: string[], paging?: {every: number, then?: string}}} Group
  * @import { Line, Model } from '../state/model.js'
@@ -76,7 +76,7 @@ export const reloadPages = (model) => (hasPaging(model) || listed(model).length 
 
 /** An earlier confirmation must not seem to be about a new call. @param {Model} model @param {Line} line @returns {Model} */
 export const withoutTakenNotice = (model, line) =>
-  line.paged && model.notice.startsWith('You have taken') ? { ...model, notice: '' } : model;
+  line.paged && model.notice === model.takenNotice ? { ...model, notice: '' } : model;
 
 /** Reads the list again if a new message has a page that it lacks. @param {Model} model @param {Line} line @returns {Command[]} */
 export function pagesAfter(model, line) {

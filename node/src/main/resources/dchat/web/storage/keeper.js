@@ -29,9 +29,9 @@ const ownerOf = (model) => [model.cluster ?? '', whoOf(model.me)];
 const isLine = (part) => part === 'line' || part === 'reply';
 
 /** @param {Outgoing} line @returns {Item} */
-function lineItem({ id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, replyTo, files, state, reason, tooLong, confirmed, uploaded, thread, alsoInRoom, skipsUploads }) {
+function lineItem({ id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, replyTo, files, state, reason, tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads }) {
   const stopped = state === 'rejected' || state === 'asking';
-  return [[thread ? 'reply' : 'line', id], { id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, confirmed, uploaded, thread, alsoInRoom, skipsUploads }];
+  return [[thread ? 'reply' : 'line', id], { id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads }];
 }
 
 /** Everything on the page that has to be stored. @param {Model} model @returns {Item[]} */

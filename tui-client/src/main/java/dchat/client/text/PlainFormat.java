@@ -11,7 +11,9 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Formats events and status as plain text, for pipes, scripts and screen readers. */
@@ -66,14 +68,23 @@ public final class PlainFormat {
         : (event.text() + " " + labels).stripTrailing();
   }
 
+  /** A line of the status. An alarm is a warning, or reports a member that is down. */
+  public record StatusLine(String text, boolean isAlarm) {}
+
   /** Formats the members of a cluster as a table with a heading. */
   public static List<String> status(Survey survey) {
+    return statusLines(survey).stream().map(StatusLine::text).toList();
+  }
+
+  /** The same, with the alarms marked. */
+  public static List<StatusLine> statusLines(Survey survey) {
     return survey.state().map(state -> status(survey, state)).orElse(List.of());
   }
 
-  private static List<String> status(Survey survey, ClusterStatus status) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
+  private static List<StatusLine> status(Survey survey, ClusterStatus status) {
+    List<StatusLine> lines = new ArrayList<>();
+    Consumer<String> plain = text -> lines.add(new StatusLine(text, false));
+    plain.accept(
         "leader %s, term %d, committed %d, %s, as %s sees it"
             .formatted(
                 status.leader().map(Sanitizer::line).orElse("none"),
@@ -81,7 +92,7 @@ public final class PlainFormat {
                 status.commitIndex(),
                 survey.describeVoters(),
                 Sanitizer.line(status.node())));
-    status.trouble().ifPresent(t -> lines.add("trouble: " + Sanitizer.line(t)));
+    status.trouble().ifPresent(t -> plain.accept("trouble: " + Sanitizer.line(t)));
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("NODE", "ROLE", "STATE", "MATCH", "LAG", "HEARD", "PRESENCE", "CLIENTS"));
     for (ClusterStatus.Member member : status.members()) {
@@ -96,24 +107,30 @@ public final class PlainFormat {
               member.presence().map(Sanitizer::line).orElse("-"),
               member.http().map(u -> Sanitizer.line(u.toString())).orElse("-")));
     }
-    lines.addAll(table(rows));
+    List<String> table = table(rows);
+    plain.accept(table.getFirst());
+    for (int i = 1; i < table.size(); i++) {
+      lines.add(new StatusLine(table.get(i), isDown(survey, status.members().get(i - 1))));
+    }
     for (ClusterStatus.Member member : status.members()) {
       survey
           .refusal(member)
           .map(reason -> member.id() + " refused: " + reason)
           .map(Sanitizer::line)
-          .ifPresent(lines::add);
+          .ifPresent(plain);
       survey
           .stateOf(member.id())
           .filter(own -> !own.node().equals(status.node()))
           .flatMap(ClusterStatus::trouble)
           .ifPresent(
-              trouble -> lines.add(Sanitizer.line(member.id() + " has trouble: " + trouble)));
-      survey.behind(member.id()).ifPresent(entries -> lines.add(catchingUp(member, entries)));
+              trouble -> plain.accept(Sanitizer.line(member.id() + " has trouble: " + trouble)));
+      survey.behind(member.id()).ifPresent(entries -> plain.accept(catchingUp(member, entries)));
     }
-    status.verification().latest().ifPresent(l -> lines.add(Sanitizer.line(l.describe())));
-    survey.warnings().forEach(warning -> lines.add(WARNING + Sanitizer.line(warning)));
-    lines.addAll(RoundTripTable.lines(survey, status.members()));
+    status.verification().latest().ifPresent(l -> plain.accept(Sanitizer.line(l.describe())));
+    survey
+        .warnings()
+        .forEach(warning -> lines.add(new StatusLine(WARNING + Sanitizer.line(warning), true)));
+    RoundTripTable.lines(survey, status.members()).forEach(plain);
     return lines;
   }
 
@@ -134,9 +151,8 @@ public final class PlainFormat {
         .formatted(Sanitizer.line(member.id()), entries, entries == 1 ? "entry" : "entries");
   }
 
-  /** Returns whether a line of the status is a warning or reports a member that is down. */
-  public static boolean isAlarm(String line) {
-    return line.startsWith(WARNING) || line.contains(DOWN) || line.contains(CUT_OFF);
+  private static boolean isDown(Survey survey, ClusterStatus.Member member) {
+    return survey.isUp(member).equals(Optional.of(false));
   }
 
   private static String number(OptionalLong value, String unit) {

@@ -7,5 +7,7 @@ public enum Review {
   RUNNING,
   /** The sender has to confirm the message. */
   QUESTION,
+  /** The same, because it pages a group. */
+  PAGE_QUESTION,
   DONE
 }

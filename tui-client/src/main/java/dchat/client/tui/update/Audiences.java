@@ -41,8 +41,6 @@ final class Audiences {
 
   private static final Set<String> WHOLE_ROOM = Set.of("@here", "@channel", "@all", "@everyone");
 
-  private static final String PAGES = "This pages @";
-
   private Audiences() {}
 
   /** Returns whether a command whose turn has come can be sent without further steps. */
@@ -70,7 +68,7 @@ final class Audiences {
                       onAnswer(m, command.id(), outcome.answer()).then(Outgoing::pump)));
       // Its turn comes again only after the timeout.
       case RUNNING -> onAnswer(model, command.id(), Optional.empty());
-      case QUESTION, DONE -> Step.of(model);
+      case QUESTION, PAGE_QUESTION, DONE -> Step.of(model);
     };
   }
 
@@ -85,13 +83,14 @@ final class Audiences {
       return Step.of(model);
     }
     Command command = waiting.get();
+    Optional<String> page =
+        paging(command, audience.map(Audience::pages).orElse(guessPages(model, command)));
     Optional<String> warning =
-        Stream.of(
-                audience.isPresent() ? warning(command, audience.get()) : guess(command),
-                paging(command, audience.map(Audience::pages).orElse(guessPages(model, command))))
+        Stream.of(audience.isPresent() ? warning(command, audience.get()) : guess(command), page)
             .flatMap(Optional::stream)
             .reduce((first, second) -> first + ". " + second);
-    Review next = warning.isPresent() ? Review.QUESTION : Review.DONE;
+    Review question = page.isPresent() ? Review.PAGE_QUESTION : Review.QUESTION;
+    Review next = warning.isPresent() ? question : Review.DONE;
     Model warned = warnOfUnreached(model, command, audience.orElse(Audience.NOBODY));
     return Step.of(
         change(warned, id, p -> p.review(next).delayed(warning.orElse(""), Instant.EPOCH)));
@@ -110,7 +109,7 @@ final class Audiences {
   /** The node answers as for a new message, but an edit never pages. */
   private static Optional<String> paging(Command command, List<String> groups) {
     return command instanceof Command.Say && !groups.isEmpty()
-        ? Optional.of(PAGES + String.join(" and @", groups) + " until somebody takes it")
+        ? Optional.of("This pages @" + String.join(" and @", groups) + " until somebody takes it")
         : Optional.empty();
   }
 
@@ -163,7 +162,8 @@ final class Audiences {
   }
 
   private static boolean isAsked(Pending pending) {
-    return pending.review() == Review.QUESTION && !pending.isRejected();
+    return (pending.review() == Review.QUESTION || pending.review() == Review.PAGE_QUESTION)
+        && !pending.isRejected();
   }
 
   static Step agreed(Model model, String id) {
@@ -174,7 +174,8 @@ final class Audiences {
   /** Keeps the message like a rejected one, so that the sender can edit, send or drop it. */
   static Model refused(Model model, String id) {
     // A page needs a yes, because a later /retry may be meant for another message.
-    boolean pages = model.outbox().find(id).filter(p -> p.waitingFor().contains(PAGES)).isPresent();
+    boolean pages =
+        model.outbox().find(id).filter(p -> p.review() == Review.PAGE_QUESTION).isPresent();
     Review next = pages ? Review.DUE : Review.DONE;
     String retry = pages ? "asks again" : "sends it";
     return change(model, id, p -> isAsked(p) ? p.review(next).rejected(p.waitingFor()) : p)

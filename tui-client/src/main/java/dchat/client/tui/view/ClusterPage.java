@@ -1,6 +1,7 @@
 package dchat.client.tui.view;
 
 import dchat.client.text.PlainFormat;
+import dchat.client.text.PlainFormat.StatusLine;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
@@ -14,17 +15,13 @@ public final class ClusterPage {
   public static List<Row> rows(Model model) {
     List<Row> rows = new ArrayList<>();
     rows.add(Row.of("CLUSTER", Tone.HEADING));
-    List<String> lines =
+    List<StatusLine> lines =
         model
             .link()
             .survey()
-            .map(PlainFormat::status)
-            .orElse(List.of("waiting for a node to answer"));
-    lines.forEach(line -> rows.add(Row.of(line, tone(line))));
+            .map(PlainFormat::statusLines)
+            .orElse(List.of(new StatusLine("waiting for a node to answer", false)));
+    lines.forEach(line -> rows.add(Row.of(line.text(), line.isAlarm() ? Tone.ERROR : Tone.NORMAL)));
     return rows;
-  }
-
-  private static Tone tone(String line) {
-    return PlainFormat.isAlarm(line) ? Tone.ERROR : Tone.NORMAL;
   }
 }

@@ -68,6 +68,17 @@ class SurveyTest {
   }
 
   @Test
+  void only_a_member_that_is_down_is_an_alarm_whatever_the_names_are() {
+    var members = List.of(heard("node0", true), heard("DOWNTOWN", true), heard("node2", false));
+    Survey survey = new Survey(List.of(reply(FIRST, status("node0", members))));
+    assertThat(PlainFormat.statusLines(survey))
+        .filteredOn(PlainFormat.StatusLine::isAlarm)
+        .isNotEmpty()
+        .noneMatch(line -> line.text().startsWith("DOWNTOWN"))
+        .anyMatch(line -> line.text().startsWith("node2"));
+  }
+
+  @Test
   void without_the_leaders_view_the_state_of_the_others_is_unknown() {
     assertThat(PlainFormat.status(new Survey(List.of(reply(SECOND, status("node1", three()))))))
         .startsWith(
