@@ -61,7 +61,7 @@ public record NodeTls(
           acme(settings));
     } catch (TlsException | IllegalArgumentException e) {
       // The clock may be wrong at boot, and a timer renews certificates, so a later start may work.
-      throw String.valueOf(e.getMessage()).matches(".*: the certificate (expired|isn't valid) .*")
+      throw e instanceof TlsException.NotValidNow
           ? new InTheWay(e.getMessage(), e)
           : new BadSettings(e.getMessage(), e);
     }

@@ -115,7 +115,7 @@ record KeyMaterial(
     validity(own(), now)
         .ifPresent(
             why -> {
-              throw new TlsException(files.certificate() + ": the certificate " + why);
+              throw new TlsException.NotValidNow(files.certificate() + ": the certificate " + why);
             });
   }
 

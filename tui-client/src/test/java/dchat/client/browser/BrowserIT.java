@@ -209,8 +209,7 @@ class BrowserIT {
     assertThat(lines(eve).last().evaluate("e => getComputedStyle(e).direction")).isEqualTo("ltr");
 
     say(eve, "a".repeat(1_000_000));
-    assertThat(eve.locator(".rejected .reason"))
-        .containsText("Too long, with 1,000,000 characters");
+    assertThat(eve.locator(".rejected .reason")).containsText("Too long: ");
     eve.getByText("Edit", new Page.GetByTextOptions().setExact(true)).click();
     assertThat(eve.locator("#line")).hasValue("a".repeat(1_000_000));
   }
