@@ -27,15 +27,18 @@ record Admission(Services services) {
   }
 
   /**
-   * Returns whether a sign-in is refused. It would lift a refusal, so after one it needs proof of
-   * admission. Until then, missing claims are left to the leader's checks, and so are owners, who
-   * may have to repair the policy.
+   * Returns whether a sign-in is refused. If the leader is going to check the person, it decides
+   * about a missing claim, and about owners, who may have to repair the policy.
    */
   boolean refusesSignIn(Link link, Answer answer) {
+    if (link.refused() && link.hasLeftAdmittedGroups()) {
+      // People can choose to be in too many groups, so only proof lifts this refusal.
+      return lacksAdmission(link, answer) && !isLastOwner(link);
+    }
+    boolean willBeChecked =
+        !link.refused() && (!link.sealed().isEmpty() || answer.refreshToken().isPresent());
     boolean isOwner = services.moderation().role(link.account()) == Role.OWNER;
-    return lacksAdmission(link, answer)
-        && (link.refused() || isComplete(answer) && !isOwner)
-        && !isLastOwner(link);
+    return !(willBeChecked && (answer.lacksClaim() || isOwner)) && seemsEnded(link, answer);
   }
 
   boolean isLastOwner(Link link) {

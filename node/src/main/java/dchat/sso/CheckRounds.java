@@ -98,8 +98,7 @@ final class CheckRounds {
       }
       if (all.size() > 1) {
         examine(objection, accused);
-      } else if (objection == Objection.LEFT
-          || objection == Objection.NOT_RENEWED && accused.getFirst().isExplicit()) {
+      } else if (accused.getFirst().needsNoWitness()) {
         // There will never be a witness, so the answer has to do.
         checks.uphold(accused.getFirst());
       }

@@ -63,6 +63,12 @@ final class ProviderChecks {
       boolean isExplicit,
       String reason) {
 
+    /** Returns whether the objection is clear enough if there is nobody else to ask. */
+    boolean needsNoWitness() {
+      return has(Objection.NOT_RENEWED) && isExplicit
+          || has(Objection.LEFT) && cleared.contains(Objection.NO_CLAIM);
+    }
+
     boolean has(Objection other) {
       return objection.equals(Optional.of(other));
     }

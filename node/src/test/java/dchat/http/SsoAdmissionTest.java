@@ -115,6 +115,50 @@ class SsoAdmissionTest extends SsoTest {
     assertThat(isIn(signedIn(finish(visit())))).isTrue();
   }
 
+  @Test
+  void unreadable_groups_keep_out_only_a_person_who_was_seen_to_leave() {
+    signIn("ann", "staff");
+    List<Person> people = List.of(signIn("bob", "staff"), signIn("eve", "staff"));
+    atProvider("eve", "alumni");
+    provider.disable("id-bob");
+    after(CHECK);
+    after(CHECK);
+    assertThat(people).noneMatch(this::isIn);
+
+    provider.signInAs("id-eve", Map.of("_claim_names", Map.of("groups", "elsewhere")));
+    assertSignInRefused();
+    provider.signInAs("id-bob", Map.of("_claim_names", Map.of("groups", "elsewhere")));
+    assertThat(isIn(signedIn(finish(visit())))).isTrue();
+  }
+
+  @Test
+  void a_missing_claim_alone_does_not_sign_out_the_only_person() {
+    Person eve = signIn("eve", "staff");
+
+    policy("sso.groups-claim", "gruops");
+    after(CHECK);
+
+    assertThat(isIn(eve)).isTrue();
+    assertThat(trouble()).contains("eve");
+  }
+
+  @Test
+  void a_person_who_is_never_checked_is_refused_at_the_next_sign_in() throws Exception {
+    restart("accounts.oidc.allow-unchecked = true");
+    provider.withholdRefreshTokens();
+    promote(signIn("eve", "staff"));
+
+    atProvider("eve", "alumni");
+    assertSignInRefused();
+    withoutClaim("eve");
+    assertSignInRefused();
+  }
+
+  private void promote(Person person) {
+    long id = node.services.accounts().named(person.name()).orElseThrow().id();
+    node.apply(new SetRole(Origin.administrator(""), id, Role.OWNER).encoded());
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"sso.admit-groups=stuff", "sso.groups-claim=gruops"})
   void a_typo_in_the_policy_signs_nobody_out_and_owners_are_warned(String typo) {
@@ -144,10 +188,7 @@ class SsoAdmissionTest extends SsoTest {
   void one_of_two_removed_owners_stays_and_can_always_return() {
     signIn("ann", "staff");
     List<Person> owners = List.of(signIn("bob", "staff"), signIn("eve", "staff"));
-    for (Person owner : owners) {
-      long id = node.services.accounts().named(owner.name()).orElseThrow().id();
-      chat.apply(new SetRole(Origin.administrator(""), id, Role.OWNER));
-    }
+    owners.forEach(this::promote);
     chat.promote("olga", Role.MEMBER);
 
     owners.forEach(owner -> atProvider(owner.name()));

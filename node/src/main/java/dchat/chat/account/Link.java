@@ -29,17 +29,25 @@ public record Link(
       "SELECT account, issuer, subject, label, sealed, version, checked_at, refused, given"
           + " FROM chat_sso_link";
 
-  /** Stays in {@code given} once the person was seen in one of {@code sso.admit-groups}. */
+  /** In {@code given} if the last readable groups included one of {@code sso.admit-groups}. */
   static final String ADMITTED = "admitted";
+
+  /** Replaces {@link #ADMITTED} when they no longer do. */
+  static final String LEFT = "left";
 
   /** Returns whether the provider has ever listed an admitted group for the person. */
   public boolean wasInAdmittedGroup() {
-    return given.contains(ADMITTED);
+    return given.contains(ADMITTED) || hasLeftAdmittedGroups();
+  }
+
+  /** Returns whether it has, but not in its last readable list. */
+  public boolean hasLeftAdmittedGroups() {
+    return given.contains(LEFT);
   }
 
   /** Returns whether the account has a role or a group from the provider's groups. */
   public boolean hasRoleOrGroups() {
-    return given.stream().anyMatch(one -> !one.equals(ADMITTED));
+    return !List.of(ADMITTED, LEFT).containsAll(given);
   }
 
   /**
