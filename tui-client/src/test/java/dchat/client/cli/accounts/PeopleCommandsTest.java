@@ -267,14 +267,14 @@ class PeopleCommandsTest {
   }
 
   @Test
-  void an_erasure_goes_on_without_a_preview_only_if_the_node_has_none() {
+  void an_erasure_stops_if_its_preview_is_refused() {
     cluster.node(0).respond("/v1/accounts/", "{\"index\":7}");
     cluster.node(0).refuse("/v1/accounts/ann/erasure", "not-allowed", "Only owners may do this.");
     assertThat(dchat("account", "erase", "ann", "--yes")).isEqualTo(4);
     assertThat(received().method()).isEqualTo("GET");
     cluster.node(0).refuse("/v1/accounts/bob/erasure", "not-found", "Unknown path.");
-    assertThat(dchat("account", "erase", "bob", "--yes")).isZero();
-    assertThat(received().method()).isEqualTo("DELETE");
+    assertThat(dchat("account", "erase", "bob", "--yes")).isEqualTo(4);
+    assertThat(received().method()).isEqualTo("GET");
   }
 
   @Test
