@@ -27,7 +27,7 @@ public final class OldData {
   public static final List<String> VERSIONS =
       List.of(
           "592d0f0", "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4",
-          "83c4353", "ed19a31");
+          "83c4353", "ed19a31", "1baaeef");
 
   /** The commits whose data also has a webhook and refused requests. */
   public static final List<String> SINCE_0_3_0 = VERSIONS.subList(2, VERSIONS.size());
@@ -77,6 +77,7 @@ public final class OldData {
           case "10201d4" -> "2027-01-02T12:41:00Z";
           case "83c4353" -> "2027-01-03T05:53:00Z";
           case "ed19a31" -> "2027-01-04T13:48:00Z";
+          case "1baaeef" -> "2027-01-05T10:41:00Z";
           case SSO_AND_ALERTS -> "2026-12-27T19:12:00Z";
           default -> throw new IllegalArgumentException("no data of " + version);
         });
@@ -91,7 +92,7 @@ public final class OldData {
   /**
    * Rolls a node's unpacked tables back to the index of the version's backup. From 0.7.0 on, the
    * folders have a later entry, which records that the backup was stored. Those of 0.9.0 also have
-   * two later elections, and those of 0.10.0 three clean-ups, which only set the log's clock.
+   * two later elections, and later ones have clean-ups, which only set the log's clock.
    */
   public static void rollBackToBackup(String version, Path node) throws SQLException {
     Map<String, String> positions =
@@ -103,16 +104,21 @@ public final class OldData {
             "83c4353",
             "log_index = 382, term = 3, applied_at = 1798955558262",
             "ed19a31",
-            "log_index = 383, applied_at = 1799070452965");
+            "log_index = 383, applied_at = 1799070452965",
+            "1baaeef",
+            "log_index = 388, term = 2, applied_at = 1799145633414");
+    Map<String, String> countedTimes =
+        Map.of(
+            "ed19a31", "clock_at = 1799070408319, counted_at = 1799070406793",
+            "1baaeef", "clock_at = 1799145584334, counted_at = 1799145582474");
     if (positions.containsKey(version)) {
       try (var chat = DriverManager.getConnection("jdbc:sqlite:" + node.resolve("chat.db"));
           var sql = chat.createStatement()) {
         sql.execute("DELETE FROM chat_backup");
         sql.execute("UPDATE chat_applied SET " + positions.get(version));
-        if ("ed19a31".equals(version)) {
+        if (countedTimes.containsKey(version)) {
           sql.execute("DELETE FROM chat_clock");
-          sql.execute(
-              "UPDATE chat_counted_time SET clock_at = 1799070408319, counted_at = 1799070406793");
+          sql.execute("UPDATE chat_counted_time SET " + countedTimes.get(version));
         }
       }
     }

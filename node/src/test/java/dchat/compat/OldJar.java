@@ -10,7 +10,7 @@ public final class OldJar {
   /** Version 0.3.0, whose tables need migrations. */
   public static final Path PATH = Path.of(System.getProperty("dchat.old.jar", ""));
 
-  /** The last release, 0.10.0. */
+  /** The last release, 0.11.0. */
   public static final Path PREVIOUS = Path.of(System.getProperty("dchat.previous.jar", ""));
 
   private OldJar() {}

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What programs, scripts and configurations of versions 0.2.0 to 0.10.0 rely on: names of commands,
+ * What programs, scripts and configurations of versions 0.2.0 to 0.11.0 rely on: names of commands,
  * settings, routes, fields, events and metrics. Later versions may add to them but not remove any.
  */
 public final class PromisedInterface {
@@ -26,7 +26,8 @@ public final class PromisedInterface {
           read("44c0db0"),
           read("10201d4"),
           read("83c4353"),
-          read("ed19a31"));
+          read("ed19a31"),
+          read("1baaeef"));
 
   private PromisedInterface() {}
 

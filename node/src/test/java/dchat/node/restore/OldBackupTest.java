@@ -3,7 +3,9 @@ package dchat.node.restore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import dchat.compat.OldData;
 import dchat.node.SingleNode;
 import dchat.node.config.CommandRunner;
@@ -21,13 +23,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Restores the backups that versions 0.2.0 to 0.10.0 have made of their {@link OldData}. */
+/** Restores the backups that versions 0.2.0 to 0.11.0 have made of their {@link OldData}. */
 @Tag("gate")
 class OldBackupTest {
   /** A restore empties or changes these. */
   private static final String CHANGED =
       "'chat_session', 'chat_invitation', 'chat_reset', 'chat_hook_call', 'chat_push',"
-          + " 'chat_account', 'chat_conversation', 'chat_two_factor'";
+          + " 'chat_account', 'chat_conversation', 'chat_two_factor', 'chat_page'";
 
   @TempDir Path folder;
 
@@ -35,7 +37,7 @@ class OldBackupTest {
   @ValueSource(
       strings = {
         "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4", "83c4353",
-        "ed19a31"
+        "ed19a31", "1baaeef"
       })
   void an_old_backup_becomes_the_same_chat_as_an_upgraded_folder(String version) throws Exception {
     List<OldData.Seen> seen = OldData.unpack(version, folder);
@@ -62,6 +64,7 @@ class OldBackupTest {
               + CHANGED
               + ", 'chat_file_part') UNION VALUES ('SELECT id, name FROM chat_account'),"
               + " ('SELECT * FROM chat_file_part ORDER BY file, number'),"
+              + " ('SELECT * FROM chat_page WHERE state NOT IN (''waiting'', ''restored'')'),"
               + " ('SELECT account, secret, used_step FROM chat_two_factor'),"
               + " ('SELECT id, kind, state, name, topic, owner FROM chat_conversation')";
       for (var table : expected.rows(tables)) {
@@ -82,9 +85,16 @@ class OldBackupTest {
       String token = chat.register("newcomer");
       OldData.Seen history =
           seen.stream().filter(one -> one.path().startsWith("/messages")).findFirst().orElseThrow();
-      assertThat(history.isIn(new ObjectMapper().readTree(chat.get(token, history.path()))))
-          .isTrue();
+      JsonNode now = new ObjectMapper().readTree(chat.get(token, history.path()));
+      removePages(now);
+      removePages(history.answer());
+      assertThat(history.isIn(now)).isTrue();
     }
+  }
+
+  /** A restore stops the pages that were waiting, and posts a notice about each. */
+  private static void removePages(JsonNode events) {
+    ((ArrayNode) events).removeIf(event -> event.has("page") || event.has("pageNotice"));
   }
 
   @ParameterizedTest

@@ -27,7 +27,7 @@ class PromisedCommandsTest {
   @ValueSource(
       strings = {
         "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4", "83c4353",
-        "ed19a31"
+        "ed19a31", "1baaeef"
       })
   void every_command_and_option_still_exists(String commit) throws IOException {
     Path release = PROMISED.resolve(commit + ".interface.json");
