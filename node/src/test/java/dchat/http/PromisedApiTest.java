@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Programs made for earlier releases still find every route, field, error code and event. {@link
- * OpenApiTest} checks that the description is true.
+ * Programs made for the previous release still find every route, field, error code and event.
+ * {@link OpenApiTest} checks that the description is true.
  */
 class PromisedApiTest extends HttpTest {
   private final Map<String, Object> api = new Yaml().load(OpenApiEndpoint.text());

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.compat.PromisedInterface;
 import dchat.http.HttpFixture.Reply;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,11 +13,15 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients before 0.4.0 show every reply as an ordinary message. The same conversation is held
+ * Clients without threads show every reply as an ordinary message. The same conversation is held
  * twice, with and without a thread, and both must look alike in the fields that those clients know.
  */
 class PromisedRepliesTest extends HttpTest {
-  private static final Set<String> KNOWN = PromisedInterface.fieldsBeforeThreads("Event");
+  private static final Set<String> KNOWN =
+      Set.of(
+          ("at changes deleted editedAt emoji files from gone id imported index member message"
+                  + " pinned quote reactions replyTo room text to topic type user")
+              .split(" "));
   private static final List<String> CONVERSATIONS = List.of("/v1/rooms/general", "/v1/dms/bob");
   private static final String PLAIN = "plain-";
   private static final String THREADED = "threaded-";

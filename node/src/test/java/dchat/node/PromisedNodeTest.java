@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Scripts, configurations and dashboards made for earlier releases still work. */
+/** Scripts, configurations and dashboards made for the previous release still work. */
 class PromisedNodeTest {
   @Test
   void every_option_of_the_node_still_exists() {
