@@ -76,7 +76,7 @@ class SlowDChat(Linked, DChat):
         return self.ask(port, "GET", "/v1/cluster")
 
     def leader_seen_by(self, member):
-        return self.ask(self.ports[member], "GET", "/leader").get("leader")
+        return self.ask(self.ports[member], "GET", "/v1/cluster").get("leader")
 
     def find_leader(self):
         if not all(self.ask(port, "GET", "/ready") for port in self.ports):

@@ -28,9 +28,7 @@ final class WarningCheck implements Check {
     this.ending = ending;
   }
 
-  /**
-   * Returns the check for a kind. Two have their own fields in the report, which 0.5.0 sends too.
-   */
+  /** Returns the check for a kind. Two have their own fields in the report. */
   static Check of(Warning.Kind kind, Periods periods) {
     return switch (kind) {
       case DIFFERS -> new NodeChecks.Differs();
@@ -48,6 +46,9 @@ final class WarningCheck implements Check {
           new WarningCheck(kind, periods, "admin/retention", "Erasure is on schedule again.");
       case UPGRADE ->
           new WarningCheck(kind, periods, "operate/upgrade", "The upgrade is finished.");
+      case VERSION ->
+          new WarningCheck(
+              kind, periods, "operate/upgrade", "No node is refused for its version any more.");
       case OVERLOAD ->
           new WarningCheck(kind, periods, "operate/overload", "No node is overloaded any more.");
       case SLOW ->

@@ -26,7 +26,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Fetches parts of files from the other members, and answers their requests. The actor is {@code
- * /user/file-parts}. Nodes before 0.4.0 don't have it and never answer.
+ * /user/file-parts}.
  */
 final class PartExchange implements PartRecovery {
   static final String NAME = "file-parts";

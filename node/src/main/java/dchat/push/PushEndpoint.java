@@ -67,6 +67,7 @@ public final class PushEndpoint extends Endpoint {
   }
 
   private HttpResponse begin(Request request, Caller member) {
+    // COMPAT(0.11.0): its open tabs still send "muted", which is ignored.
     JsonFields fields = await(request.fields("address", "key", "secret", "muted"));
     // Checking the browser's key takes a key agreement.
     return proposals.prepareAndSubmit(
@@ -85,8 +86,7 @@ public final class PushEndpoint extends Endpoint {
       throw ProblemType.WRONG_FIELD_TYPE.exception(
           "key", "key and secret must be p256dh and auth of the browser's subscription.");
     }
-    return new SetPush(
-        member.session(), fields.conversations("muted", SetPush.MAX_MUTED), address, key, secret);
+    return new SetPush(member.session(), List.of(), address, key, secret);
   }
 
   private HttpResponse end(Request request, Caller member) {

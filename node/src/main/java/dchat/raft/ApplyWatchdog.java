@@ -28,7 +28,7 @@ final class ApplyWatchdog {
   private final Replica replica;
   private final Logger log;
 
-  /** From the answers to {@link Pings}. Versions up to 0.4.0 don't report it. */
+  /** From the answers to {@link Pings}. */
   private final Map<NodeId, Long> appliedByPeers = new HashMap<>();
 
   /** The ticks of recent batches that had any, by their last entry. */

@@ -148,8 +148,7 @@ final class PeerDirectory {
 
   /**
    * Returns the membership with every client URL, address and disk learned since. Disks are
-   * recorded only when all members have reported one, because nodes before 0.3.0 couldn't read the
-   * result.
+   * recorded only when all members have reported one.
    */
   Membership completedMembership() {
     Membership present = membership.get();

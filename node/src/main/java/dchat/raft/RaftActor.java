@@ -501,7 +501,9 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     }
     boolean ofThisChat = ofThisCluster && !ownEcho && !otherChats.isFromAnother(message);
     // Until the journal is read, the recorded addresses aren't known.
-    if (ofThisChat && (role instanceof Recovering || copies.admit(message))) {
+    if (ofThisChat
+        && (role instanceof Recovering || copies.admit(message))
+        && replica.versions().admit(message)) {
       setup.transport().heard(message);
       noLeaderWarning.onPeerMessage(message);
       become(role.onPeerMessage(message));
@@ -536,6 +538,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     List<Warning> warnings =
         Stream.of(
                 copies.warnings().stream().map(Warning.Kind.COPY::of),
+                replica.versions().refusal().map(Warning.Kind.VERSION::of).stream(),
                 role.warnings().stream().map(Warning.Kind.UPGRADE::of),
                 replica
                     .comparison()
@@ -566,6 +569,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
             .worst()
             .or(copies::trouble)
             .or(otherChats::trouble)
+            .or(() -> replica.leader().isEmpty() ? replica.versions().refusal() : Optional.empty())
             .or(noLeaderWarning::trouble)
             .or(replica.standstill()::trouble),
         otherChats.hasWrongChat() ? RaftStatus.Progress.DIVERGED : progress(),

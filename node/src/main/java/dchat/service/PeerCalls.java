@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Asks other members on behalf of a client that reaches only this node. The calls use the
  * connections of consensus, so they need no admin token and no further open port. They are JSON
- * texts, which nodes before 0.4.0 drop without an error or an answer. Thread-safe.
+ * texts. Thread-safe.
  */
 public final class PeerCalls {
   private static final String NAME = "calls";

@@ -27,10 +27,7 @@ public record Comparison(
   /** Stands in for the hash of a table that its database has found damaged. */
   static final String DAMAGED = "damaged";
 
-  /**
-   * Follows the schema version in the report of a node that remembers a dispute. Nodes of 0.4.0
-   * can't read a further field, and ignore such a report.
-   */
+  /** Follows the schema version in the report of a node that remembers a dispute. */
   static final String DISPUTED = " disputed";
 
   /** Compares the reports of the members, and ignores all others. */

@@ -127,6 +127,20 @@ public final class Hosts implements AutoCloseable {
     return List.of("ip", "netns", "exec", host(i));
   }
 
+  /** Limits each link between two machines, in each direction. This machine's links stay fast. */
+  public void limitLinks(int megabits) {
+    for (int from = 0; from < size; from++) {
+      runOrFail(with(on(from), "tc qdisc add dev eth0 root handle 1: htb".split(" ")));
+      for (int to = 0; to < size; to++) {
+        String queue = "tc class add dev eth0 parent 1: classid 1:%d htb rate %dmbit";
+        String filter =
+            "tc filter add dev eth0 parent 1: protocol ip u32 match ip dst %s flowid 1:%d";
+        runOrFail(with(on(from), queue.formatted(to + 1, megabits).split(" ")));
+        runOrFail(with(on(from), filter.formatted(address(to), to + 1).split(" ")));
+      }
+    }
+  }
+
   /** Drops everything that {@code from} sends to {@code to}. */
   public void drop(int from, int to) {
     runOrFail(with(on(to), "iptables", "-A", "INPUT", "-s", address(from), "-j", "DROP"));

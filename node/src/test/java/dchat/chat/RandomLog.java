@@ -140,7 +140,7 @@ final class RandomLog {
       }
       command = command.map(change -> change.once(choices.rarely("key" + choices.newId())));
       while (command.filter(this::isTooNew).isPresent()) {
-        command = command.get().earlier();
+        command = EarlierCommands.before(command.get());
       }
       if (command.isPresent()) {
         return command.get();

@@ -10,8 +10,11 @@ public final class OldJar {
   /** Version 0.3.0, whose tables need migrations. */
   public static final Path PATH = Path.of(System.getProperty("dchat.old.jar", ""));
 
-  /** The last release, 0.11.0. */
+  /** The last release. */
   public static final Path PREVIOUS = Path.of(System.getProperty("dchat.previous.jar", ""));
+
+  /** Version 0.10.0, which is too old to share a cluster with this one. */
+  public static final Path REFUSED = Path.of(System.getProperty("dchat.refused.jar", ""));
 
   private OldJar() {}
 

@@ -2,7 +2,6 @@ package dchat.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.chat.command.HealthCommand.Matter;
 import dchat.chat.command.HealthCommand.UpdateMatters;
 import dchat.chat.health.HealthRecord;
@@ -125,7 +124,7 @@ class FindingsTest {
         seen.absentMillis(),
         seen.outageMillis(),
         seen.hadLeader(),
-        files.getOrDefault(id, NodeReport.Files.UNKNOWN),
+        files.getOrDefault(id, new NodeReport.Files(false, false)),
         warnings.getOrDefault(id, Map.of()),
         settings.getOrDefault(id, Map.of()));
   }
@@ -422,23 +421,6 @@ class FindingsTest {
   }
 
   @Test
-  void a_report_of_0_4_0_can_be_read() throws Exception {
-    long end = now + Duration.ofDays(13).toMillis();
-    String json =
-        """
-        {"trouble": "", "replicas": {"differences": [], "agreeing": []}, "absentMillis": {},
-         "outageMillis": 0, "machine": {"freeBytes": 1, "totalBytes": 1000,
-         "certificates": [{"file": "/x.pem", "expiresAtMillis": %d}]}}
-        """;
-    NodeReport report = new ObjectMapper().readValue(json.formatted(end), NodeReport.class);
-    machines.put("b", report.machine());
-    files.put("b", report.files());
-    pass(80);
-    assertThat(commands).containsExactly("+disk:b +certificate:b:/x.pem");
-    assertThat(report.files()).isEqualTo(NodeReport.Files.UNKNOWN);
-  }
-
-  @Test
   void a_warning_of_several_nodes_is_one_message_and_outlasts_their_absence() {
     Stream.of("b", "c")
         .forEach(
@@ -493,6 +475,13 @@ class FindingsTest {
     assertThat(health().state()).isEqualTo(Health.State.OK);
     pass(80);
     assertThat(commands).containsExactly("+slow", "-slow");
+  }
+
+  @Test
+  void a_refused_version_is_a_problem_at_once() {
+    warnings.put("a", Map.of("VERSION", List.of("Too old.")));
+    pass(120);
+    assertThat(commands).containsExactly("+version");
   }
 
   @Test
@@ -681,7 +670,7 @@ class FindingsTest {
     settings.put("a", Map.of("issuer", "12ab", "client-id", "34cd", "contact", ""));
     settings.put("b", settings.get("a"));
     pass(120);
-    assertThat(commands).as("an older node reports no settings").isEmpty();
+    assertThat(commands).as("a node without settings").isEmpty();
 
     settings.put("c", Map.of("issuer", "", "client-id", "", "contact", ""));
     pass(120);

@@ -175,7 +175,7 @@ class ToleranceTest {
         seen.absentMillis(),
         0,
         true,
-        NodeReport.Files.UNKNOWN,
+        new NodeReport.Files(false, false),
         Map.of(),
         Map.of());
   }

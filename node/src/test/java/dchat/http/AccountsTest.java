@@ -303,7 +303,7 @@ class AccountsTest extends HttpTest {
   @Test
   void without_guests_every_request_needs_a_session() throws Exception {
     try (var closed = new HttpFixture(KIT, folder.resolve("closed"), "accounts.guests = deny")) {
-      for (String path : new String[] {"/messages", "/v1/events", "/leader", "/v1/cluster"}) {
+      for (String path : new String[] {"/messages", "/v1/events", "/v1/cluster"}) {
         assertThat(closed.get(path).code()).as(path).isEqualTo("sign-in-required");
       }
       assertThat(

@@ -192,10 +192,8 @@ class AdminRoutesTest extends HttpTest {
       throws Exception {
     start("accounts.guests = deny");
     node.readIndex = ask -> Optional.empty();
-    for (String path : List.of("/v1/cluster", "/leader", "/instances")) {
-      assertThat(node.get(path).status()).isEqualTo(401);
-      assertThat(send("GET", path, "").status()).isEqualTo(200);
-    }
+    assertThat(node.get("/v1/cluster").status()).isEqualTo(401);
+    assertThat(send("GET", "/v1/cluster", "").status()).isEqualTo(200);
   }
 
   @ParameterizedTest

@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.AsMember;
-import dchat.chat.command.ChatCommand;
-import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.SessionRef;
 import dchat.http.HttpFixture.Reply;
-import dchat.raft.RaftActor;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A message or marker with a {@code conversationId} is stored in that conversation or nowhere. */
 @Tag("gate")
 class ConversationIdsTest extends HttpTest {
-  private static final int UPGRADING = LogCommand.VERIFIED_REPLICAS;
-  private static final int UPGRADED = LogCommand.RULES_OF_0_5_0;
   private static final String OPS = "/v1/rooms/ops";
   private static final String PRIVATE = "{\"private\":true}";
 
@@ -32,15 +26,10 @@ class ConversationIdsTest extends HttpTest {
   private Person bob;
   private long ops;
 
-  /** Starts a node whose leader proposes no format above this one. Ann has a private room. */
-  private void open(int format) throws Exception {
+  /** Starts a node on which Ann has a private room. */
+  private void open() throws Exception {
     start();
-    node.raft =
-        propose ->
-            LogCommand.formatOf(propose.command()) > format
-                ? Optional.of(new RaftActor.UpgradeUnderWay("node1 runs 0.4.0"))
-                : node.commit(propose);
-    node.apply(new ModerationCommand.FoundPolicy(Map.of(), format).encoded());
+    node.apply(new ModerationCommand.FoundPolicy(Map.of()).encoded());
     ann = Person.registered(node, "ann");
     bob = Person.registered(node, "bob");
     ops = ann.put(OPS, PRIVATE).json().path("index").asLong();
@@ -85,7 +74,7 @@ class ConversationIdsTest extends HttpTest {
 
   @Test
   void lists_and_snapshots_have_the_id_which_a_renaming_keeps() throws Exception {
-    open(UPGRADED);
+    open();
     ann.patch(OPS, "{\"name\":\"sre\"}");
 
     for (String list : List.of("/v1/rooms", "/v1/rooms?unread=false", "/v1/unread")) {
@@ -103,7 +92,7 @@ class ConversationIdsTest extends HttpTest {
 
   @Test
   void events_that_bring_or_change_a_room_have_its_id() throws Exception {
-    open(UPGRADED);
+    open();
     ann.put(OPS + "/members/bob", "");
     ann.patch(OPS, "{\"name\":\"sre\"}");
 
@@ -117,10 +106,9 @@ class ConversationIdsTest extends HttpTest {
     assertThat(post(ann, "/v1/rooms/sre", "m1", ops).status()).isEqualTo(201);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {UPGRADING, UPGRADED})
-  void no_kind_of_message_reaches_another_room_with_the_same_name(int format) throws Exception {
-    open(format);
+  @Test
+  void no_kind_of_message_reaches_another_room_with_the_same_name() throws Exception {
+    open();
     replaceOps();
     bob.write(OPS, "root", "welcome");
     ann.put("/v1/files/f1?name=prices.txt", "secret");
@@ -135,11 +123,9 @@ class ConversationIdsTest extends HttpTest {
     assertThat(ann.write(OPS, "m1", "without an id").status()).isEqualTo(201);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {UPGRADING, UPGRADED})
-  void a_message_with_the_right_id_keeps_its_thread_files_and_mentions(int format)
-      throws Exception {
-    open(format);
+  @Test
+  void a_message_with_the_right_id_keeps_its_thread_files_and_mentions() throws Exception {
+    open();
     ann.put(OPS + "/members/bob", "");
     ann.write(OPS, "root", "prices");
     ann.put("/v1/files/f1?name=prices.txt", "secret");
@@ -158,7 +144,7 @@ class ConversationIdsTest extends HttpTest {
 
   @Test
   void the_id_is_checked_when_the_message_is_applied() throws Exception {
-    open(UPGRADED);
+    open();
     var account = node.chat.accounts().named("ann").orElseThrow();
     var session = new SessionRef(account.id(), account.sessions().getFirst().index());
     node.raft =
@@ -173,26 +159,8 @@ class ConversationIdsTest extends HttpTest {
   }
 
   @Test
-  void during_an_upgrade_a_node_catches_up_before_it_checks() throws Exception {
-    open(UPGRADING);
-    long lobby = bob.put("/v1/rooms/lobby", "").json().path("index").asLong();
-    var account = node.chat.accounts().named("bob").orElseThrow();
-    var session = new SessionRef(account.id(), account.sessions().getFirst().index());
-    node.readIndex =
-        ask -> {
-          node.apply(
-              new AsMember(session, new ChatCommand.RoomDelete("d", "bob", "lobby")).encoded());
-          node.apply(new AsMember(session, new ChatCommand.RoomAdd("a", "bob", "lobby")).encoded());
-          return Optional.of(node.ready());
-        };
-
-    assertChanged(post(ann, "/v1/rooms/lobby", "m1", lobby));
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {UPGRADING, UPGRADED})
-  void a_repetition_gets_its_first_answer(int format) throws Exception {
-    open(format);
+  void a_repetition_gets_its_first_answer() throws Exception {
+    open();
     Reply first = post(ann, OPS, "m1", ops);
     replaceOps();
 
@@ -207,10 +175,9 @@ class ConversationIdsTest extends HttpTest {
     assertThat(bob.values(OPS + "/messages", "text")).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {UPGRADING, UPGRADED})
-  void a_hidden_room_is_refused_like_one_that_does_not_exist(int format) throws Exception {
-    open(format);
+  @Test
+  void a_hidden_room_is_refused_like_one_that_does_not_exist() throws Exception {
+    open();
     Reply rightId = post(bob, OPS, "m1", ops);
     Reply wrongId = post(bob, OPS, "m1", ops + 1);
     ann.delete(OPS);
@@ -222,7 +189,7 @@ class ConversationIdsTest extends HttpTest {
 
   @Test
   void in_a_list_each_message_has_its_own_result() throws Exception {
-    open(UPGRADED);
+    open();
 
     Reply reply =
         ann.ask(
@@ -233,21 +200,8 @@ class ConversationIdsTest extends HttpTest {
   }
 
   @Test
-  void during_an_upgrade_a_wrong_id_refuses_the_whole_list() throws Exception {
-    open(UPGRADING);
-    String right = chat("m1", "ops", ops);
-
-    Reply reply = ann.ask("POST", "/chat", "[" + right + "," + chat("m2", "general", ops) + "]");
-
-    assertProblem(reply, 409, "conversation-changed");
-    assertThat(ann.values(OPS + "/messages", "text")).isEmpty();
-    assertThat(ann.ask("POST", "/chat", "[" + right + "]").status()).isEqualTo(200);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {UPGRADING, UPGRADED})
-  void a_direct_message_does_not_reach_the_next_holder_of_a_name(int format) throws Exception {
-    open(format);
+  void a_direct_message_does_not_reach_the_next_holder_of_a_name() throws Exception {
+    open();
     Person.registered(node, "carl");
     List<String> names = List.of("bob", "bob,carl", "ann");
     names.forEach(name -> ann.write("/v1/dms/" + name, "first-" + name, "hello"));
@@ -267,7 +221,7 @@ class ConversationIdsTest extends HttpTest {
 
   @Test
   void a_used_message_id_is_never_acknowledged_for_another_recipient() throws Exception {
-    open(UPGRADED);
+    open();
     ann.write("/v1/dms/bob", "d1", "hello");
     long id = direct("bob");
     post(ann, "/v1/dms/bob", "d2", id);
@@ -277,10 +231,9 @@ class ConversationIdsTest extends HttpTest {
     assertThat(newBob.get("/v1/dms").json().path("dms")).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {UPGRADING, UPGRADED})
-  void a_marker_does_not_reach_another_room_with_the_same_name(int format) throws Exception {
-    open(format);
+  @Test
+  void a_marker_does_not_reach_another_room_with_the_same_name() throws Exception {
+    open();
     replaceOps();
     long present = ann.get(OPS + "/messages").json().required("conversationId").asLong();
     long mention = bob.write(OPS, "m1", "@ann").json().path("index").asLong();
@@ -291,10 +244,9 @@ class ConversationIdsTest extends HttpTest {
     assertThat(unreadMentions()).isZero();
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {UPGRADING, UPGRADED})
-  void a_marker_does_not_reach_the_next_holder_of_a_name(int format) throws Exception {
-    open(format);
+  @Test
+  void a_marker_does_not_reach_the_next_holder_of_a_name() throws Exception {
+    open();
     Person.registered(node, "carl");
     assertThat(ann.values("/v1/dms/bob,carl/messages", "conversationId")).isEmpty();
     long pair = ann.get("/v1/dms/bob/messages").json().required("conversationId").asLong();
@@ -313,7 +265,7 @@ class ConversationIdsTest extends HttpTest {
 
   @Test
   void a_marker_leaves_a_mention_unread_that_an_unseen_edit_has_added() throws Exception {
-    open(UPGRADED);
+    open();
     String general = "/v1/rooms/general";
     bob.write(general, "m1", "one");
     long second = bob.write(general, "m2", "two").json().path("index").asLong();
@@ -330,19 +282,8 @@ class ConversationIdsTest extends HttpTest {
   }
 
   @Test
-  void during_an_upgrade_a_marker_is_stored_without_what_it_has_seen() throws Exception {
-    open(UPGRADING);
-    long index = bob.write("/v1/rooms/general", "m1", "@ann").json().path("index").asLong();
-
-    assertThat(mark("/v1/rooms/general", index, "seen", index).status()).isEqualTo(200);
-    assertThat(unreadMentions()).isZero();
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {UPGRADING, UPGRADED})
-  void once_all_nodes_can_the_marker_of_a_thread_leaves_an_unseen_edit_unread(int format)
-      throws Exception {
-    open(format);
+  void the_marker_of_a_thread_leaves_an_unseen_edit_unread() throws Exception {
+    open();
     String general = "/v1/rooms/general";
     bob.write(general, "root", "plans");
     String reply = "{\"text\":\"one\",\"thread\":\"root\"}";
@@ -350,7 +291,7 @@ class ConversationIdsTest extends HttpTest {
     bob.patch(general + "/messages/m1", "{\"text\":\"@ann\"}");
 
     assertThat(mark(general + "/messages/root", seen, "seen", seen).status()).isEqualTo(200);
-    assertThat(unreadMentions()).isEqualTo(format == UPGRADED ? 1 : 0);
+    assertThat(unreadMentions()).isEqualTo(1);
     mark(general + "/messages/root", seen, "seen", seen + 1);
     assertThat(unreadMentions()).isZero();
   }
@@ -378,7 +319,7 @@ class ConversationIdsTest extends HttpTest {
   @ParameterizedTest
   @ValueSource(strings = {"-1", "1.5", "\"7\"", "true", "[]", "99999999999999999999"})
   void an_id_must_be_a_whole_number(String value) throws Exception {
-    open(UPGRADED);
+    open();
     String field = "\"text\":\"hi\",\"conversationId\":" + value + "}";
 
     assertProblem(

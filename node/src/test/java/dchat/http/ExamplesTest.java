@@ -141,8 +141,6 @@ class ExamplesTest extends HttpTest {
       message-lookup      administrator POST /v1/cluster/message-lookup {"messages":[{"id":"l1"},{"id":"l2","from":"ann"}]}
 
       health              guest GET /live
-      leader              guest GET /leader
-      instances           guest GET /instances
       verification        administrator POST /v1/cluster/verification
       trust               administrator POST /v1/cluster/trust {"node":"node0"}
       cluster-health      administrator GET /v1/cluster/health

@@ -257,7 +257,7 @@ class HealthTest extends HttpTest {
 
     assertThat(node.get("/v1/accounts/me").status()).isEqualTo(503);
     assertThat(node.get("/messages").status()).isEqualTo(503);
-    assertThat(node.get("/instances").status()).isEqualTo(200);
+    assertThat(node.get("/v1/cluster").status()).isEqualTo(200);
   }
 
   private static RaftStatus status(

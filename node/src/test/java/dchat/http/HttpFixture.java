@@ -215,7 +215,6 @@ public final class HttpFixture implements AutoCloseable {
               return OptionalLong.of(diskIsAlmostFull ? 0 : 1L << 40);
             },
             chat::view,
-            chat::formatInUse,
             chat.accounts(),
             queries,
             new CheckedFiles(data.chat(), PartRecovery.NONE, reason -> {}),

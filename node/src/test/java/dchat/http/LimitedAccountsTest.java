@@ -11,7 +11,6 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.Origin;
 import dchat.chat.command.PeopleCommand.SetLimited;
 import dchat.chat.command.Role;
@@ -552,7 +551,6 @@ class LimitedAccountsTest extends HttpTest {
             new InviteLimited(by, "code", 1, 1, List.of(0L)))) {
       assertThat(LogCommand.formatOf(command.once(Optional.of("key")).encoded()))
           .isEqualTo(LogCommand.RULES_OF_0_7_0);
-      assertThat(command.earlier()).isEmpty();
     }
   }
 
@@ -726,7 +724,5 @@ class LimitedAccountsTest extends HttpTest {
     Map<String, String> values = Map.of("limited.add", "moderators", "two-factor", "owners");
     assertThat(LogCommand.formatOf(new ChangePolicy(PopulatedChat.ADMINISTRATOR, values).encoded()))
         .isEqualTo(12);
-    assertThat(new FoundPolicy(values, 12).earlier())
-        .contains(new FoundPolicy(Map.of("two-factor", "owners"), 11));
   }
 }

@@ -38,11 +38,12 @@ class LimitsTest extends HttpTest {
   void requests_per_address_are_limited() throws Exception {
     start(COUNT_ALL, "limits.requests-at-once = 3", "limits.requests-per-second = 1");
     for (int i = 0; i < 3; i++) {
-      assertThat(node.get("/leader").status()).isEqualTo(200);
+      assertThat(node.get("/v1/cluster").status()).isEqualTo(200);
     }
     HttpRequest post =
         node.request("/chat").POST(HttpRequest.BodyPublishers.ofString("x".repeat(1000))).build();
-    for (Reply reply : List.of(refused(i -> node.get("/leader")), refused(i -> node.send(post)))) {
+    for (Reply reply :
+        List.of(refused(i -> node.get("/v1/cluster")), refused(i -> node.send(post)))) {
       assertThat(reply.json().path("code").asText()).isEqualTo("too-many-requests");
       assertThat(reply.header("Retry-After")).hasValue("1");
       assertThat(reply.header("X-DChat-Node")).hasValue("node0");
@@ -66,7 +67,7 @@ class LimitsTest extends HttpTest {
         () -> {
           Reply reply = withToken("/v1/cluster", "correct-horse-battery");
           for (int i = 0; i < 12; i++) {
-            withToken("/leader", "wrong" + guesses.incrementAndGet());
+            withToken("/v1/cluster", "wrong" + guesses.incrementAndGet());
           }
           return reply.json().path("code").asText().equals("too-many-attempts");
         });
@@ -93,7 +94,7 @@ class LimitsTest extends HttpTest {
   void requests_from_the_same_machine_are_not_counted() throws Exception {
     start("limits.requests-at-once = 1", "limits.requests-per-second = 1");
     for (int i = 0; i < 5; i++) {
-      assertThat(node.get("/leader").status()).isEqualTo(200);
+      assertThat(node.get("/v1/cluster").status()).isEqualTo(200);
     }
   }
 
@@ -112,7 +113,8 @@ class LimitsTest extends HttpTest {
   }
 
   private Reply from(String forwardedFor) {
-    return node.send(node.request("/leader").header("X-Forwarded-For", forwardedFor).GET().build());
+    return node.send(
+        node.request("/v1/cluster").header("X-Forwarded-For", forwardedFor).GET().build());
   }
 
   @Test
@@ -127,7 +129,7 @@ class LimitsTest extends HttpTest {
     start("limits.requests-at-once = 1", "limits.requests-per-second = 1");
     assertThat(from("192.0.2.1").status()).isEqualTo(200);
     refused(i -> from("192.0.2." + (i + 1)));
-    assertThat(node.get("/leader").status()).isEqualTo(200);
+    assertThat(node.get("/v1/cluster").status()).isEqualTo(200);
   }
 
   @Test

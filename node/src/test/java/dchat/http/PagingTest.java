@@ -30,7 +30,7 @@ class PagingTest extends HttpTest {
     chat = new PopulatedChat(node);
     List.of("olga", "ann", "bob").forEach(chat::join);
     ask("ann", "GET /v1/session/push", "");
-    ask("ann", "PUT /v1/session/push", service.subscribe("ann", "#general"));
+    ask("ann", "PUT /v1/session/push", service.subscribe("ann"));
     ask("bob", "PUT /v1/session/push", service.subscribe("bob"));
     ask("olga", "PUT /v1/groups/oncall", "{'members':['ann','olga']}");
     ask("olga", "PUT /v1/groups/oncall/paging", "{'every':10}");

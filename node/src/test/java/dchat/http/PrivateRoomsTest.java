@@ -36,8 +36,6 @@ class PrivateRoomsTest extends HttpTest {
           "/messages?after=3",
           "/messages?room=ROOM",
           "/metrics",
-          "/leader",
-          "/instances",
           "/v1/cluster",
           "/v1/rooms",
           "/v1/rooms/ROOM/messages",

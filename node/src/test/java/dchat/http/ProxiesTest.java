@@ -131,7 +131,7 @@ class ProxiesTest extends HttpTest {
   })
   void a_port_is_no_part_of_the_clients_address(String hop, String address) throws Exception {
     start(TRUSTED, NAME, "limits { requests-at-once = 1, requests-per-second = 1 }");
-    String request = "GET /leader " + HAPROXY + "|X-Forwarded-For: ";
+    String request = "GET /v1/cluster " + HAPROXY + "|X-Forwarded-For: ";
     Await.until(
         "both forms share a limit",
         Duration.ofSeconds(30),
@@ -253,7 +253,7 @@ class ProxiesTest extends HttpTest {
   void the_admin_token_is_exempt_but_guessing_it_is_not() throws Exception {
     start(TRUSTED, NAME, "limits { requests-at-once = 1, requests-per-second = 1 }");
     String request =
-        "GET /leader " + HAPROXY + "|X-Forwarded-For: 192.0.2.9|Authorization: Bearer ";
+        "GET /v1/cluster " + HAPROXY + "|X-Forwarded-For: 192.0.2.9|Authorization: Bearer ";
     String token = node.adminToken.orElseThrow().text();
     assertThat(IntStream.range(0, 20).map(i -> status(request + token, ""))).containsOnly(200);
     var guesses = new AtomicInteger();

@@ -156,17 +156,6 @@ class PushRecipientsTest extends HttpTest {
   }
 
   @Test
-  void a_device_that_mutes_a_conversation_still_gets_a_mention_by_name() throws Exception {
-    subscribe("bob", "#named", "#loud", "@ann");
-    hold();
-    say("ann", room("named"), "@bob look");
-    say("ann", room("loud"), "@channel look");
-    say("ann", "/v1/dms/bob", "lunch?");
-
-    assertBobGets("#named mention: @bob look");
-  }
-
-  @Test
   void what_is_read_withdrawn_or_no_longer_readable_does_not_notify() {
     hold();
     say("ann", room("item"), "@bob look");
@@ -284,13 +273,12 @@ class PushRecipientsTest extends HttpTest {
   }
 
   @Test
-  void a_mention_notifies_during_an_upgrade_when_no_node_has_resolved_it() {
+  void a_name_that_was_not_stored_as_a_mention_notifies_nobody() {
     hold();
-    room("old");
-    chat.post("ann", "old", "@bob look");
-    chat.post("ann", "general", "`@bob` in code");
+    chat.post("ann", "general", "@bob recovered");
+    say("ann", "/v1/rooms/general", "@bob look");
 
-    assertBobGets("#old mention: @bob look");
+    assertBobGets("#general mention: @bob look");
   }
 
   @Test
@@ -382,8 +370,8 @@ class PushRecipientsTest extends HttpTest {
         .toList();
   }
 
-  private void subscribe(String name, String... muted) throws GeneralSecurityException {
-    ask(name, "PUT", "/v1/session/push", service.subscribe(name, muted));
+  private void subscribe(String name) throws GeneralSecurityException {
+    ask(name, "PUT", "/v1/session/push", service.subscribe(name));
   }
 
   private String room(String name) {

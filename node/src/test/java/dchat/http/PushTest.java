@@ -11,8 +11,6 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.MessageCommand.DeleteMessage;
 import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.command.MessageCommand.SendDirect;
-import dchat.chat.command.Origin;
-import dchat.chat.command.RoomCommand;
 import dchat.http.HttpFixture.Reply;
 import dchat.http.api.AllowedTargets;
 import dchat.process.Await;
@@ -25,7 +23,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,9 +65,18 @@ class PushTest extends HttpTest {
     return chat.ask(name, "GET", "/v1/session/push", "").json();
   }
 
-  private void subscribe(String name, String device, String... muted) throws Exception {
-    Reply done = chat.ask(name, "PUT", "/v1/session/push", service.subscribe(device, muted));
+  private void subscribe(String name, String device) throws Exception {
+    Reply done = chat.ask(name, "PUT", "/v1/session/push", service.subscribe(device));
     assertThat(done.status()).as(done.body()).isEqualTo(200);
+  }
+
+  /** Posts through the API, which resolves mentions. Returns the message's id. */
+  private String post(String name, String room, String text) {
+    String id = chat.id();
+    String path = "/v1/rooms/%s/messages/%s".formatted(room, id);
+    Reply done = chat.ask(name, "PUT", path, "{\"text\":\"" + text + "\"}");
+    assertThat(done.status()).as(done.body()).isEqualTo(201);
+    return id;
   }
 
   private void write(String from, String to, String text) {
@@ -90,9 +96,9 @@ class PushTest extends HttpTest {
   @Test
   void direct_messages_and_mentions_arrive_encrypted_and_signed() {
     assertThat(state("bob").path("on").asBoolean()).isTrue();
-    String id = chat.post("ann", "ops", "@bob the disk is full");
-    chat.post("ann", "ops", "nobody in particular");
-    chat.post("bob", "ops", "bob: note to myself");
+    String id = post("ann", "ops", "@bob the disk is full");
+    post("ann", "ops", "nobody in particular");
+    post("bob", "ops", "bob: note to myself");
     write("ann", "bob", "lunch?");
     Await.until("both arrive", SOON, () -> texts("phone").size() == 2);
     assertThat(texts("phone")).containsExactlyInAnyOrder("@bob the disk is full", "lunch?");
@@ -118,21 +124,19 @@ class PushTest extends HttpTest {
     assertThat(mention.path("user").asText()).isEqualTo("ann");
   }
 
+  // COMPAT(0.11.0): goes with the field.
   @Test
-  void a_group_notifies_under_its_own_name_and_a_renamed_room_stays_muted() throws Exception {
-    subscribe("bob", "phone", "#ops");
-    chat.apply(
-        new RoomCommand.ChangeRoom(
-            Origin.member(chat.session("olga"), ""),
-            "ops",
-            Optional.empty(),
-            OptionalInt.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of("sre"),
-            Optional.empty()));
-    chat.ask("bob", "PUT", "/v1/rooms/sre/notifications", "{\"level\":\"all\"}");
-    chat.post("ann", "sre", "muted");
+  void a_mute_that_an_open_tab_of_the_previous_release_sends_is_ignored() throws Exception {
+    String body = service.subscribe("phone").replace("}", ",\"muted\":[\"@ann\"]}");
+    assertThat(chat.ask("bob", "PUT", "/v1/session/push", body).status()).isEqualTo(200);
+    write("ann", "bob", "news");
+
+    assertThat(textsUpTo("phone", "news")).containsExactly("news");
+  }
+
+  @Test
+  void a_group_notifies_under_its_own_name() throws Exception {
+    subscribe("bob", "phone");
     chat.ask("ann", "PUT", "/v1/dms/bob,olga/messages/d1", "{\"text\":\"lunch?\"}");
 
     assertThat(textsUpTo("phone", "lunch?")).containsExactly("lunch?");
@@ -142,16 +146,19 @@ class PushTest extends HttpTest {
 
   @Test
   void nothing_arrives_from_muted_hidden_deleted_or_read_conversations() throws Exception {
-    subscribe("bob", "phone", "#ops", "@olga");
+    subscribe("bob", "phone");
+    for (String muted : List.of("/v1/rooms/ops", "/v1/dms/olga")) {
+      chat.ask("bob", "PUT", muted + "/notifications", "{\"level\":\"muted\"}");
+    }
     chat.createRoom("olga", "lobby");
     chat.createPrivateRoom("olga", "staff");
     node.status.set(following(1, Optional.of(NODE1)));
     chat.ask("ann", "PUT", "/v1/rooms/ops/messages/c1", "{\"text\":\"@channel muted\"}");
     write("olga", "bob", "muted, too");
-    chat.post("olga", "staff", "@bob is slow");
-    String mistake = chat.post("ann", "lobby", "@bob wrong window");
+    post("olga", "staff", "@bob is slow");
+    String mistake = post("ann", "lobby", "@bob wrong window");
     chat.apply(new DeleteMessage(chat.session("ann"), "lobby", mistake));
-    chat.post("ann", "general", "@bob seen");
+    post("ann", "general", "@bob seen");
     chat.apply(
         new MoveMarker(
             chat.session("bob"), new Conversation.InRoom("general"), node.chat.lastAppliedIndex()));
@@ -181,7 +188,7 @@ class PushTest extends HttpTest {
         "{\"id\":\"i1\",\"user\":\"ann\",\"text\":\"@bob long ago\",\"at\":1700000000000}";
     Reply done = chat.ask("olga", "POST", room + "/messages", "{\"messages\":[" + message + "]}");
     assertThat(done.status()).as(done.body()).isEqualTo(200);
-    chat.post("ann", "ops", "@bob today");
+    post("ann", "ops", "@bob today");
     assertThat(textsUpTo("phone", "@bob today")).containsExactly("@bob today");
   }
 
@@ -273,10 +280,10 @@ class PushTest extends HttpTest {
   @Test
   void a_token_is_used_again() throws Exception {
     subscribe("olga", "tablet");
-    chat.post("ann", "ops", "@bob @olga one");
+    post("ann", "ops", "@bob @olga one");
     textsUpTo("phone", "@bob @olga one");
     textsUpTo("tablet", "@bob @olga one");
-    chat.post("ann", "ops", "@bob two");
+    post("ann", "ops", "@bob two");
     Await.until(
         "the pause is over",
         SOON,
@@ -350,7 +357,7 @@ class PushTest extends HttpTest {
     otherService.answer("tablet", new int[100]);
     for (int i = 0; i < 40; i++) {
       chat.createRoom("olga", "room" + i);
-      chat.post("ann", "room" + i, "@olga hello");
+      post("ann", "room" + i, "@olga hello");
     }
     write("ann", "bob", "hello");
 

@@ -116,20 +116,9 @@ class ReadRoutesTest extends HttpTest {
   @Test
   void the_leader_is_named_or_null() {
     node.status.set(following(2, Optional.of(NODE1)));
-    assertThat(node.get("/leader").body()).isEqualTo("{\"leader\":\"node1\"}");
+    assertThat(node.get("/v1/cluster").json().path("leader").asText()).isEqualTo("node1");
     node.status.set(following(2, Optional.empty()));
-    assertThat(node.get("/leader").body()).isEqualTo("{\"leader\":null}");
-  }
-
-  @Test
-  void instances_are_the_members() {
-    node.status.set(following(2, Optional.of(NODE1)));
-    assertThat(node.get("/instances").body())
-        .isEqualTo(
-            ("{'nodes':["
-                 + "{'id':'node0','suffrage':'voter','raft':'127.0.0.1:19000','http':'http://127.0.0.1:9000','leader':false},"
-                 + "{'id':'node1','suffrage':'voter','raft':'127.0.0.1:19001','http':'http://127.0.0.1:9001','leader':true}]}")
-                .replace('\'', '"'));
+    assertThat(node.get("/v1/cluster").json().path("leader").isNull()).isTrue();
   }
 
   @Test
@@ -223,8 +212,6 @@ class ReadRoutesTest extends HttpTest {
         "/live",
         "/metrics",
         "/messages",
-        "/leader",
-        "/instances",
         "/v1/cluster",
         "/v1/events"
       })

@@ -34,8 +34,6 @@ class RoutePermissionsTest extends HttpTest {
       GET /health | 200 200 200 200 200 200 200 200 200
       GET /ready | 200 200 200 200 200 200 200 200 200
       GET /metrics | 200 200 200 200 200 200 200 200 200
-      GET /leader | 200 200 200 200 200 200 403 401 401
-      GET /instances | 200 200 200 200 200 200 403 401 401
       GET /messages | 200 200 200 200 200 200 403 401 401
       GET /messages?room={private} | 404 404 200 404 404 404 403 401 401
       GET /openapi.yaml | 200 200 200 200 200 200 200 200 200

@@ -46,18 +46,12 @@ class SsoLinksTest extends SsoTest {
   }
 
   @Test
-  void a_chat_that_has_never_had_tokens_keeps_working_until_it_gets_one() throws Exception {
+  void a_chat_that_has_never_had_tokens_needs_the_setting_too() throws Exception {
     restart("accounts.oidc.allow-unchecked = true");
     atProvider("ann");
     signedIn(finish(visitWithoutOfflineAccess()));
     restart("");
 
-    atProvider("bob");
-    signedIn(finish(visitWithoutOfflineAccess()));
-    after(CHECK);
-    assertThat(trouble()).contains("ann (last confirmed", "bob (last confirmed");
-
-    signIn("carl");
     atProvider("bob");
     assertProblem(finish(visitWithoutOfflineAccess()), 502, "sso-misconfigured");
   }

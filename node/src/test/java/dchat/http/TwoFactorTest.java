@@ -327,24 +327,6 @@ class TwoFactorTest extends SsoTest {
   }
 
   @Test
-  void nothing_is_turned_on_while_a_node_of_the_previous_version_is_there() {
-    var commit = node.raft;
-    node.raft =
-        proposal ->
-            LogCommand.formatOf(proposal.command()) < LogCommand.RULES_OF_0_5_0
-                ? commit.apply(proposal)
-                : Optional.of(new RaftActor.UpgradeUnderWay("node1 is older"));
-
-    assertProblem(ann.ask("POST", TOTP, password().toString()), 503, "upgrade-under-way");
-    for (String change :
-        List.of("{'two-factor':'owners'}", "{'two-factor':'owners','passwords':'owners'}")) {
-      assertProblem(
-          olga().patch("/v1/policy", change.replace('\'', '"')), 503, "upgrade-under-way");
-    }
-    assertThat(withCode("123456").status()).isEqualTo(201);
-  }
-
-  @Test
   void secrets_are_shown_nowhere_else_and_go_with_the_erasure() {
     turnOn();
     withCode(recovery.getFirst());

@@ -138,10 +138,12 @@ class ChartTest {
   }
 
   @Test
-  void overlays_of_0_3_0_build_with_the_new_base_and_change_no_immutable_field() throws Exception {
+  void overlays_of_the_previous_release_build_with_the_new_base_and_change_no_immutable_field()
+      throws Exception {
     Path archive = temp.resolve("old.tar");
+    String previous = Files.readString(Path.of("../.ci/previous-release")).strip();
     assumeTrue(
-        run("git", "-C", "..", "archive", "-o", archive.toString(), "3020de52", "k8s").code() == 0,
+        run("git", "-C", "..", "archive", "-o", archive.toString(), previous, "k8s").code() == 0,
         "needs Git's history");
     output("tar", "-xf", archive.toString(), "-C", temp.toString());
     Path copy = temp.resolve("k8s");

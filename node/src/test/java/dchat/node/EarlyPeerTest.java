@@ -83,7 +83,14 @@ class EarlyPeerTest {
 
   private PeerMessage next() {
     return new PeerMessage.TimeoutNow(
-        new PeerMessage.Header("dchat", new NodeId("sender"), ++sent, Optional.empty()));
+        new PeerMessage.Header(
+            "dchat",
+            new NodeId("sender"),
+            ++sent,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()));
   }
 
   private ActorTestKit kit(int port) {

@@ -130,7 +130,8 @@ class TlsClusterTest {
         socket.setSoTimeout((int) TIMEOUT.toMillis());
         socket
             .getOutputStream()
-            .write("GET /leader HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            .write(
+                "GET /v1/cluster HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         String answer =
             new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         assertThat(answer).as("at " + port).doesNotContain("leader", "X-DChat-Node");
@@ -239,7 +240,7 @@ class TlsClusterTest {
   }
 
   private Optional<String> leader(int i, SSLContext trusting) {
-    return get(i, "/leader", trusting)
+    return get(i, "/v1/cluster", trusting)
         .map(answer -> json(answer.body()).path("leader"))
         .filter(JsonNode::isTextual)
         .map(JsonNode::asText);

@@ -66,13 +66,13 @@ class NoFalseAlarmTest {
         var load = new Load(cluster, Duration.ofMillis(200));
         ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor()) {
       watch.scheduleWithFixedDelay(this::countVerifications, 0, 2, TimeUnit.SECONDS);
+      load.awaitMore(MESSAGES_BETWEEN_FAULTS);
       for (NodeProcess node : cluster.nodes()) {
-        load.awaitMore(MESSAGES_BETWEEN_FAULTS);
         node.terminate();
         node.awaitExit();
         node.useThisVersion();
-        cluster.startAll();
       }
+      cluster.startAll();
       while (System.nanoTime() - end < 0) {
         load.awaitMore(MESSAGES_BETWEEN_FAULTS);
         Fault fault = Fault.values()[random.nextInt(Fault.values().length)];

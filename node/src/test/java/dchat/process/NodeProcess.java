@@ -252,7 +252,7 @@ final class NodeProcess {
   }
 
   Optional<String> leader() {
-    return get("/leader")
+    return get("/v1/cluster")
         .filter(answer -> answer.statusCode() == 200)
         .map(answer -> json(answer.body()).path("leader"))
         .filter(JsonNode::isTextual)

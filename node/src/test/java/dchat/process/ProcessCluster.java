@@ -130,6 +130,11 @@ final class ProcessCluster
     hosts.orElseThrow().drop(nodes.indexOf(from), nodes.indexOf(to));
   }
 
+  /** Limits the bandwidth between any two nodes. Needs {@link #onSeparateHosts}. */
+  void limitLinks(int megabits) {
+    hosts.orElseThrow().limitLinks(megabits);
+  }
+
   /** Lets all packets pass again. */
   void heal() {
     hosts.orElseThrow().heal();

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Upgrades a cluster to this version under load, node by node: from the last release, {@code
- * -Ddchat.previous.jar=FILE}, and from 0.3.0, whose tables need migrations, {@code
+ * Upgrades a cluster to this version under load, node by node from the last release, {@code
+ * -Ddchat.previous.jar=FILE}, and all at once from 0.3.0, whose tables need migrations, {@code
  * -Ddchat.old.jar=FILE}.
  */
 @Tag("processes")
@@ -162,15 +162,12 @@ class RollingUpgradeTest {
       stop(victim);
       killWhileMigrating(victim);
       assertThat(schemaVersion(victim)).as("the schema after the kill").isEqualTo(oldSchema);
-      large.startAll();
-      assertThat(schemaVersion(victim)).isGreaterThan(oldSchema);
-
-      for (NodeProcess node : List.of(leader, large.nodesExcept(victim, leader).getFirst())) {
-        load.awaitMore(100);
+      for (NodeProcess node : large.nodesExcept(victim)) {
         stop(node);
         node.useThisVersion();
-        large.startAll();
       }
+      large.startAll();
+      assertThat(schemaVersion(victim)).isGreaterThan(oldSchema);
       load.awaitMore(100);
       load.stop();
       load.requireAllOn(large.nodes());

@@ -83,8 +83,8 @@ class StuckClusterUpgradeTest {
       node.terminate();
       node.awaitExit();
       node.useThisVersion();
-      node.startAgain();
     }
+    cluster.nodes().forEach(NodeProcess::startAgain);
     cluster.nodes().forEach(cluster::awaitReady);
     Await.until(
         "a message is acknowledged",

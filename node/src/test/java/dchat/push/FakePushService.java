@@ -66,23 +66,15 @@ public final class FakePushService implements AutoCloseable {
   }
 
   /** Returns the request body that subscribes a new browser. */
-  public String subscribe(String name, String... muted) throws GeneralSecurityException {
+  public String subscribe(String name) throws GeneralSecurityException {
     byte[] secret = new byte[16];
     new SecureRandom().nextBytes(secret);
     var browser = new Browser(name, Curve.newKeys(), secret);
     browsers.put(name, browser);
     return """
-    {"address":"%s/%s","key":"%s","secret":"%s","muted":[%s]}
+    {"address":"%s/%s","key":"%s","secret":"%s"}
     """
-        .formatted(
-            origin(),
-            name,
-            browser.key(),
-            browser.secretText(),
-            Arrays.stream(muted)
-                .map(chat -> '"' + chat + '"')
-                .reduce((a, b) -> a + ',' + b)
-                .orElse(""));
+        .formatted(origin(), name, browser.key(), browser.secretText());
   }
 
   public Browser browser(String name) {

@@ -11,7 +11,6 @@ import dchat.process.CapturedLog;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,7 +85,6 @@ class SenderTest {
     "http://127.0.0.1:81/1, 127.0.0.1:81"
   })
   void the_hosts_of_one_domain_are_one_service(String address, String service) {
-    assertThat(PushClient.serviceOf(new Device(1, 1, address, "", "", Set.of())))
-        .isEqualTo(service);
+    assertThat(PushClient.serviceOf(new Device(1, 1, address, "", ""))).isEqualTo(service);
   }
 }

@@ -60,7 +60,7 @@ class CommandFormatsTest extends ReplicaTest {
     proposed.expectMessageClass(RaftActor.Committed.class);
   }
 
-  /** A leader of an earlier version appends whatever its followers can read. */
+  /** A leader appends whatever its followers can read, even if it can't apply that itself. */
   @Test
   void a_follower_forwards_a_new_format_only_to_a_leader_that_can_read_it() {
     var replica = replica(3);
@@ -73,31 +73,21 @@ class CommandFormatsTest extends ReplicaTest {
   }
 
   @Test
-  void a_leader_of_0_2_0_gets_the_formats_of_that_version_before_they_are_in_use() {
-    var replica = replica(3);
-    replica.tell(heartbeat(2, 0));
-
-    replica.forward(NEW_FORMAT);
-
-    replica.expect(PeerMessage.ForwardedProposal.class, A);
-  }
-
-  @Test
   void a_follower_warns_of_a_leader_of_an_earlier_version() {
     var replica = replica(3);
 
-    replica.tell(heartbeat(PeerSerializer.FORMAT, 1));
+    replica.tell(heartbeat(1));
     assertThat(replica.settle().warnings())
         .map(Warning::text)
         .singleElement()
         .asString()
         .contains("runs on a.");
 
-    replica.tell(heartbeat(PeerSerializer.FORMAT, 2));
+    replica.tell(heartbeat(2));
     assertThat(replica.settle().warnings()).isEmpty();
   }
 
-  private static PeerMessage heartbeat(int format, int commandFormat) {
+  static PeerMessage heartbeat(int commandFormat) {
     return new PeerMessage.AppendEntries(
         ReplicaFixture.header(A, 3),
         0,
@@ -108,7 +98,7 @@ class CommandFormatsTest extends ReplicaTest {
         0,
         0,
         "http://a",
-        format,
+        PeerSerializer.FORMAT,
         commandFormat,
         Optional.empty());
   }

@@ -28,7 +28,7 @@ class LargeCommandsTest extends ReplicaTest {
   }
 
   @Test
-  void a_leader_refuses_it_from_a_follower_of_an_earlier_version() {
+  void a_leader_refuses_it_from_a_follower() {
     var replica = replica(0);
     long term = replica.becomeLeaderWithCommit();
 
@@ -86,11 +86,10 @@ class LargeCommandsTest extends ReplicaTest {
   }
 
   @Test
-  void an_earlier_version_gets_no_parts() {
+  void the_previous_release_gets_parts_too() {
     var replica = leaderWhosePeerLacksTheEntry(1);
 
-    assertThat(replica.expectEntry(A, 1).entries()).hasSize(1);
-    replica.expectNone(PeerMessage.Part.class);
+    assertThat(replica.expect(PeerMessage.Part.class, A).offset()).isZero();
   }
 
   private ReplicaFixture leaderWhosePeerLacksTheEntry(int commandFormat) {

@@ -302,7 +302,17 @@ class LeaderElectionTest extends ReplicaTest {
 
     replica.tell(
         new PeerMessage.VoteRequest(
-            new PeerMessage.Header("other", A, 9, Optional.empty()), 9, 9, false));
+            new PeerMessage.Header(
+                "other",
+                A,
+                9,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty()),
+            9,
+            9,
+            false));
 
     assertThat(replica.settle().status().term()).isEqualTo(4);
   }

@@ -105,7 +105,15 @@ class NoLeaderWarningTest extends ReplicaTest {
   void a_member_with_another_cluster_name_is_named_at_once_and_only_once() {
     var replica = replica(0);
     try (LogLines log = logLines()) {
-      var header = new PeerMessage.Header("other", A, 0, Optional.of("a:1"));
+      var header =
+          new PeerMessage.Header(
+              "other",
+              A,
+              0,
+              Optional.of("a:1"),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty());
       replica.tell(new PeerMessage.PreVoteRequest(header, 1, 0, 0));
       replica.tell(new PeerMessage.PreVoteRequest(header, 1, 0, 0));
       replica.settle();

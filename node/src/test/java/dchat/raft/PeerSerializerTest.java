@@ -5,11 +5,7 @@ import static dchat.raft.ReplicaFixture.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dchat.raft.cluster.NodeId;
-import dchat.raft.log.EntryFormat;
 import dchat.raft.log.LogEntry;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +16,7 @@ import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
-/** Messages between nodes of the same version and of different versions. */
+/** Messages between nodes. */
 class PeerSerializerTest {
   private static final ActorTestKit KIT = ActorTestKit.create();
 
@@ -43,12 +39,8 @@ class PeerSerializerTest {
   private static final PeerMessage.AppendAccepted ACCEPTED =
       new PeerMessage.AppendAccepted(
           ReplicaFixture.header(B, 7), 43, 42, 3, "http://b", PeerSerializer.FORMAT, 4);
-  private static final PeerMessage.PreVoteRequest PRE_VOTE =
-      new PeerMessage.PreVoteRequest(ReplicaFixture.header(B, 7), 8, 43, 7);
 
   private final PeerSerializer serializer = new PeerSerializer();
-  private final RemoteTransport transport =
-      new RemoteTransport(KIT.system(), new PeerConnections(KIT.system()));
 
   @AfterAll
   static void shutDown() {
@@ -65,61 +57,6 @@ class PeerSerializerTest {
           .usingRecursiveComparison()
           .isEqualTo(message);
     }
-  }
-
-  /** Nodes of the previous version send this format during an upgrade. */
-  @Test
-  void messages_of_format_2_are_read() {
-    ByteBuffer bytes = inFormat2(B, 7);
-    bytes.putLong(43).putLong(42).putLong(3);
-    write(bytes, "http://b");
-    bytes.putInt(4);
-
-    assertThat(serializer.fromBinary(bytes.flip(), "accepted-2"))
-        .isEqualTo(
-            new PeerMessage.AppendAccepted(
-                new PeerMessage.Header("test", B, 7, Optional.empty()),
-                43,
-                42,
-                3,
-                "http://b",
-                2,
-                4));
-
-    bytes = inFormat2(A, 7);
-    bytes.putLong(41).putLong(6).putLong(40).putLong(3);
-    write(bytes, "a:1");
-    write(bytes, "http://a");
-    EntryFormat.write(ENTRIES.entries(), bytes);
-
-    assertThat(serializer.fromBinary(bytes.flip(), "append-2"))
-        .usingRecursiveComparison()
-        .isEqualTo(
-            new PeerMessage.AppendEntries(
-                ReplicaFixture.header(A, 7),
-                41,
-                6,
-                0,
-                ENTRIES.entries(),
-                0,
-                40,
-                3,
-                "http://a",
-                2,
-                0,
-                Optional.empty()));
-  }
-
-  private static ByteBuffer inFormat2(NodeId from, long term) {
-    ByteBuffer bytes = ByteBuffer.allocate(1_000);
-    write(bytes, "test");
-    write(bytes, from.value());
-    return bytes.putLong(term);
-  }
-
-  private static void write(ByteBuffer to, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    to.putShort((short) bytes.length).put(bytes);
   }
 
   @Test
@@ -175,43 +112,5 @@ class PeerSerializerTest {
       assertThatThrownBy(() -> serializer.fromBinary(part, serializer.manifest(frame)))
           .isInstanceOf(RuntimeException.class);
     }
-  }
-
-  @Test
-  void a_peer_receives_frames_once_it_has_announced_support() {
-    assertThat(transport.framed(B, ENTRIES)).isSameAs(ENTRIES);
-
-    transport.heard(ACCEPTED);
-
-    assertThat(transport.framed(B, ENTRIES)).isEqualTo(new PeerSerializer.Frame(ENTRIES));
-    assertThat(transport.framed(A, ENTRIES)).as("a message to another peer").isSameAs(ENTRIES);
-    assertThat(transport.framed(B, PRE_VOTE))
-        .as("a message type without frames")
-        .isSameAs(PRE_VOTE);
-  }
-
-  @Test
-  void a_peer_of_an_older_version_receives_no_frames() {
-    transport.heard(ACCEPTED);
-    transport.heard(
-        new PeerMessage.AppendAccepted(ReplicaFixture.header(B, 7), 43, 42, 3, "http://b", 0, 0));
-
-    assertThat(transport.framed(B, ENTRIES)).isSameAs(ENTRIES);
-  }
-
-  @Test
-  void a_ping_is_no_sign_of_a_downgrade() {
-    transport.heard(ACCEPTED);
-    transport.heard(new PeerMessage.PreVoteRequest(ReplicaFixture.header(B, 7), -1, 0, 0));
-
-    assertThat(transport.framed(B, ENTRIES)).isEqualTo(new PeerSerializer.Frame(ENTRIES));
-  }
-
-  @Test
-  void a_peer_without_a_leader_may_have_been_downgraded_and_receives_no_frames() {
-    transport.heard(ACCEPTED);
-    transport.heard(PRE_VOTE);
-
-    assertThat(transport.framed(B, ENTRIES)).isSameAs(ENTRIES);
   }
 }

@@ -20,11 +20,16 @@ final class RecordingStateMachine implements StateMachine {
   private volatile Optional<byte[]> label = Optional.empty();
   private volatile boolean hasSpace = true;
   private volatile boolean contradicted;
+  private volatile int readableFormat = 2;
   private final AtomicInteger openSnapshots = new AtomicInteger();
 
   /** Sets whether there is enough disk space to make the state durable. */
   void hasSpace(boolean space) {
     hasSpace = space;
+  }
+
+  void reads(int format) {
+    readableFormat = format;
   }
 
   void contradicted(boolean now) {
@@ -71,7 +76,7 @@ final class RecordingStateMachine implements StateMachine {
 
   @Override
   public int readableFormat() {
-    return 2;
+    return readableFormat;
   }
 
   @Override

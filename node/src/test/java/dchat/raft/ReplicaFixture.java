@@ -333,7 +333,15 @@ public final class ReplicaFixture {
         new Sent(
             SELF,
             new PeerMessage.VoteReply(
-                new PeerMessage.Header("marker", SELF, 0, Optional.empty()), false));
+                new PeerMessage.Header(
+                    "marker",
+                    SELF,
+                    0,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()),
+                false));
     sent.ref().tell(marker);
     for (Sent next = sent.receiveMessage(); next != marker; next = sent.receiveMessage()) {
       assertThat(next.message()).isNotInstanceOf(type);
@@ -360,7 +368,14 @@ public final class ReplicaFixture {
 
   /** Describes a peer as nodes before 0.3.0 do. */
   static PeerMessage.Header header(NodeId from, long term) {
-    return new PeerMessage.Header(CLUSTER, from, term, Optional.of(from + ":1"));
+    return new PeerMessage.Header(
+        CLUSTER,
+        from,
+        term,
+        Optional.of(from + ":1"),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   void tell(PeerMessage message) {

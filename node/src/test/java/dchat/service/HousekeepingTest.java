@@ -6,6 +6,7 @@ import dchat.chat.ChatView;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.FileCommand.ChecksumFiles;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.Policy;
 import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.VerificationCommand.Verify;
@@ -21,9 +22,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HousekeepingTest implements Housekeeping.Log {
   private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final int PREVIOUS = LogCommand.LATEST_FORMAT - 1;
   private static final ChatView CHAT =
       new ChatView(1, 1, Map.of(), new Moderation(Optional.of(Policy.DEFAULT), Map.of(), Map.of()));
 
@@ -96,20 +100,31 @@ class HousekeepingTest implements Housekeeping.Log {
         .containsExactly(0L, 61_000L, 0L, 60_000L, Stopwatch.MAX_LAP.toMillis());
   }
 
-  @Test
-  void nodes_of_earlier_versions_get_the_clean_up_that_they_know() {
-    formatOfOldestNode = 5;
+  @ParameterizedTest
+  @ValueSource(ints = {PREVIOUS, PREVIOUS - 1})
+  void erasure_goes_on_under_the_rules_in_use_until_the_last_node_is_upgraded(int format) {
+    formatInUse = format;
+    formatOfOldestNode = format;
     lookAfter(MINUTE);
-    formatOfOldestNode = 7;
     lookAfter(MINUTE);
 
-    assertThat(committed).containsExactly(new CleanUp(0), new CleanUp(7));
+    assertThat(committed).containsExactly(new CleanUp(format), new CleanUp(format, 60_000));
+  }
+
+  @Test
+  void the_previous_release_gets_a_first_policy_with_its_rules() {
+    formatOfOldestNode = PREVIOUS;
+    var empty = new ChatView(1, 1, Map.of(), new Moderation(Optional.empty(), Map.of(), Map.of()));
+
+    new Housekeeping(this, () -> empty, () -> 0, Policy.DEFAULT, () -> nanos).look();
+
+    assertThat(committed).containsExactly(new FoundPolicy(Policy.DEFAULT.stored(), PREVIOUS));
   }
 
   @Test
   void the_latest_rules_apply_as_soon_as_the_last_node_is_upgraded() {
-    formatInUse = 8;
-    formatOfOldestNode = 8;
+    formatInUse = PREVIOUS;
+    formatOfOldestNode = PREVIOUS;
     lookAfter(Duration.ZERO);
     assertThat(lookAfter(Duration.ZERO)).isTrue();
     assertThat(committed).containsExactly(new ChecksumFiles());

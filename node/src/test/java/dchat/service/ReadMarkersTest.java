@@ -135,21 +135,6 @@ class ReadMarkersTest {
   }
 
   @Test
-  void during_an_upgrade_each_marker_is_sent_alone() {
-    beginPause();
-    CompletionStage<Outcome> first = markers.move(read(1, "general", 5));
-    markers.move(read(2, "general", 5));
-    endPause();
-
-    answer(
-        together(List.of(read(1, "general", 5), read(2, "general", 5))),
-        new Outcome.UpgradeUnderWay("node2 runs 0.2.0"));
-    answer(read(1, "general", 5), DONE);
-    answer(read(2, "general", 5), DONE);
-    assertThat(first).isCompletedWithValue(DONE);
-  }
-
-  @Test
   void an_unknown_outcome_is_reported_to_everyone() {
     beginPause();
     List<CompletionStage<Outcome>> outcomes = new ArrayList<>();

@@ -8,7 +8,7 @@ public sealed interface PushCommand extends LogCommand {
   /**
    * Lets this session's device get notifications while the chat is closed there.
    *
-   * @param muted conversations that are silent on this device, such as {@code #ops} or {@code @bob}
+   * @param muted conversations that older entries have muted on this device; stored, but ignored
    * @param address at the push service of the browser; empty to get none any longer
    * @param key the browser's public key, and {@code secret} its secret, for encryption
    */

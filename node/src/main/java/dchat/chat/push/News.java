@@ -12,7 +12,6 @@ import java.util.Optional;
  * @param atMillis the entry's time
  * @param message as it is now
  * @param hasAudience whether the tables name anybody whom it may notify
- * @param isResolved whether a node has found names in the text that mean somebody
  * @param page the id of the page that waits in the new message's thread, or 0
  */
 public record News(
@@ -21,7 +20,6 @@ public record News(
     Where where,
     Message message,
     boolean hasAudience,
-    boolean isResolved,
     boolean isReminder,
     long page,
     boolean isRound) {

@@ -29,7 +29,6 @@ public final class NewsQueries {
           OR c.id IN (SELECT conversation FROM chat_subscription WHERE level = 'all'
             AND conversation IN (SELECT conversation FROM chat_event e
               WHERE e.log_index > :after AND e.log_index <= :upTo)) AS has_audience,
-        EXISTS (SELECT 1 FROM chat_mention n WHERE n.message = m.log_index) AS is_resolved,
         m.thread, (SELECT r.id FROM chat_event r WHERE r.log_index = m.thread) AS root_id,
         m.thread_only, FALSE AS is_reminder,
         (SELECT p.message FROM chat_page p WHERE p.root = coalesce(m.thread, m.log_index)
@@ -48,7 +47,7 @@ public final class NewsQueries {
   private static final String ADMISSIONS =
       """
       SELECT n.log_index, n.at, c.id, c.name, NULL, n.log_index, 'room ' || n.log_index, n.author,
-        0, '', NULL, TRUE, TRUE, NULL, NULL, NULL, FALSE, NULL, FALSE
+        0, '', NULL, TRUE, NULL, NULL, NULL, FALSE, NULL, FALSE
       FROM chat_room_notice n JOIN chat_conversation c ON c.id = n.room
       WHERE n.log_index > :after AND n.log_index <= :upTo
         AND EXISTS (SELECT 1 FROM chat_activity a WHERE a.message = n.log_index)
@@ -59,7 +58,7 @@ public final class NewsQueries {
       SELECT w.fired_index, w.fired_at, c.id, CASE WHEN c.id < 0 THEN '' ELSE c.name END, %s,
         m.log_index, m.id, m.author, m.account, m.text,
         (SELECT f.name FROM chat_file f WHERE f.message = m.log_index ORDER BY f.place LIMIT 1),
-        TRUE, TRUE, m.thread, (SELECT r.id FROM chat_event r WHERE r.log_index = m.thread),
+        TRUE, m.thread, (SELECT r.id FROM chat_event r WHERE r.log_index = m.thread),
         m.thread_only, TRUE, NULL, FALSE
       FROM chat_reminder w JOIN chat_event m ON m.log_index = w.message
       JOIN chat_conversation c ON c.id = m.conversation
@@ -246,7 +245,6 @@ public final class NewsQueries {
             Optional.ofNullable(row.getString("first_file")).orElse(""),
             root(row)),
         row.getBoolean("has_audience"),
-        row.getBoolean("is_resolved"),
         row.getBoolean("is_reminder"),
         row.getLong("page"),
         row.getBoolean("is_round"));

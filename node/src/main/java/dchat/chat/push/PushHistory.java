@@ -6,7 +6,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Reads what the leader needs to send notifications to devices on which the chat is closed. All
@@ -17,7 +16,7 @@ public final class PushHistory {
   private static final int MAX_LOOKED_BACK = 10_000;
 
   /** The columns of {@code chat_push p} for {@link #device}. */
-  static final String DEVICE = "p.session, p.account, p.address, p.key, p.secret, p.muted";
+  static final String DEVICE = "p.session, p.account, p.address, p.key, p.secret";
 
   private final ReadOnlyJdbi reading;
 
@@ -50,10 +49,8 @@ public final class PushHistory {
    * @param session the log index of its session
    * @param address at the push service of the browser
    * @param key the browser's public key, and {@code secret} its secret, for encryption
-   * @param muted conversations that are muted there, such as {@code #ops} or {@code @bob}
    */
-  public record Device(
-      long session, long account, String address, String key, String secret, Set<String> muted) {}
+  public record Device(long session, long account, String address, String key, String secret) {}
 
   public List<Device> devicesOf(long account) {
     return reading.withHandle(
@@ -80,12 +77,7 @@ public final class PushHistory {
 
   static Device device(ResultSet row) throws SQLException {
     return new Device(
-        row.getLong(1),
-        row.getLong(2),
-        row.getString(3),
-        row.getString(4),
-        row.getString(5),
-        Set.copyOf(List.of(row.getString(6).split(" "))));
+        row.getLong(1), row.getLong(2), row.getString(3), row.getString(4), row.getString(5));
   }
 
   /** Returns whether any device gets notifications. */

@@ -91,7 +91,7 @@ public final class Rejections {
           Problem.of(
               ProblemType.PASSWORDS_OFF,
               "Passwords are turned off here, except for owners. Use single sign-on in a browser."
-                  + " In a terminal, run 'dchat login' without a name (version 0.4.0 or newer).");
+                  + " In a terminal, run 'dchat login' without a name.");
       case CODE_REQUIRED ->
           unauthorized(
                   ProblemType.CODE_REQUIRED,
@@ -110,7 +110,7 @@ public final class Rejections {
           Problem.of(
               ProblemType.TWO_FACTOR_REQUIRED,
               "Your account must have two-factor authentication here. If it has none yet, sign in"
-                  + " with a browser or with 'dchat login' (version 0.5.0 or newer) to set it up.");
+                  + " with a browser or with 'dchat login' to set it up.");
       case TWO_FACTOR_OFF ->
           Problem.of(ProblemType.TWO_FACTOR_OFF, "Two-factor authentication is off.");
       case NO_SECRET_OFFERED ->

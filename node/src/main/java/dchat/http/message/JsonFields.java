@@ -2,7 +2,6 @@ package dchat.http.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.command.Conversation;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -11,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The fields of a JSON body, parsed strictly. Error messages never quote a value. */
 public final class JsonFields {
@@ -115,21 +112,6 @@ public final class JsonFields {
   /** An optional list of ids. */
   public List<String> ids(String field, int max) {
     return strings(field, max, "ids", value -> Valid.id(field, value));
-  }
-
-  /**
-   * An optional list of conversations, such as {@code #ops}. That of a group may be longer than an
-   * id.
-   */
-  public List<String> conversations(String field, int max) {
-    return strings(
-        field,
-        max,
-        "ids",
-        value ->
-            Stream.of(value.split(",", Conversation.MAX_PARTICIPANTS))
-                .map(part -> Valid.id(field, part))
-                .collect(Collectors.joining(",")));
   }
 
   private List<String> strings(String field, int max, String what, UnaryOperator<String> valid) {

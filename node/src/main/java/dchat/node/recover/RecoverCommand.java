@@ -294,8 +294,8 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   /**
-   * Returns the messages that the chat lacks. If the node doesn't answer for all at once, as 0.3.0
-   * can't, asks for each.
+   * Returns the messages that the chat lacks. If the node refuses to answer for all at once, asks
+   * for each.
    */
   private List<Message> unknown(NodeClient client, List<Message> page) throws InterruptedException {
     Lookup lookup =

@@ -19,7 +19,6 @@ public record Member(
     String raftAddress,
     Optional<String> clientUrl,
     Suffrage suffrage,
-    // Nodes before 0.3.0 can't read a membership that contains this.
     @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> disk) {
 
   private static final String RETIRED = "retired ";

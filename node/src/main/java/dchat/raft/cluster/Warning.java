@@ -17,6 +17,7 @@ public record Warning(Kind kind, String text) {
     JOB,
     CLOCK,
     UPGRADE,
+    VERSION,
     OVERLOAD,
     SLOW,
     PROXY;

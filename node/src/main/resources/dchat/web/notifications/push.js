@@ -7,7 +7,7 @@ import { keep, recall } from '../storage/storage.js';
 import { send } from '../api/client.js';
 import { api } from '../api/calls.js';
 
-/** Several conversations may be muted in a row. */
+/** Lets the page finish its start first. */
 const SOON = 1000;
 
 /**
@@ -30,8 +30,6 @@ export const isSilent = () => Boolean(chosen().off);
  * }} world
  */
 export function pushes({ nodes, model, dispatch }) {
-  /** @type {any} */ let waiting = 0;
-
   /** Whoever uses this browser next must not get the notifications. */
   async function leave() {
     const registration = await navigator.serviceWorker?.getRegistration();
@@ -50,9 +48,8 @@ export function pushes({ nodes, model, dispatch }) {
       } else if (now.me?.token && before.me?.token !== now.me.token) {
         // A subscription belongs to its session, and the reader may close the page right after signing in.
         renew(nodes, now, chosen()).catch(() => {});
-      } else if (now.started && (!before.started || before.muted !== now.muted)) {
-        clearTimeout(waiting);
-        waiting = setTimeout(() => renew(nodes, model(), chosen()).catch(() => {}), SOON);
+      } else if (now.started && !before.started) {
+        setTimeout(() => renew(nodes, model(), chosen()).catch(() => {}), SOON);
       }
     },
 

@@ -19,7 +19,7 @@ export const SLOW = 8000;
  * @param {import('./push.js').Choice} choice
  * @returns {Promise<string>}
  */
-export async function renew(nodes, { me, muted }, { who, sent }) {
+export async function renew(nodes, { me }, { who, sent }) {
   if (!me?.token || who !== me.name) return '';
   if (!('PushManager' in window) || !(await navigator.serviceWorker?.getRegistration())) {
     return 'This browser can only notify you while the chat is open.';
@@ -35,12 +35,7 @@ export async function renew(nodes, { me, muted }, { who, sent }) {
     return `The push service of this browser doesn’t answer. ${advice}`;
   }
   const { endpoint, keys } = subscription.toJSON();
-  const body = {
-    address: endpoint,
-    key: keys?.p256dh,
-    secret: keys?.auth,
-    muted: Object.keys(muted).sort().slice(0, 1000),
-  };
+  const body = { address: endpoint, key: keys?.p256dh, secret: keys?.auth };
   if (state.data.on && sent === JSON.stringify(body)) return '';
   const answer = await send(nodes, api.subscribe(body), { token: me.token, key: newId(Date.now()) });
   if (!answer.ok) return answer.reason;

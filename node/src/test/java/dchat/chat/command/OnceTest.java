@@ -3,11 +3,7 @@ package dchat.chat.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.MessageCommand.EditMessage;
-import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.RetentionCommand.CleanUp;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
@@ -74,46 +70,5 @@ class OnceTest {
     assertThat(post.once(KEY)).isSameAs(post);
     LogCommand edit = edit(4, "hi");
     assertThat(edit.once(Optional.empty())).isSameAs(edit);
-  }
-
-  /** Nodes of earlier versions know these commands only in formats 4 and 7, with these fields. */
-  @Test
-  void during_an_upgrade_the_earlier_format_is_used() {
-    assertThat(edit(4, "hi").once(KEY).earlier()).contains(edit(4, "hi"));
-    assertThat(new CleanUp().encoded()[0]).isEqualTo((byte) LogCommand.LATEST_FORMAT);
-    assertThat(new CleanUp(LogCommand.LATEST_FORMAT, 60_000).earlier())
-        .contains(new CleanUp(13, 60_000));
-    assertThat(new CleanUp(13, 60_000).earlier()).contains(new CleanUp(12, 60_000));
-    assertThat(new CleanUp(12, 60_000).earlier()).contains(new CleanUp(11, 60_000));
-    assertThat(new CleanUp(11, 60_000).earlier()).contains(new CleanUp(10, 60_000));
-    assertThat(new CleanUp(10, 60_000).earlier()).contains(new CleanUp(9, 60_000));
-    assertThat(new CleanUp(9, 60_000).earlier()).contains(new CleanUp(8, 60_000));
-    LogCommand previous = new CleanUp(8, 60_000).earlier().orElseThrow();
-    assertThat(previous.encoded())
-        .isEqualTo(HexFormat.of().parseHex("07bf647479706568636c65616e5f75706572756c657307ff"));
-    assertThat(previous.earlier().orElseThrow().encoded())
-        .isEqualTo(HexFormat.of().parseHex("04bf647479706568636c65616e5f7570ff"));
-    var found = new FoundPolicy(Map.of("guests", "deny"));
-    assertThat(found.encoded()[0]).isEqualTo((byte) LogCommand.LATEST_FORMAT);
-    LogCommand of040 =
-        found
-            .earlier()
-            .flatMap(LogCommand::earlier)
-            .flatMap(LogCommand::earlier)
-            .flatMap(LogCommand::earlier)
-            .flatMap(LogCommand::earlier)
-            .flatMap(LogCommand::earlier)
-            .orElseThrow();
-    assertThat(of040.encoded()[0]).isEqualTo((byte) 8);
-    assertThat(of040.earlier().orElseThrow().encoded()[0]).isEqualTo((byte) 7);
-    assertThat(new String(of040.earlier().flatMap(LogCommand::earlier).orElseThrow().encoded()))
-        .doesNotContain("rules");
-  }
-
-  @Test
-  void the_first_policy_loses_only_the_settings_that_the_oldest_node_lacks() {
-    var values = Map.of("limited.add", "moderators");
-    assertThat(new FoundPolicy(values, 13).earlier()).contains(new FoundPolicy(values, 12));
-    assertThat(new FoundPolicy(values, 12).earlier()).contains(new FoundPolicy(Map.of(), 11));
   }
 }

@@ -3,6 +3,7 @@ package dchat.chat.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
+import dchat.chat.EarlierCommands;
 import dchat.chat.People;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
@@ -116,10 +117,10 @@ class HookCopiesTest {
   }
 
   @Test
-  void during_an_upgrade_only_the_previous_message_is_compared() {
+  void in_an_old_log_only_the_previous_message_is_compared() {
     startAfresh();
     for (String text : List.of("down", "down", "up", "down")) {
-      LogCommand earlier = command("a", text, "", "").earlier().orElseThrow();
+      LogCommand earlier = EarlierCommands.before(command("a", text, "", "")).orElseThrow();
       assertThat(LogCommand.formatOf(earlier.encoded())).isEqualTo(7);
       people.accepted(earlier);
     }

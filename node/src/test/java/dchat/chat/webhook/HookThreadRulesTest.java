@@ -5,6 +5,7 @@ import static dchat.chat.command.NamedThread.State.RESOLVED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
+import dchat.chat.EarlierCommands;
 import dchat.chat.People;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand.DeleteMessage;
@@ -86,8 +87,8 @@ class HookThreadRulesTest {
   }
 
   @Test
-  void during_an_upgrade_an_alert_is_posted_in_the_room() {
-    LogCommand earlier = alert("db1", FIRING).earlier().orElseThrow();
+  void in_an_old_log_an_alert_is_posted_in_the_room() {
+    LogCommand earlier = EarlierCommands.before(alert("db1", FIRING)).orElseThrow();
     assertThat(LogCommand.formatOf(earlier.encoded())).isLessThan(LogCommand.VERIFIED_REPLICAS);
     assertThat(posted(earlier)).isEqualTo("plain");
     assertThat(posted(alert("db1", RESOLVED))).isEqualTo("root, resolved");

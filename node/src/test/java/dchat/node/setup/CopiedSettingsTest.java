@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
@@ -80,7 +79,6 @@ class CopiedSettingsTest {
         .isEqualTo(ConfigFactory.parseString("dchat.http { port = 1, max-text-length = 99 }"));
     assertThat(report(copied).lines().filter(line -> line.startsWith("Not copied"))).hasSize(5);
     assertThat(report(copied)).doesNotContain("hunter2");
-    assertThat(report(new CopiedSettings(MissingNode.getInstance(), true))).contains("older DChat");
   }
 
   @Test

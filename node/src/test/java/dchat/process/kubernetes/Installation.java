@@ -120,7 +120,8 @@ record Installation(Kubernetes cluster, String namespace, String name) {
 
   private List<String> voters(Client administrator, String pod) {
     List<String> voters = new ArrayList<>();
-    for (var member : administrator.await("GET", host(pod), "/instances", "").json().get("nodes")) {
+    for (var member :
+        administrator.await("GET", host(pod), "/v1/cluster", "").json().get("members")) {
       if (member.get("suffrage").asText().equals("voter")) {
         voters.add(member.get("id").asText());
       }

@@ -100,8 +100,8 @@ public final class MembershipEndpoints extends Endpoint {
   }
 
   /**
-   * Redirects if the leader doesn't answer calls, as those before 0.4.0 don't. Without the ping,
-   * its silence would leave open whether the change was made.
+   * Redirects if the leader doesn't answer calls. Without the ping, its silence would leave open
+   * whether the change was made.
    */
   private HttpResponse forward(Request request, ClusterChange change, Member leader) {
     PeerCalls peers = services.peers();

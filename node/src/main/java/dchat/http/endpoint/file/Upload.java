@@ -107,7 +107,7 @@ final class Upload {
     Picture picture =
         FileEndpoints.unlessDamaged(() -> Picture.ofJpeg(size, new StoredBytes(found)));
     SharedFile measured = file.withDimensions(picture.width(), picture.height());
-    // The file is stored even if this fails, as it does while a node of 0.3.0 is a member.
+    // The file is stored even if this fails.
     return propose(new AddFile(member.session(), measured)).handle((done, failure) -> found);
   }
 
