@@ -27,6 +27,7 @@ public final class Hosts implements AutoCloseable {
   private final String net =
       "10." + ThreadLocalRandom.current().nextInt(200, 250) + "." + (name.hashCode() & 0x7f);
   private final int size;
+  private Optional<Process> lines = Optional.empty();
   private boolean closed;
 
   private Hosts(int size) {
@@ -127,18 +128,19 @@ public final class Hosts implements AutoCloseable {
     return List.of("ip", "netns", "exec", host(i));
   }
 
-  /** Limits each link between two machines, in each direction. This machine's links stay fast. */
-  public void limitLinks(int megabits) {
-    for (int from = 0; from < size; from++) {
-      runOrFail(with(on(from), "tc qdisc add dev eth0 root handle 1: htb".split(" ")));
-      for (int to = 0; to < size; to++) {
-        String queue = "tc class add dev eth0 parent 1: classid 1:%d htb rate %dmbit";
-        String filter =
-            "tc filter add dev eth0 parent 1: protocol ip u32 match ip dst %s flowid 1:%d";
-        runOrFail(with(on(from), queue.formatted(to + 1, megabits).split(" ")));
-        runOrFail(with(on(from), filter.formatted(address(to), to + 1).split(" ")));
-      }
+  /** Slows each link between two machines until {@link #close}. This machine's links stay fast. */
+  public void limitLinks(int megabits, int roundTripMillis) throws IOException {
+    List<String> command = new ArrayList<>(List.of("python3", "../node/src/test/sites/attach.py"));
+    for (int i = 0; i < size; i++) {
+      command.add(namespace(i) + "=" + address(i));
     }
+    Process started = new ProcessBuilder(command).redirectErrorStream(true).start();
+    lines = Optional.of(started);
+    String answer = started.inputReader().readLine();
+    if (!"ready".equals(answer)) {
+      throw new AssertionError("no slow links: " + answer + started.inputReader().lines().toList());
+    }
+    started.outputWriter().append("%d 0 %d 0%n".formatted(roundTripMillis / 2, megabits)).flush();
   }
 
   /** Drops everything that {@code from} sends to {@code to}. */
@@ -223,6 +225,7 @@ public final class Hosts implements AutoCloseable {
       return;
     }
     closed = true;
+    lines.ifPresent(process -> process.descendants().forEach(ProcessHandle::destroy));
     for (int i = 0; i < size; i++) {
       run("ip", "netns", "del", host(i));
     }

@@ -130,9 +130,9 @@ final class ProcessCluster
     hosts.orElseThrow().drop(nodes.indexOf(from), nodes.indexOf(to));
   }
 
-  /** Limits the bandwidth between any two nodes. Needs {@link #onSeparateHosts}. */
-  void limitLinks(int megabits) {
-    hosts.orElseThrow().limitLinks(megabits);
+  /** Slows the links between any two nodes. Needs {@link #onSeparateHosts}. */
+  void limitLinks(int megabits, int roundTripMillis) throws IOException {
+    hosts.orElseThrow().limitLinks(megabits, roundTripMillis);
   }
 
   /** Lets all packets pass again. */

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades from the last release under load, over links of 2 Mbit/s, on which one large message
- * takes longer than an election timeout. Somebody uploads a file after each step.
+ * Upgrades from the last release under load, over links of 2 Mbit/s and 40 ms, on which one large
+ * message takes longer than an election timeout. Somebody uploads a file after each step.
  */
 @Tag("processes")
 @Timeout(900)
@@ -48,7 +48,7 @@ class SlowLinksUpgradeTest {
   @ParameterizedTest(name = "the leader first: {0}")
   @ValueSource(booleans = {true, false})
   void nothing_is_lost_and_no_follower_loses_its_leader(boolean leaderFirst) throws Exception {
-    cluster.limitLinks(2);
+    cluster.limitLinks(2, 40);
     cluster.nodes().forEach(node -> node.useJar(OldJar.PREVIOUS));
     cluster.startAll();
     NodeProcess leader = cluster.awaitLeader();
