@@ -27,18 +27,18 @@ record Admission(Services services) {
   }
 
   /**
-   * Returns whether a sign-in is refused. If the leader is going to check the person, it decides
-   * about a missing claim, and about owners, who may have to repair the policy.
+   * Returns whether a sign-in is refused. The leader's checks decide about owners, who may have to
+   * repair the policy, and about a missing claim if the person has a token to check.
    */
   boolean refusesSignIn(Link link, Answer answer) {
     if (link.refused() && link.hasLeftAdmittedGroups()) {
       // People can choose to be in too many groups, so only proof lifts this refusal.
       return lacksAdmission(link, answer) && !isLastOwner(link);
     }
-    boolean willBeChecked =
-        !link.refused() && (!link.sealed().isEmpty() || answer.refreshToken().isPresent());
+    boolean hasToken = !link.sealed().isEmpty() || answer.refreshToken().isPresent();
     boolean isOwner = services.moderation().role(link.account()) == Role.OWNER;
-    return !(willBeChecked && (answer.lacksClaim() || isOwner)) && seemsEnded(link, answer);
+    boolean isLeftToChecks = !link.refused() && (isOwner || hasToken && answer.lacksClaim());
+    return !isLeftToChecks && seemsEnded(link, answer);
   }
 
   boolean isLastOwner(Link link) {

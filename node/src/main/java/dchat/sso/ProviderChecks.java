@@ -234,8 +234,8 @@ final class ProviderChecks {
 
   /** Acts on an objection that is about this person, and not a fault of the provider. */
   void uphold(Reply reply) {
+    var noGroups = new SsoConfirm(reply.account(), reply.version(), "", Optional.of(List.of()));
     if (reply.has(Objection.NO_CLAIM)) {
-      var noGroups = new SsoConfirm(reply.account(), reply.version(), "", Optional.of(List.of()));
       submit(
           reply.reason().equals(NO_PROFILE) ? SsoDoubt.of(noGroups, false, NO_PROFILE) : noGroups);
       return;
@@ -250,9 +250,14 @@ final class ProviderChecks {
     }
     String name = services.accounts().withId(reply.account()).map(Account::name).orElse("nobody");
     LOG.info("single sign-on: the provider refuses {}: {}", name, reply.reason());
+    // Only a stored list of groups records that the person has left.
+    long version =
+        reply.has(Objection.LEFT) && !reply.cleared().contains(Objection.NO_CLAIM)
+            ? save(SsoDoubt.of(noGroups, false, reply.reason()))
+            : reply.version();
     // The stored reason may be that of an earlier outage.
-    submit(SsoDoubt.only(reply.account(), reply.version(), reply.reason()));
-    submit(new SsoRefuse(reply.account(), reply.version()));
+    submit(SsoDoubt.only(reply.account(), version, reply.reason()));
+    submit(new SsoRefuse(reply.account(), version));
   }
 
   /** Returns the link's next version, or 0 if the command had no effect. */

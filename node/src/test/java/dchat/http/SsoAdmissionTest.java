@@ -75,6 +75,8 @@ class SsoAdmissionTest extends SsoTest {
 
     assertThat(isIn(eve)).isFalse();
     assertSignInRefused();
+    provider.signInAs("id-eve", Map.of("_claim_names", Map.of("groups", "elsewhere")));
+    assertSignInRefused();
   }
 
   @Test
@@ -146,12 +148,23 @@ class SsoAdmissionTest extends SsoTest {
   void a_person_who_is_never_checked_is_refused_at_the_next_sign_in() throws Exception {
     restart("accounts.oidc.allow-unchecked = true");
     provider.withholdRefreshTokens();
-    promote(signIn("eve", "staff"));
+    signIn("eve", "staff");
 
     atProvider("eve", "alumni");
     assertSignInRefused();
     withoutClaim("eve");
     assertSignInRefused();
+  }
+
+  @Test
+  void owners_who_are_never_checked_can_sign_in_to_repair_a_typo() throws Exception {
+    restart("accounts.oidc.allow-unchecked = true");
+    provider.withholdRefreshTokens();
+    List.of(signIn("ann", "staff"), signIn("bob", "staff")).forEach(this::promote);
+
+    policy("sso.admit-groups", "stuff");
+
+    assertThat(role(signIn("ann", "staff"))).isEqualTo("owner");
   }
 
   private void promote(Person person) {
