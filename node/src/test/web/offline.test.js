@@ -340,7 +340,13 @@ test('the copy is bounded', async () => {
 
 test('a room is read again if the reader was out of it for a moment', async () => {
   const { device, page } = await visited();
-  const counts = (cursor, joined) => ({ type: 'unread', cursor, rooms: [{ room: 'ops', joined }], dms: [], activity: 0 });
+  const counts = (cursor, joined) => ({
+    type: 'unread',
+    cursor,
+    rooms: [{ room: 'ops', joined }],
+    dms: [],
+    activity: 0,
+  });
   device.lines = [...device.lines, line(6, { room: 'ops' })];
   await page.receive(['preferences', { index: 7 }]);
   await page.tell(counts(5, false), counts(7, true));
@@ -352,7 +358,13 @@ test('a room is read again if it was left and joined between two counts', async 
   const { device, page } = await visited();
   device.lines = [...device.lines, line(6, { room: 'ops' })];
   await page.receive(['preferences', { index: 7 }]);
-  await page.tell({ type: 'unread', cursor: 7, rooms: [{ room: 'ops', joined: true, joinIndex: 7 }], dms: [], activity: 0 });
+  await page.tell({
+    type: 'unread',
+    cursor: 7,
+    rooms: [{ room: 'ops', joined: true, joinIndex: 7 }],
+    dms: [],
+    activity: 0,
+  });
   await device.pass(1000, 10);
   assert.ok(device.stored().includes('line 6'));
 });

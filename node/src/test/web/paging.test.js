@@ -190,7 +190,8 @@ test('/take on a highlighted message or beside an open thread never takes anothe
 test('/take beside a page that is already taken confirms nothing, and a new call ends a confirmation', async () => {
   const [model] = receive(member(), ['chat', paging(5)], reply(6, 'taken'));
   assert.equal(await takenIn(after(model, { type: 'open', chat: '#general', thread: 'm5' }), '/take'), undefined);
-  const noticeAfter = (notice) => receive({ ...model, notice, takenNotice: 'Yours.' }, ['chat', paging(7, called)])[0].notice;
+  const noticeAfter = (notice) =>
+    receive({ ...model, notice, takenNotice: 'Yours.' }, ['chat', paging(7, called)])[0].notice;
   assert.deepEqual(['Yours.', 'Link copied.'].map(noticeAfter), ['', 'Link copied.']);
 });
 
@@ -258,7 +259,8 @@ test('without a node, the offline copy decides the question, but not for edits, 
   const outbox = new Outbox(nodes, () => model, assert.fail);
   const ask = (more) => outbox.question({ id: 'x', chat: '#ops', text: 'Help, @OnCall!', ...more }, 't');
   assert.equal((await ask()).reason, 'This pages @oncall until somebody takes it.');
-  for (const more of [{ kind: 'edit' }, { chat: '@bob' }, { text: '`@oncall`' }]) assert.equal((await ask(more)).reason, '');
+  for (const more of [{ kind: 'edit' }, { chat: '@bob' }, { text: '`@oncall`' }])
+    assert.equal((await ask(more)).reason, '');
 });
 
 test('the offer to sign in again appears at the node’s time, until it is dismissed', () => {

@@ -14,7 +14,13 @@ import { threadEffects } from './threads/thread-effects.js';
 import { alertState, hasNew, isFollowing, summaryOf } from './threads/threads.js';
 
 const PANE = 'thread/m1';
-const counts = (cursor, more = {}) => ({ cursor, rooms: [{ room: 'general', joined: true }], dms: [], activity: 0, ...more });
+const counts = (cursor, more = {}) => ({
+  cursor,
+  rooms: [{ room: 'general', joined: true }],
+  dms: [],
+  activity: 0,
+  ...more,
+});
 const unreadThread = (more = {}) => ({
   threads: [{ root: 1, id: 'm1', room: 'general', unread: 1, mentions: 0, ...more }],
 });

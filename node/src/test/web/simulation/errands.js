@@ -53,9 +53,7 @@ export async function runErrand(world) {
     await perform({ type: 'dismiss' });
     await perform({ type: 'open', chat: keyOf(root.where), thread: root.id, unread: true });
     assert.ok(
-      earlier.length
-        ? earlier.sort((a, b) => a.message.index - b.message.index)[0].read
-        : root.marker >= first.index,
+      earlier.length ? earlier.sort((a, b) => a.message.index - b.message.index)[0].read : root.marker >= first.index,
       'wrong start: not at the first unread reply',
     );
   }

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * @param appliedIndex index of the last applied entry, or 0 for an empty state
  * @param appliedTerm term of that entry
  * @param rooms every existing room by name, including private ones; unmodifiable
- * @param countedTime empty until every node runs 0.4.0 or later
+ * @param countedTime empty until the log has a command of 0.4.0 or later
  */
 public record ChatView(
     long appliedIndex,

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /**
  * Decides who may do what, within one batch. Until the log contains a policy, everything is
- * allowed, because nodes of the previous version decide that way.
+ * allowed, as it was when such logs were written.
  */
 public class Permissions {
   private final Accounts.Draft accounts;

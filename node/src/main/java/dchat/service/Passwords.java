@@ -116,8 +116,8 @@ public final class Passwords {
   }
 
   /**
-   * Returns the forms in which the same password may have been hashed. The previous version hashed
-   * it as it was typed.
+   * Returns the forms in which the same password may have been hashed. Old stored hashes are of the
+   * password as it was typed.
    */
   private static Stream<String> forms(String password) {
     return Stream.of(

@@ -15,7 +15,6 @@ import dchat.chat.command.PagingCommand;
 import dchat.chat.command.SsoCommand;
 import dchat.chat.command.WebhookCommand;
 import dchat.chat.conversation.Room;
-import dchat.chat.message.ConversationHistory;
 import dchat.raft.log.LogEntry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -192,8 +191,17 @@ final class RandomLog {
           case Conversation.InRoom room -> choices.view().room(room.name()).map(Room::createdIndex);
           case Conversation.With one -> Optional.of(one.partner());
           case Conversation.Group group ->
-              new ConversationHistory(replica.queries)
-                  .groupId(post.sender().orElseThrow().account(), group);
+              replica
+                  .queries
+                  .reading()
+                  .withHandle(
+                      handle ->
+                          handle
+                              .select(
+                                  "SELECT -id FROM chat_conversation WHERE name = ?",
+                                  group.storedName(post.sender().orElseThrow().account()))
+                              .mapTo(Long.class)
+                              .findOne());
         };
     long error = entries.size() % 5 == 0 ? 1 : 0;
     return id.map(right -> right + error);

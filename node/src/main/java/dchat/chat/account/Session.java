@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param usedAtMillis when the session was last used, accurate to a sixteenth of {@code idleMillis}
  * @param idleMillis how long the session lasts without use
  * @param totalMillis the longest time the session lasts
- * @param device empty if the previous version started the session
+ * @param device empty if a command of the first formats started the session
  */
 public record Session(
     String tokenHash,

@@ -83,7 +83,7 @@ public record Policy(Map<String, String> values) {
     LIMITED_PASSWORDS(
         LIMITED + "passwords", "as-members", "as-members|allow", "as-members or allow");
 
-    /** Returns whether the previous version doesn't know the setting. */
+    /** Returns whether the setting came after the first format with a policy. */
     private static boolean isLater(String key) {
       return key.startsWith("files.")
           || key.startsWith(LIMITED)
@@ -165,8 +165,8 @@ public record Policy(Map<String, String> values) {
   }
 
   /**
-   * Returns the values without those that only this version knows and nobody has changed. Nodes of
-   * the previous version can read them.
+   * Returns the values without the later settings that nobody has changed. Replicas that were
+   * migrated have no rows for them, and all replicas must be equal.
    */
   public Map<String, String> stored() {
     Map<String, String> stored = new LinkedHashMap<>(values);
@@ -179,7 +179,7 @@ public record Policy(Map<String, String> values) {
     return stored;
   }
 
-  /** Returns whether the previous version knows all these settings. */
+  /** Returns whether the first format with a policy has all these settings. */
   static boolean isKnownBefore(Map<String, String> changes) {
     return changes.keySet().stream().noneMatch(Setting::isLater);
   }

@@ -373,14 +373,4 @@ public final class ConversationHistory {
                 handle.select(query.sql(), query.values().toArray()).mapTo(String.class).findOne())
         .map(participants -> Conversation.among(Conversations.participants(participants), me));
   }
-
-  /** Returns the id that a group has in the API, if it has begun. */
-  public Optional<Long> groupId(long me, Conversation.Group group) {
-    return reading.withHandle(
-        handle ->
-            handle
-                .select("SELECT -id FROM chat_conversation WHERE name = ?", group.storedName(me))
-                .mapTo(Long.class)
-                .findOne());
-  }
 }

@@ -80,7 +80,7 @@ export const withoutRead = (threads, { thread, index }) =>
     .filter((one) => one.unread || one.mentions);
 
 /** Applies the threads of an answer of /v1/unread. @param {Model} model @param {any} answer @returns {Model} */
-export function withThreadCounts(model, { cursor, rooms, dms, threads = [], activity = 0, pending = [] }) {
+export function withThreadCounts(model, { rooms, dms, threads = [], activity = 0, pending = [] }) {
   const listed = threads.map((/** @type {any} */ one) => ({ ...one, ...setsIn(one) }));
   const unreadThreads = pending.reduce(withoutRead, listed);
   const rest = [...rooms, ...dms].reduce((sum, { mentions = 0 }) => sum - mentions, activity);

@@ -218,7 +218,7 @@ public final class ImportEndpoints extends ImportingEndpoint {
 
   private HttpResponse end(Request request, Room room, EndImport command) {
     if (command.members().isPresent() && !room.isPrivate()) {
-      // Clients of 0.3.0 name the members only now. They must not believe that the room is private.
+      // A client that names the members only now must not believe that the room is private.
       throw ProblemType.ROOM_PUBLIC.exception(
           "members",
           "The room %s is public, so everybody can read the imported messages."
