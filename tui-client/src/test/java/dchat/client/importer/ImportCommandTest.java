@@ -100,7 +100,7 @@ class ImportCommandTest {
     Files.writeString(folder.resolve(file), text, Charset.forName("windows-1252"));
 
     assertThat(run("--yes")).isEqualTo(ExitCode.FAILED);
-    assertThat(err.toString()).contains(file + " isn't UTF-8");
+    assertThat(err.toString()).contains(file + " is damaged or isn't UTF-8");
     assertThat(changes()).isEmpty();
   }
 
@@ -140,6 +140,122 @@ class ImportCommandTest {
     assertThat(err.toString().lines()).filteredOn(line -> line.endsWith("public: ann")).hasSize(2);
     assertThat(changes()).isEmpty();
     assertThat(run("--yes", "--confirm=ann")).as("%s", err).isZero();
+  }
+
+  private void write(String file, String json) throws IOException {
+    Files.writeString(folder.resolve(file), json.replace('\'', '"'));
+  }
+
+  private void respond(String path, String json) {
+    cluster.node(0).respond(path, json.replace('\'', '"'));
+  }
+
+  private void annHas(String fields) {
+    respond(
+        "/v1/accounts",
+        "{'names':['ann'],'accounts':[{'name':'ann','role':'member',%s}]}".formatted(fields));
+    respond("/v1/accounts/ann/limited", "{'limited':true,'rooms':[]}");
+  }
+
+  /** Returns what was sent to the paths with this ending, except in previews. */
+  private List<String> sent(String end) {
+    return cluster.node(0).requests().stream()
+        .filter(request -> !request.method().equals("GET") && request.path().endsWith(end))
+        .map(Request::body)
+        .filter(body -> !body.contains("preview"))
+        .toList();
+  }
+
+  private String listOption() {
+    return out.toString().replaceFirst("(?s).*(--confirm-list=\\w+).*", "$1");
+  }
+
+  private void annWasAGuestInOps() throws IOException {
+    write("users.json", "[{'id':'U1','name':'ann','is_restricted':true}]");
+    write("channels.json", "[{'id':'C1','name':'ops','members':['U1']}]");
+  }
+
+  /** Version 0.11.0 has stored no people. */
+  private void opsWasImported(String people) {
+    respond("/v1/imports/", "{'room':'ops','known':true,'visible':true}");
+    respond("/v1/imports/slack/people", people);
+  }
+
+  @Test
+  void confirming_a_guest_of_an_old_import_doesnt_undo_a_removal() throws IOException {
+    annWasAGuestInOps();
+    opsWasImported("{}");
+    annHas("'limited':true");
+
+    assertThat(run("--dry-run")).as("%s", err).isZero();
+    assertThat(run("--yes", listOption())).as("%s", err).isZero();
+    assertThat(sent("/limited")).isEmpty();
+    assertThat(out.toString()).contains("won't be added: ops").doesNotContain("every public room");
+  }
+
+  @Test
+  void confirming_a_guest_of_an_old_import_doesnt_restore_a_lifted_limit() throws IOException {
+    annWasAGuestInOps();
+    opsWasImported("{}");
+    annHas("'limited':false");
+
+    assertThat(run("--yes", "--confirm=ann")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("--unlimited for: ann");
+    assertThat(sent("/limited")).isEmpty();
+
+    opsWasImported("{'newAccounts':['ann']}");
+    assertThat(run("--yes", "--confirm=ann")).as("%s", err).isZero();
+    assertThat(sent("/limited")).containsExactly("{}", "{\"rooms\":[\"ops\"]}");
+  }
+
+  @Test
+  void a_guest_whom_the_first_import_left_unconfirmed_gets_limit_and_rooms() throws IOException {
+    annWasAGuestInOps();
+    annHas("'limited':false");
+    respond("/v1/imports/slack/people", "{'first':true}");
+    assertThat(run("--yes", "--unlimited=ann")).as("%s", err).isZero();
+
+    opsWasImported(sent("/people").getFirst());
+    assertThat(run("--yes", "--confirm=ann")).as("%s", err).isZero();
+    assertThat(sent("/limited")).containsExactly("{}", "{\"rooms\":[\"ops\"]}");
+  }
+
+  @Test
+  void readers_from_an_old_import_have_to_be_confirmed_first() throws IOException {
+    write("channels.json", "[{'id':'C1','name':'ops','is_private':true,'members':['U1']}]");
+    respond("/v1/imports/", "{'room':'ops','known':true,'visible':true,'otherReaders':true}");
+
+    assertThat(run("--yes")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("private conversations: ann");
+    assertThat(out.toString()).doesNotContain("--keep-readers");
+    assertThat(changes()).isEmpty();
+    assertThat(run("--yes", listOption())).as("%s", err).isZero();
+  }
+
+  @Test
+  void the_printed_code_confirms_a_limited_account_with_the_same_real_name() throws IOException {
+    write("users.json", "[{'id':'U1','name':'ann','real_name':'Ann Lee'}]");
+    respond("/v1/imports/slack/people", "{'first':true}");
+    annHas("'limited':true,'displayName':'Ann Lee'");
+
+    assertThat(run("--yes")).isEqualTo(ExitCode.USAGE);
+    assertThat(out.toString()).contains("--confirm-list=").doesNotContain("--confirm=");
+    assertThat(run("--yes", listOption())).as("%s", err).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Ann", "Ann Old"})
+  void a_deactivated_users_messages_need_the_same_real_name(String here) throws IOException {
+    write("users.json", "[{'id':'U1','name':'ann','real_name':'Ann Old','deleted':true}]");
+    annHas("'displayName':'" + here + "'");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(sent("/messages").getFirst().contains("\"account\":\"ann\""))
+        .isEqualTo(here.equals("Ann Old"));
+    assertThat(out.toString()).contains("ann (Ann Old) = ann");
+
+    assertThat(run("--yes", "--account=ann=ann")).as("%s", err).isZero();
+    assertThat(sent("/messages").getLast()).contains("\"account\":\"ann\"");
   }
 
   @Test
@@ -212,10 +328,10 @@ class ImportCommandTest {
         .node(0)
         .respond("/v1/imports/slack.C1/messages", "{\"missing\":[\"slack.C1.1355517523.000005\"]}");
 
-    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(run("--yes", "--account=ann=")).as("%s", err).isZero();
     assertThat(out.toString())
         .contains("1  left out: messages of rooms that have other readers", "--keep-readers=ops");
-    assertThat(changes()).isEmpty();
+    assertThat(changes()).containsExactly("/v1/imports/slack/people");
 
     assertThat(run("--yes", "--keep-readers=ops")).as("%s", err).isZero();
     assertThat(changes()).contains("/v1/imports/slack.C1/messages");

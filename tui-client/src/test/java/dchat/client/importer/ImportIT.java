@@ -138,7 +138,7 @@ class ImportIT {
     assertThat(total.get("imported")).isGreaterThan(total.get("already here"));
     assertThat(total.get("already here")).isGreaterThan(SEEDS);
     assertThat(total.keySet().toString())
-        .contains("other readers", "nobody has an account", "limited guests");
+        .contains("other readers", "nobody has a confirmed account", "limited guests");
   }
 
   /** Leaves hidden rooms as an import of 0.3.0 did, which didn't say whether one is private. */

@@ -290,7 +290,7 @@ final class Archive implements AutoCloseable {
   /**
    * Decodes a file strictly, because a repeated import can't repair the letters of a message.
    *
-   * @throws UnusableExportException if it has another encoding
+   * @throws UnusableExportException if it has another encoding, or ends inside a letter
    */
   <T> T readText(String name, TextReader<T> reader) throws IOException {
     try (InputStream content = open(name)) {
@@ -303,8 +303,8 @@ final class Archive implements AutoCloseable {
       if (e.getCause() instanceof CharacterCodingException) {
         throw new UnusableExportException(
             name
-                + " isn't UTF-8, so nothing was imported; use the original export, or convert the"
-                + " file to UTF-8",
+                + " is damaged or isn't UTF-8, so nothing was imported; export again, or convert"
+                + " the file to UTF-8",
             e);
       }
       throw e;

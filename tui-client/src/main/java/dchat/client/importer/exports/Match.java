@@ -22,7 +22,10 @@ public record Match(String id, String person, String account, String displayName
     NAME_ONLY,
     /** Registered after an import had shown everybody which names are worth taking. */
     LATE,
-    DEACTIVATED_USER
+    /** Has the real name of a deactivated user, and gets only the public messages. */
+    DEACTIVATED_USER,
+    /** Has only the name of a deactivated user, and gets no messages. */
+    DEACTIVATED_NAMESAKE
   }
 
   /** Returns whether the account gets the user's direct messages and private rooms. */

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 public final class People {
   private static final int LONGEST_NAME = 32;
 
+  /** COMPAT(0.11.0): a first import stores this id, to show that it required confirmations. */
+  private static final String CONFIRMING = "~confirming";
+
   /**
    * A person here.
    *
@@ -34,6 +37,7 @@ public final class People {
   private final Map<String, Author> authors = new LinkedHashMap<>();
   private final Set<String> taken = new HashSet<>();
   private final Map<String, String> displayNames;
+  private final Set<String> limited;
   private final Choices choices;
   private final Function<String, EarlierImports> earlierImports;
 
@@ -53,13 +57,16 @@ public final class People {
 
   /**
    * @param displayNames of all accounts, by their names; empty for none
+   * @param limited the names of the limited accounts
    * @param earlierImports looks up {@code slack} or {@code mattermost}
    */
   public People(
       Map<String, String> displayNames,
+      Set<String> limited,
       Choices choices,
       Function<String, EarlierImports> earlierImports) {
     this.displayNames = displayNames;
+    this.limited = limited;
     this.choices = choices;
     this.earlierImports = earlierImports;
     displayNames.keySet().forEach(account -> accounts.put(key(account), account));
@@ -118,6 +125,29 @@ public final class People {
         .filter(match -> match.basis() == Basis.NAME_ONLY)
         .map(Match::account)
         .toList();
+  }
+
+  /** COMPAT(0.11.0): its imports gave access by name alone, and didn't store these matches. */
+  private boolean hadAccess(String account) {
+    return !earlier.isFirst()
+        && !earlier.chosen().containsKey(importId(CONFIRMING))
+        && !earlier.newAccounts().contains(account);
+  }
+
+  /** Returns the unconfirmed accounts that an earlier import has let into private conversations. */
+  public List<String> unconfirmedReaders() {
+    return matches().stream()
+        .filter(match -> match.needsConfirmation() && hadAccess(match.account()))
+        .filter(match -> waiting.contains(match.id()))
+        .map(Match::account)
+        .toList();
+  }
+
+  /** Returns whether this import is the first that treats an account as its user's. */
+  public boolean isNewlyMatched(String account) {
+    return decisions().containsValue(account)
+        && (!hadAccess(account)
+            || chosen.values().stream().map(People::key).anyMatch(key(account)::equals));
   }
 
   /** Returns the accounts that may read a private conversation, and notes who has to wait. */
@@ -190,6 +220,15 @@ public final class People {
     return decisions;
   }
 
+  /** Returns what the cluster has to remember for later imports, in the form of the decisions. */
+  public Map<String, String> toRemember() {
+    Map<String, String> all = decisions();
+    if (earlier.isFirst()) {
+      all.put(importId(CONFIRMING), "");
+    }
+    return all;
+  }
+
   List<String> possibleAccounts(Person person) {
     return settle().possibleAccounts(person);
   }
@@ -209,10 +248,10 @@ public final class People {
     return known.keySet().stream().flatMap(id -> reader(id).stream()).distinct().toList();
   }
 
-  /** Returns the accounts that match a full member, and that no owner has confirmed. */
+  /** Returns the accounts that match a full member, and need a confirmation. */
   public List<String> membersByName() {
     return matches().stream()
-        .filter(match -> match.basis() == Basis.SAME_REAL_NAME || match.basis() == Basis.NAME_ONLY)
+        .filter(match -> match.basis() == Basis.NAME_ONLY)
         .filter(match -> known.get(match.id()).kind() != Person.Kind.GUEST)
         .map(Match::account)
         .toList();
@@ -324,10 +363,13 @@ public final class People {
 
   private Basis basis(Person person, String account, boolean isIdentified) {
     if (!person.isActive()) {
-      return Basis.DEACTIVATED_USER;
+      return isIdentified ? Basis.DEACTIVATED_USER : Basis.DEACTIVATED_NAMESAKE;
     }
     if (earlier.newAccounts().contains(account)) {
       return Basis.LATE;
+    }
+    if (limited.contains(account) && person.kind() != Person.Kind.GUEST) {
+      return Basis.NAME_ONLY;
     }
     // Whoever got nothing from the first import may have changed their real name since.
     return isIdentified && earlier.isFirst() ? Basis.SAME_REAL_NAME : Basis.NAME_ONLY;
@@ -337,8 +379,9 @@ public final class People {
   private void addAuthor(Match match) {
     taken.add(key(match.account()));
     boolean isOther =
-        !match.grantsAccess()
-            && RealNames.differ(known.get(match.id()).realName(), match.displayName());
+        match.basis() == Basis.DEACTIVATED_NAMESAKE
+            || !match.grantsAccess()
+                && RealNames.differ(known.get(match.id()).realName(), match.displayName());
     authors.put(
         match.id(),
         new Author(match.account(), isOther ? Optional.empty() : Optional.of(match.account())));

@@ -22,6 +22,7 @@ public final class KnownPeople {
       EarlierImports earlier) {
     return new People(
         accounts.stream().collect(Collectors.toMap(name -> name, name -> "")),
+        Set.of(),
         new Choices(chosen, confirmed, Optional.empty()),
         chat -> earlier);
   }

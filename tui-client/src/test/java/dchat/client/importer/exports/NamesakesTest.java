@@ -119,7 +119,8 @@ class NamesakesTest {
   private ReadExport read(
       List<User> users, Map<String, String> accounts, Optional<String> code, EarlierImports earlier)
       throws IOException {
-    people = new People(accounts, new Choices(Map.of(), List.of(), code), chat -> earlier);
+    people =
+        new People(accounts, Set.of(), new Choices(Map.of(), List.of(), code), chat -> earlier);
     var readers = new Readers(people, false, Set.of(), account -> false, Set.of());
     return ReadExport.of(folder, isSlack ? slack(users) : mattermost(users), people, readers);
   }
