@@ -216,9 +216,7 @@ final class PlainOutput {
   Optional<Outcome<?>> printPage(Model model) {
     return switch (model.pane().mode()) {
       case Mode.Choosing list when list.outcome().isPresent() -> {
-        new ListPage(timeline, model, list, COLUMNS, Integer.MAX_VALUE)
-            .rows()
-            .forEach(this::printRow);
+        ListPage.plain(timeline, model, list, COLUMNS).rows().forEach(this::printRow);
         yield Optional.of(list.outcome().get());
       }
       case Mode.Preview page -> {

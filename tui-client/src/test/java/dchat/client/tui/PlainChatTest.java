@@ -268,6 +268,14 @@ class PlainChatTest {
   }
 
   @Test
+  void a_search_that_stopped_early_says_how_to_go_on_without_keys() throws Exception {
+    String page = "{\"messages\":[],\"more\":true,\"prev\":\"9\",\"stoppedEarly\":true}";
+    cluster.nodes().forEach(node -> node.respond("/v1/search", page));
+    assertThat(chat(lines("/search fish"))).isZero();
+    assertThat(out.toString()).contains("dchat search --before 9").doesNotContain("Down");
+  }
+
+  @Test
   void a_search_prints_its_results() throws Exception {
     cluster.say("bob", "red fish & chips");
     PipedOutputStream keyboard = new PipedOutputStream();

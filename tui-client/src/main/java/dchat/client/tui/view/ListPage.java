@@ -29,6 +29,16 @@ public final class ListPage {
   private final int end;
 
   public ListPage(Timeline timeline, Model model, Mode.Choosing list, int width, int height) {
+    this(timeline, model, list, width, height, true);
+  }
+
+  /** Returns the whole list, for a reader who has no keys to move in it. */
+  public static ListPage plain(Timeline timeline, Model model, Mode.Choosing list, int width) {
+    return new ListPage(timeline, model, list, width, Integer.MAX_VALUE, false);
+  }
+
+  private ListPage(
+      Timeline timeline, Model model, Mode.Choosing list, int width, int height, boolean hasKeys) {
     this.model = model;
     this.list = list;
     choices = Choices.of(model, list);
@@ -45,7 +55,7 @@ public final class ListPage {
         notices.addAll(Row.wrap(List.of(), warning, Tone.WARNING, width));
       }
     }
-    notices.addAll(status(width));
+    notices.addAll(status(width, hasKeys));
     list.loaded()
         .missingSince()
         .map(timeline::dayAndTime)
@@ -113,7 +123,7 @@ public final class ListPage {
   }
 
   /** Says how the request went, unless the entries show it. */
-  private List<Row> status(int width) {
+  private List<Row> status(int width, boolean hasKeys) {
     boolean isSearch = list.source() instanceof Source.Search;
     if (list.outcome().isEmpty()) {
       return List.of(Row.of(isSearch ? "searching ..." : "loading ...", Tone.QUIET));
@@ -128,8 +138,13 @@ public final class ListPage {
           List.of(), limit.formatted(list.loaded().entries().size()), Tone.QUIET, width);
     }
     if (list.loaded().stoppedEarly()) {
-      String stop = "%d found so far; the search stopped early, and Down searches older messages";
-      return Row.wrap(List.of(), stop.formatted(choices.all().size()), Tone.WARNING, width);
+      String cursor = Sanitizer.line(list.loaded().older().orElse(""));
+      String next =
+          hasKeys
+              ? "Down searches older messages"
+              : "'dchat search --before " + cursor + "' with the same words goes on";
+      String stop = choices.all().size() + " found so far; the search stopped early, and " + next;
+      return Row.wrap(List.of(), stop, Tone.WARNING, width);
     }
     if (choices.all().isEmpty()) {
       return Row.wrap(List.of(), whyEmpty(), Tone.QUIET, width);
