@@ -64,6 +64,9 @@ final class EarlierIndex {
                     + (scope.places().isEmpty()
                         ? " AND (low IS NULL OR low = :me OR high = :me)"
                         : " AND room IN (<places>)")
+                    + (scope.hidden().isEmpty()
+                        ? ""
+                        : " AND (room IS NULL OR room NOT IN (<hidden>))")
                     + " AND log_index < :before AND log_index > :after"
                     + " ORDER BY log_index DESC LIMIT :max")
             .bind("query", query(words))
@@ -74,6 +77,9 @@ final class EarlierIndex {
       query.bind("me", scope.reader().orElse(-1));
     } else {
       query.bindList("places", scope.places());
+    }
+    if (!scope.hidden().isEmpty()) {
+      query.bindList("hidden", scope.hidden());
     }
     return query.mapTo(Long.class).list();
   }

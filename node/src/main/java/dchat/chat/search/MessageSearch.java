@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -27,7 +28,7 @@ final class MessageSearch {
 
   /**
    * How many messages a request reads in vain before it stops: they have all words, but not the
-   * phrase.
+   * phrase, or the earlier index has found them without applying the filters.
    */
   static final int MAX_MISSES = 25_000;
 
@@ -35,7 +36,20 @@ final class MessageSearch {
   private static final int MAX_HIDDEN_ROOMS = 200;
 
   /** A search with its names looked up. The index uses the scope, the chat's tables the rest. */
-  private record Plan(String words, Wanted wanted, Scope scope, List<Place> places) {}
+  private record Plan(String words, Wanted wanted, Scope scope, List<Place> places) {
+    Plan forAnyAuthorAndTime() {
+      var wider =
+          new Scope(
+              scope.reader(),
+              scope.places(),
+              scope.hidden(),
+              scope.after(),
+              List.of(),
+              scope.needsFile(),
+              Period.ALWAYS);
+      return new Plan(words, wanted, wider, places);
+    }
+  }
 
   private final ReadOnlyJdbi index;
   private final ReadOnlyJdbi chat;
@@ -101,13 +115,15 @@ final class MessageSearch {
     long before = olderThan;
     for (int max = limit + 1; ; max = Math.min(2 * max, MAX_CANDIDATES)) {
       Scope scope = hidden.narrow(plan.scope(), before);
+      // The earlier index knows no authors or times, so their filters cause misses too.
+      boolean isUnfiltered = earlier.end() > indexed.getAsLong();
       List<Long> candidates = candidates(plan, scope, before, max);
+      List<ChatEvent> wanted = readable(candidates, plan);
       List<ChatEvent> readable =
-          candidates.isEmpty()
-              ? List.of()
-              : chat.inTransaction(handle -> readable(handle, candidates, plan));
+          isUnfiltered ? readable(candidates, plan.forAnyAuthorAndTime()) : wanted;
+      Set<Long> passing = wanted.stream().map(ChatEvent::index).collect(Collectors.toSet());
       for (ChatEvent message : readable) {
-        if (!matches(message, plan)) {
+        if (!passing.contains(message.index()) || !matches(message, plan)) {
           if (++misses == maxMisses) {
             return new SearchPage(found, Optional.of(message.index()), true);
           }
@@ -240,6 +256,12 @@ final class MessageSearch {
   }
 
   /** Returns the messages that the reader may see and that pass the filters, newest first. */
+  private List<ChatEvent> readable(List<Long> candidates, Plan plan) {
+    return candidates.isEmpty()
+        ? List.of()
+        : chat.inTransaction(handle -> readable(handle, candidates, plan));
+  }
+
   private static List<ChatEvent> readable(Handle handle, List<Long> candidates, Plan plan) {
     return select(
             handle,

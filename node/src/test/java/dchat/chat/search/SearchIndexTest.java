@@ -19,6 +19,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +176,29 @@ class SearchIndexTest {
       Await.until("everything is indexed", SOON, () -> index.indexedIndex() == newer);
       Await.until("the earlier index is deleted", SOON, () -> count("search_line") == 0);
       assertThat(found(index, "GRÜSSE")).containsExactly("Grüße aus Bonn", "Grüße aus Köln");
+    }
+  }
+
+  @Test
+  void a_filtered_search_in_the_earlier_index_stops_early_but_not_at_hidden_messages()
+      throws Exception {
+    List.of("ann", "bob").forEach(people::join);
+    people.accepted(new AddPrivateRoom(people.by("ann"), "secrets"));
+    List<Long> messages = new ArrayList<>();
+    for (String place : List.of("bob general", "ann general", "ann secrets", "ann general")) {
+      String[] parts = place.split(" ");
+      messages.add(people.accepted(people.post(parts[0], parts[1], "Grüße aus Köln")));
+      addToEarlierIndex(node, messages.getLast());
+    }
+    var bob = OptionalLong.of(people.account("bob"));
+    try (SearchIndex waiting = index(never -> {})) {
+      for (String words : List.of("koln before:2000-01-01", "koln from:bob")) {
+        var first = new SearchIndex.Question(words, bob, Optional.empty(), Long.MAX_VALUE);
+        assertThat(waiting.search(first, 10, 2))
+            .isEqualTo(new SearchPage(List.of(), Optional.of(messages.get(1)), true));
+      }
+      var next = new SearchIndex.Question("koln from:bob", bob, Optional.empty(), messages.get(1));
+      assertThat(waiting.search(next, 10, 2).items()).hasSize(1);
     }
   }
 
