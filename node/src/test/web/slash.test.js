@@ -78,6 +78,7 @@ test('a ban, kick or mute is confirmed with its duration and place', () => {
   for (const [text, words, reason] of [
     ['/ban carl', 'banned everywhere, permanently', ''],
     ['/ban carl 1w spam', 'banned everywhere, for 7 days', 'spam'],
+    ['/ban carl 1d12h spam', 'banned everywhere, for 1 day 12 hours', 'spam'],
     ['/mute @carl 1h here', 'muted in #ops, for 1 hour', ''],
     ['/mute carl Here 30m posted 3 ads here', 'muted in #ops, for 30 minutes', 'posted 3 ads here'],
     ['/kick carl', 'kicked out everywhere, for 1 minute', ''],
@@ -90,7 +91,7 @@ test('a ban, kick or mute is confirmed with its duration and place', () => {
 });
 
 test('a duration or a place that isn’t understood is refused', () => {
-  for (const time of ['1y', '2 days', '1.5h', '.5h', '-1h', '1h30m', '0m', '1M', '999999w', 'here 10']) assert.match(moderate(`/ban carl ${time}`), /isn’t a duration/, time);
+  for (const time of ['1y', '2 days', '1.5h', '.5h', '-1h', '1h30', '0m', '1M', '999999w', 'here 10']) assert.match(moderate(`/ban carl ${time}`), /isn’t a duration/, time);
   assert.match(moderate('/ban carl 1h 30m'), /one duration/);
   assert.match(moderate('/ban carl for 2 hours'), /without “for”/);
   assert.match(moderate('/ban carl #general'), /go there/);

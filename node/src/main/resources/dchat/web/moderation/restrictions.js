@@ -22,10 +22,10 @@ const UNITS = { s: 'second', m: 'minute', h: 'hour', d: 'day' };
 /** @type {Record<string, string>} */
 const PARTICIPLES = { ban: 'banned', kick: 'kicked out', mute: 'muted' };
 
-/** Returns a duration as nodes accept it, or nothing. They know no weeks. @param {string} word */
+/** Returns a duration as nodes accept it, or nothing. COMPAT(0.11.0): its nodes know no weeks. @param {string} word */
 function durationOf(word) {
-  const days = word.replace(/^([1-9]\d*)w$/, (_, weeks) => `${weeks * 7}d`);
-  return /^[1-9]\d{0,5}[smhd]$/.test(days) ? days : '';
+  const days = word.replace(/([1-9]\d*)w/, (_, weeks) => `${weeks * 7}d`);
+  return /^([1-9]\d{0,5}[smhd])+$/.test(days) ? days : '';
 }
 
 /**
@@ -61,9 +61,11 @@ export const subjectOf = ({ name, member }) => (member ? name : `~${name}`);
 
 /** Returns for example "banned everywhere, permanently". @param {Restriction} restriction */
 export function restrictionWords({ kind, room, duration }) {
-  const [, count, unit] = (duration || (kind === 'kick' ? '1m' : '')).match(/^(\d+)(\w)$/) ?? [];
-  const time = count ? `for ${count} ${UNITS[unit]}${count === '1' ? '' : 's'}` : 'permanently';
-  return `${PARTICIPLES[kind]} ${room ? `in #${room}` : 'everywhere'}, ${time}`;
+  const time = (duration || (kind === 'kick' ? '1m' : '')).replace(
+    /(\d+)(\w)/g,
+    (_, count, unit) => ` ${count} ${UNITS[unit]}${count === '1' ? '' : 's'}`,
+  );
+  return `${PARTICIPLES[kind]} ${room ? `in #${room}` : 'everywhere'}, ${time ? `for${time}` : 'permanently'}`;
 }
 
 /**

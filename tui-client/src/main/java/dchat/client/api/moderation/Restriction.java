@@ -1,13 +1,15 @@
 package dchat.client.api.moderation;
 
 import dchat.client.api.Names;
+import dchat.time.Durations;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -23,9 +25,6 @@ public record Restriction(
     Optional<String> room,
     Optional<String> duration,
     String reason) {
-  private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,4})w|[1-9]\\d{0,5}[smhd]");
-  private static final int DAYS_PER_WEEK = 7;
-
   /** An IPv4 or IPv6 address, or a range. The cluster checks it thoroughly. */
   private static final Pattern ADDRESS =
       Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*)(/\\d{1,3})?");
@@ -82,14 +81,12 @@ public record Restriction(
         String.join(" ", words));
   }
 
-  /** Returns a duration in the form of the API, which has no weeks. */
+  /** Returns the word as a duration for the API, if it is one. */
   private static Optional<String> duration(String word) {
-    Matcher time = TIME.matcher(word);
-    if (!time.matches()) {
-      return Optional.empty();
-    }
-    String weeks = time.group(1);
-    return Optional.of(weeks == null ? word : Integer.parseInt(weeks) * DAYS_PER_WEEK + "d");
+    return Durations.parse(word, ChronoUnit.SECONDS)
+        .filter(Duration::isPositive)
+        // COMPAT(0.11.0): its nodes know no weeks.
+        .map(length -> word.matches("\\d+w") ? length.toDays() + "d" : word);
   }
 
   /**
