@@ -31,6 +31,8 @@ export class Network {
     this.dice = dice;
     const pageSize = dice.pick([8, 8, 100]);
     const hasQuietHours = dice.chance(0.2);
+    // The recorded outcomes and known seeds depend on the number of draws.
+    dice.chance(0.9);
     this.leader = new SimulatedNode(pageSize, hasQuietHours);
     this.follower = new SimulatedNode(pageSize, hasQuietHours);
   }
