@@ -227,7 +227,7 @@ class ImportCommandTest {
 
     assertThat(run("--yes")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).contains("private conversations: ann");
-    assertThat(out.toString()).doesNotContain("--keep-readers");
+    assertThat(out.toString()).contains("may already have given").doesNotContain("--keep-readers");
     assertThat(changes()).isEmpty();
     assertThat(run("--yes", listOption())).as("%s", err).isZero();
   }
@@ -256,6 +256,16 @@ class ImportCommandTest {
 
     assertThat(run("--yes", "--account=ann=ann")).as("%s", err).isZero();
     assertThat(sent("/messages").getLast()).contains("\"account\":\"ann\"");
+  }
+
+  @Test
+  void copying_a_deactivated_users_names_after_an_import_gains_no_messages() throws IOException {
+    write("users.json", "[{'id':'U1','name':'ann','real_name':'Ann Old','deleted':true}]");
+    annHas("'displayName':'Ann Old'");
+    respond("/v1/imports/slack/people", "{'newAccounts':['ann']}");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(sent("/messages").getFirst()).doesNotContain("\"account\":\"ann\"");
   }
 
   @Test

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class People {
   private static final int LONGEST_NAME = 32;
 
-  /** COMPAT(0.11.0): a first import stores this id, to show that it required confirmations. */
+  /** A first import stores this id, to show that it required confirmations. */
   private static final String CONFIRMING = "~confirming";
 
   /**
@@ -127,7 +127,7 @@ public final class People {
         .toList();
   }
 
-  /** COMPAT(0.11.0): its imports gave access by name alone, and didn't store these matches. */
+  /** Imports stored by 0.11.0 or earlier gave access by name alone, and recorded no matches. */
   private boolean hadAccess(String account) {
     return !earlier.isFirst()
         && !earlier.chosen().containsKey(importId(CONFIRMING))
@@ -222,10 +222,12 @@ public final class People {
 
   /** Returns what the cluster has to remember for later imports, in the form of the decisions. */
   public Map<String, String> toRemember() {
-    Map<String, String> all = decisions();
+    Map<String, String> all = new LinkedHashMap<>();
     if (earlier.isFirst()) {
+      // It comes first, because the import may be interrupted between two requests.
       all.put(importId(CONFIRMING), "");
     }
+    all.putAll(decisions());
     return all;
   }
 
@@ -363,7 +365,9 @@ public final class People {
 
   private Basis basis(Person person, String account, boolean isIdentified) {
     if (!person.isActive()) {
-      return isIdentified ? Basis.DEACTIVATED_USER : Basis.DEACTIVATED_NAMESAKE;
+      return isIdentified && !earlier.newAccounts().contains(account)
+          ? Basis.DEACTIVATED_USER
+          : Basis.DEACTIVATED_NAMESAKE;
     }
     if (earlier.newAccounts().contains(account)) {
       return Basis.LATE;
