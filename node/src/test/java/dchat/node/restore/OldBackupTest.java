@@ -17,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,15 +87,29 @@ class OldBackupTest {
       OldData.Seen history =
           seen.stream().filter(one -> one.path().startsWith("/messages")).findFirst().orElseThrow();
       JsonNode now = new ObjectMapper().readTree(chat.get(token, history.path()));
-      removePages(now);
-      removePages(history.answer());
+      removeStoppedPages(history.answer(), now);
       assertThat(history.isIn(now)).isTrue();
     }
   }
 
-  /** A restore stops the pages that were waiting, and posts a notice about each. */
-  private static void removePages(JsonNode events) {
-    ((ArrayNode) events).removeIf(event -> event.has("page") || event.has("pageNotice"));
+  /** A restore stops each waiting page, and soon afterwards says so in its thread. */
+  private static void removeStoppedPages(JsonNode before, JsonNode now) {
+    List<JsonNode> waiting =
+        before
+            .valueStream()
+            .filter(one -> one.at("/page/state").asText().equals("waiting"))
+            .toList();
+    for (JsonNode page : waiting) {
+      Predicate<JsonNode> isPage = one -> one.path("index").equals(page.path("index"));
+      Predicate<JsonNode> isNotice =
+          one -> one.has("pageNotice") && one.path("thread").equals(page.path("id"));
+      assertThat(now.valueStream().filter(isPage))
+          .map(one -> one.path("text"))
+          .containsExactly(page.path("text"));
+      assertThat(now.valueStream().filter(isPage)).noneMatch(one -> one.has("page"));
+      ((ArrayNode) before).removeIf(isPage);
+      ((ArrayNode) now).removeIf(isPage.or(isNotice));
+    }
   }
 
   @ParameterizedTest
