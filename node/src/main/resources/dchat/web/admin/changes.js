@@ -68,10 +68,26 @@ export const changing = ({ actions }, show) => h(Change, { actions, show });
 /** @param {string} problem */
 export const problemOf = (problem) => problem && h('p', { class: 'problem', role: 'alert' }, problem);
 
-/** A button that makes a change at once. @param {Props} props @param {string} label @param {Work} work @param {object} [attributes] */
+/**
+ * A button that makes a change at once. It ignores the second click of a double click, which could undo the first.
+ *
+ * @param {Props} props
+ * @param {string} label
+ * @param {Work} work
+ * @param {object} [attributes]
+ */
 export const changeButton = (props, label, work, attributes) =>
   changing(props, ({ run, busy, problem }) => [
-    h('button', { type: 'button', 'aria-disabled': busy, onClick: () => run(work), ...attributes }, label),
+    h(
+      'button',
+      {
+        type: 'button',
+        'aria-disabled': busy,
+        onClick: (/** @type {MouseEvent} */ click) => click.detail > 1 || run(work),
+        ...attributes,
+      },
+      label,
+    ),
     problemOf(problem),
   ]);
 
