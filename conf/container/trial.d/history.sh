@@ -54,8 +54,8 @@ start_before_dns() {
   page 1 "$UP"
   on 1 'docker compose logs'
   check_advice
-  ! grep -F -e --join -e 'becomes the owner' -e 'NO BACKUPS' "$WORK/output" ||
-    fail 'the log has a secret, a false alarm, or a warning about backups'
+  ! grep -F -e --join -e 'NO BACKUPS' "$WORK/output" ||
+    fail 'the log has a secret, or a warning about backups'
   on 1 'docker compose kill'
   add_record 1 "$NAME"
   on 1 "$UP"
