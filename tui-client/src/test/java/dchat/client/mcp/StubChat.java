@@ -155,9 +155,16 @@ final class StubChat implements AutoCloseable {
       entry
           .put("conversationId", rooms.indexOf(room))
           .put("unread", 1)
-          .put("topic", "t".repeat(256));
+          .put("topic", "t".repeat(256))
+          .putArray("unreadIndexes")
+          .add(1);
     }
-    json.putArray("dms").addObject().put("user", "bob").put("unread", 1);
+    json.putArray("dms")
+        .addObject()
+        .put("user", "bob")
+        .put("unread", 1)
+        .putArray("unreadIndexes")
+        .add(1);
     for (ObjectNode reply : named().filter(one -> one.has("thread")).toList()) {
       json.withArray("threads")
           .addObject()
