@@ -24,7 +24,7 @@ public record Match(String id, String person, String account, String displayName
     LATE,
     /** Has the real name of a deactivated user, and gets only the public messages. */
     DEACTIVATED_USER,
-    /** Has only the name of a deactivated user, and gets no messages. */
+    /** Has only the name of a deactivated user, or registered late, and gets no messages. */
     DEACTIVATED_NAMESAKE
   }
 
