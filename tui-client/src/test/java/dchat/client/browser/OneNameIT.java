@@ -226,6 +226,8 @@ class OneNameIT {
     administrator =
         new ClusterClient(
             ClientSettings.of(nodes, Optional.empty(), Optional.empty(), Optional.of(TOKEN)));
+    nodes.forEach(node -> servers.awaitReady(administrator, node));
+    FirstAccount.register(administrator);
   }
 
   private List<URI> urls(String pattern) {
@@ -238,7 +240,6 @@ class OneNameIT {
   private void trial(Fault fault, boolean leads) throws Exception {
     String mark = "t" + ++trials + "-";
     nodes.forEach(node -> servers.awaitReady(administrator, node));
-    FirstAccount.register(administrator);
     if (nginx.isEmpty()) {
       awaitNames();
     }
