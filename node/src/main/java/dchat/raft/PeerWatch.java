@@ -82,17 +82,19 @@ final class PeerWatch {
   }
 
   /**
-   * If the peer accepts another connection, it is still running, and something else has closed this
-   * one.
+   * Only a refusal shows that the peer has ended. If it accepts another connection, something else
+   * has closed this one. If the attempt times out, strangers may have filled its backlog.
    */
   private void onClosed(boolean connected, boolean lived, long beganNanos) {
     if (over.isDone()) {
       return;
     }
-    if (lived && !connected) {
+    long tookNanos = System.nanoTime() - beganNanos;
+    boolean isRefused = !connected && tookNanos < CONNECT_TIMEOUT.toNanos();
+    if (lived && isRefused) {
       onEnded.run();
-    } else if (connected && System.nanoTime() - beganNanos >= PAUSE.toNanos()) {
-      connect(true);
+    } else if (tookNanos >= PAUSE.toNanos()) {
+      connect(lived || connected);
     } else {
       system
           .scheduler()

@@ -3,12 +3,16 @@ package dchat.node;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.process.Await;
 import dchat.process.FreePorts;
 import dchat.tls.Authority;
 import dchat.tls.Credentials;
 import dchat.tls.TlsFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -18,6 +22,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -27,9 +32,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,9 +55,10 @@ class PeerPortsTest {
   private static final byte[] GREETING = Arrays.copyOf("AKKA\2(".getBytes(US_ASCII), 9 + 40);
 
   @TempDir Path folder;
-  private final List<Integer> ports = FreePorts.take(6);
+  private final List<Integer> ports = FreePorts.take(9);
   private final List<Node> nodes = new ArrayList<>();
   private final List<Socket> sockets = new ArrayList<>();
+  private int size = 2;
   private Authority ca;
   private TlsFiles keys;
 
@@ -97,6 +107,68 @@ class PeerPortsTest {
 
     Await.until("all have timed out", TIMEOUT, () -> countOpen(strangers) == 0);
     assertThat(countOpen(members)).isEqualTo(members.size());
+  }
+
+  @Test
+  void a_flooded_leader_stays_in_charge() throws Exception {
+    size = 3;
+    for (int i = 0; i < size; i++) {
+      start(i, false);
+    }
+    awaitLeader();
+    Await.until("all follow one leader", TIMEOUT, () -> leaderships().size() == 1);
+    Set<String> before = leaderships();
+    int leader = Integer.parseInt(status(1).path("leader").asText().substring("node".length()));
+
+    // By then the followers' watches have been closed, and have met a full backlog.
+    List<SocketChannel> flood = new ArrayList<>();
+    Await.until(
+        "the leader has closed 100 strangers",
+        TIMEOUT,
+        () -> {
+          for (int i = 0; i < 5; i++) {
+            flood.add(beginToConnect(raftPort(leader)));
+          }
+          return flood.stream().filter(PeerPortsTest::wasClosed).count() >= 100;
+        });
+
+    assertThat(leaderships()).isEqualTo(before);
+  }
+
+  private SocketChannel beginToConnect(int port) {
+    try {
+      SocketChannel channel = SocketChannel.open();
+      sockets.add(channel.socket());
+      channel.configureBlocking(false);
+      channel.connect(new InetSocketAddress(HOST, port));
+      return channel;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean wasClosed(SocketChannel channel) {
+    try {
+      return channel.finishConnect() && channel.read(ByteBuffer.allocate(1)) < 0;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  private Set<String> leaderships() {
+    return IntStream.range(0, size)
+        .mapToObj(this::status)
+        .map(node -> node.required("leader") + " in term " + node.required("term"))
+        .collect(Collectors.toSet());
+  }
+
+  private JsonNode status(int i) {
+    URI uri = URI.create("http://%s:%d/v1/cluster".formatted(HOST, httpPort(i)));
+    try (InputStream answer = uri.toURL().openConnection(Proxy.NO_PROXY).getInputStream()) {
+      return new ObjectMapper().readTree(answer);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private List<byte[]> unfinishedHandshakes(boolean tls) throws IOException {
@@ -156,7 +228,9 @@ class PeerPortsTest {
     settings.put("dchat.node.id", "node" + i);
     settings.put(
         "dchat.node.peers",
-        List.of("node0=" + HOST + ":" + raftPort(0), "node1=" + HOST + ":" + raftPort(1)));
+        IntStream.range(0, size)
+            .mapToObj(n -> "node%d=%s:%d".formatted(n, HOST, raftPort(n)))
+            .toList());
     settings.put("dchat.presence.port", presencePort(i));
     if (tls) {
       settings.put("dchat.raft.tls.enabled", true);
@@ -169,7 +243,7 @@ class PeerPortsTest {
             LocalNode.settings(folder.resolve("node" + i), httpPort(i), raftPort(i), settings)));
   }
 
-  /** Both nodes are needed for that. */
+  /** A majority is needed for that. */
   private void awaitLeader() {
     URI ready = URI.create("http://%s:%d/ready".formatted(HOST, httpPort(1)));
     try (HttpClient http = HttpClient.newHttpClient()) {

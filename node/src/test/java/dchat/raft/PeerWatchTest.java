@@ -6,8 +6,12 @@ import dchat.process.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -47,6 +51,38 @@ class PeerWatchTest {
 
       assertThat(another.getInputStream().read()).isEqualTo(-1);
       assertThat(ended).isNotDone();
+    }
+  }
+
+  @Test
+  void a_peer_whose_backlog_is_full_has_not_ended() throws Exception {
+    ServerSocket peer = listen();
+    watch(peer);
+    Socket connection = peer.accept();
+    List<Socket> backlog = new ArrayList<>();
+    while (connects(peer, backlog)) {
+      assertThat(backlog).hasSizeLessThan(100);
+    }
+
+    connection.close();
+
+    assertThat(connects(peer, backlog)).isFalse();
+    assertThat(ended).isNotDone();
+    peer.close();
+    ended.get(10, TimeUnit.SECONDS);
+    for (Socket socket : backlog) {
+      socket.close();
+    }
+  }
+
+  /** Gives up later than the watch does. */
+  private static boolean connects(ServerSocket peer, List<Socket> sockets) throws IOException {
+    sockets.add(new Socket(Proxy.NO_PROXY));
+    try {
+      sockets.getLast().connect(peer.getLocalSocketAddress(), 1_500);
+      return true;
+    } catch (SocketTimeoutException e) {
+      return false;
     }
   }
 
