@@ -1,5 +1,6 @@
 package dchat.raft;
 
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -73,24 +74,29 @@ final class PeerWatch {
             .viaMat(tcp, Keep.right())
             .toMat(Sink.ignore(), Keep.both())
             .run(system);
-    CompletionStage<Boolean> connected = stages.first().handle((c, failure) -> failure == null);
+    CompletionStage<Optional<Throwable>> attempt =
+        stages.first().handle((connection, failure) -> Optional.ofNullable(failure));
     stages
         .second()
         .handle((done, failure) -> done)
-        .thenCombine(connected, (done, was) -> was)
-        .thenAccept(was -> onClosed(was, lived, beganNanos));
+        .thenCombine(attempt, (done, failure) -> failure)
+        .thenAccept(failure -> onClosed(failure, lived, beganNanos));
   }
 
   /**
    * Only a refusal shows that the peer has ended. If it accepts another connection, something else
    * has closed this one. If the attempt times out, strangers may have filled its backlog.
    */
-  private void onClosed(boolean connected, boolean lived, long beganNanos) {
+  private void onClosed(Optional<Throwable> failure, boolean lived, long beganNanos) {
     if (over.isDone()) {
       return;
     }
     long tookNanos = System.nanoTime() - beganNanos;
-    boolean isRefused = !connected && tookNanos < CONNECT_TIMEOUT.toNanos();
+    boolean connected = failure.isEmpty();
+    // Pekko reports its timeout with the same exception.
+    boolean isRefused =
+        failure.map(Throwable::getCause).filter(ConnectException.class::isInstance).isPresent()
+            && tookNanos < CONNECT_TIMEOUT.toNanos();
     if (lived && isRefused) {
       onEnded.run();
     } else if (tookNanos >= PAUSE.toNanos()) {

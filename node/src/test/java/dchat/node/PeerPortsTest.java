@@ -232,6 +232,9 @@ class PeerPortsTest {
             .mapToObj(n -> "node%d=%s:%d".formatted(n, HOST, raftPort(n)))
             .toList());
     settings.put("dchat.presence.port", presencePort(i));
+    // So that a busy machine causes no election.
+    settings.put("dchat.raft.election-timeout.min", "3s");
+    settings.put("dchat.raft.election-timeout.max", "4s");
     if (tls) {
       settings.put("dchat.raft.tls.enabled", true);
       settings.put("dchat.raft.tls.certificate", keys.certificate().toString());
