@@ -109,6 +109,7 @@ public final class Schema {
           table("chat_hook_arrival", "webhook").with(TIME, "at"),
           table("chat_hook_target", "webhook").with(KEY, "hook"),
           table("chat_hook_limited", "webhook").with(KEY, "hook"),
+          table("chat_hook_alarm", "webhook").with(KEY, "hook").with(TIME, "since", "heard_at"),
           table("chat_hook_call", "webhook").with(KEY, "hook").with(TIME, "at"),
           table("chat_hook_holder", "webhook").with(KEY, "hook"),
           table("chat_hook_thread", "webhook")
@@ -158,6 +159,15 @@ public final class Schema {
               .with(KEY, "state")
               .with(TIME, "changed_at", "resolved_at"),
           table("chat_page_group", "paging").with(OF_EVENT, "root").with(KEY, "name"),
+          table("chat_page_course", "paging")
+              .with(OF_EVENT, "root")
+              .with(TIME, "unanswered_at", "unreached_at"),
+          table("chat_page_call", "paging").with(OF_EVENT, "root").with(OF_ACCOUNT, "account"),
+          table("chat_past_page", "paging")
+              .with(OF_EVENT, "root")
+              .with(OF_ERASED_TEXT, "message")
+              .with(OF_ACCOUNT, "taker")
+              .with(TIME, "changed_at", "resolved_at"),
           table("chat_imported_person", "imports").with(KEY, "id"),
           table("chat_imported_thread", "imports").with(OF_EVENT, "root").with(KEY, "id"),
           table("chat_stale_thread", "imports").with(OF_EVENT, "root"),

@@ -53,7 +53,10 @@ enum Difference {
           + " WHERE role <> 'member' AND deleted_at IS NULL"),
   SSO_LINKS(Kind.LEFT_OUT, "links of accounts to single sign-on", count("chat_sso_link")),
   GROUPS(Kind.LEFT_OUT, "user groups", "SELECT 1, name FROM chat_group"),
-  PAGES(Kind.LEFT_OUT, "states of pages; their rounds are exported as replies", count("chat_page")),
+  PAGES(
+      Kind.LEFT_OUT,
+      "states of pages; their rounds are exported as replies",
+      count("(SELECT root FROM chat_page UNION ALL SELECT root FROM chat_past_page) AS pages")),
   WEBHOOKS(Kind.LEFT_OUT, "webhooks; their messages are exported", "SELECT 1, name FROM chat_hook"),
   MODERATION(
       Kind.LEFT_OUT,

@@ -122,6 +122,7 @@ final class Findings {
 
   private boolean hasLasted(Matter matter, Facts facts) {
     return TIMED.contains(kind(matter.name()))
+        || matter.name().startsWith(PagingCheck.URGENT)
         || facts.seen().now() - foundSince.get(matter.name()) >= periods.steady().toMillis();
   }
 

@@ -1,5 +1,6 @@
 package dchat.health;
 
+import dchat.chat.ChatView;
 import dchat.chat.account.PeopleQueries;
 import dchat.chat.health.StoredMatter;
 import dchat.chat.paging.PageQueries;
@@ -16,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A page got no answer, or a page to some group would reach no phone. */
+/** A page got no answer or calls nobody, or a future one would reach nobody. */
 final class PagingCheck implements Check {
   /** Owners can't take a page in a private room, so the warning must end by itself. */
   private static final Duration SHOWN = Duration.ofDays(1);
@@ -24,16 +25,25 @@ final class PagingCheck implements Check {
   /** Leaves room for other matters. */
   private static final int MAX_GROUPS = 5;
 
+  /** Begins the name of the matters that can't wait. */
+  static final String URGENT = "paging/unreached/";
+
   /** What the tables said at an applied index, so that an idle node runs no query. */
   private record Read(
       long index,
       Map<String, Paging> paging,
       Map<String, Long> unanswered,
+      Map<String, Long> unreached,
+      List<String> withoutReaders,
       Map<String, List<String>> members,
-      List<Device> devices) {}
+      List<Device> devices) {
+    static Read nothing(long index) {
+      return new Read(index, Map.of(), Map.of(), Map.of(), List.of(), Map.of(), List.of());
+    }
+  }
 
   private final Services services;
-  private volatile Read last = new Read(-1, Map.of(), Map.of(), Map.of(), List.of());
+  private volatile Read last = Read.nothing(-1);
 
   PagingCheck(Services services) {
     this.services = services;
@@ -57,12 +67,75 @@ final class PagingCheck implements Check {
                 group ->
                     Collections.disjoint(read.members().getOrDefault(group, List.of()), reached))
             .map(this::unreachable);
-    Stream<Finding> unanswered =
-        read.unanswered().entrySet().stream()
-            .filter(one -> facts.nowMillis() - one.getValue() < SHOWN.toMillis())
-            .sorted(Map.Entry.comparingByKey())
-            .map(one -> unanswered(one.getKey(), one.getValue()));
-    return Stream.concat(unanswered.limit(MAX_GROUPS), unreachable.limit(MAX_GROUPS)).toList();
+    return Stream.of(
+            recent(read.unreached(), facts).map(one -> unreached(one.getKey(), one.getValue())),
+            recent(read.unanswered(), facts).map(one -> unanswered(one.getKey(), one.getValue())),
+            read.withoutReaders().stream().map(this::withoutReader),
+            unreachable,
+            closedRoom().stream())
+        .flatMap(findings -> findings.limit(MAX_GROUPS))
+        .toList();
+  }
+
+  private static Stream<Map.Entry<String, Long>> recent(Map<String, Long> times, Facts facts) {
+    return times.entrySet().stream()
+        .filter(one -> facts.nowMillis() - one.getValue() < SHOWN.toMillis())
+        .sorted(Map.Entry.comparingByKey());
+  }
+
+  /** Returns the groups that a webhook pages in a room where they can call nobody. */
+  private List<String> withoutReaders(PageQueries pages) {
+    ChatView chat = services.chat().get();
+    return chat.moderation().hooks().values().stream()
+        .filter(hook -> !hook.alarm().pages().isEmpty())
+        .map(hook -> Map.entry(hook.alarm().pages(), hook.room()))
+        .distinct()
+        .filter(
+            one ->
+                chat.room(one.getValue())
+                    .filter(
+                        room ->
+                            pages.calledAtOnce(one.getKey(), room, 0, chat.moderation()).isEmpty())
+                    .isPresent())
+        .map(Map.Entry::getKey)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Names no webhook and no room, because owners may not know of a private one. */
+  private Finding withoutReader(String group) {
+    return Finding.of(
+        kind() + "/no-reader/" + group,
+        "A webhook pages @%s in a room that nobody in that group or its second group can read."
+            .formatted(group),
+        "Add the people on call to the room. `dchat hook list` shows the webhooks of your rooms.",
+        true);
+  }
+
+  private Optional<Finding> closedRoom() {
+    ChatView chat = services.chat().get();
+    return chat.moderation().hooks().values().stream()
+        .filter(hook -> hook.alarm().expects() || !hook.alarm().pages().isEmpty())
+        .filter(hook -> chat.room(hook.room()).filter(room -> !room.isArchived()).isEmpty())
+        .findAny()
+        .map(
+            hook ->
+                Finding.of(
+                    kind() + "/closed-room",
+                    "A webhook that pages or expects requests can raise no alarm, because its room"
+                        + " is archived or deleted.",
+                    "Restore the room, or remove the webhook. `dchat hook list` shows it.",
+                    true));
+  }
+
+  private Finding unreached(String group, long atMillis) {
+    return Finding.of(
+        URGENT + group + "/" + Duration.ofMillis(atMillis).toHours(),
+        "A page to @%s calls nobody, because nobody on call can read its room.".formatted(group),
+        "Reach the people on call another way, and add them to the room. /pages lists the pages in"
+            + " your rooms.",
+        true);
   }
 
   private Read read() {
@@ -73,11 +146,13 @@ final class PagingCheck implements Check {
           services.moderation().groups().isEmpty() ? Map.of() : pages.groups();
       last =
           paging.isEmpty()
-              ? new Read(index, paging, Map.of(), Map.of(), List.of())
+              ? Read.nothing(index)
               : new Read(
                   index,
                   paging,
                   pages.unanswered(),
+                  pages.unreached(),
+                  withoutReaders(pages),
                   new PeopleQueries(services.history()).groups(),
                   new PushHistory(services.history()).all());
     }
@@ -100,7 +175,7 @@ final class PagingCheck implements Check {
   private Finding unanswered(String group, long atMillis) {
     return Finding.of(
         kind() + "/unanswered/" + group + "/" + Duration.ofMillis(atMillis).toHours(),
-        "Nobody has answered a page to @%s. Its rounds ended on %s."
+        "Nobody has answered a page to @%s. Six rounds had passed on %s."
             .formatted(group, Finding.time(atMillis)),
         "Reach the people on call another way. /pages lists the pages in your rooms.",
         true);

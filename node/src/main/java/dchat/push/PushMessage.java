@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param chat the conversation as the reader knows it: {@code #ops}, {@code @bob} or
  *     {@code @bob,carl}
  * @param cause why it reaches the reader
- * @param page the message that paged, if this calls the reader. A round shows its text
+ * @param page the newest message that has paged, if this calls the reader. A round shows its text
  */
 record PushMessage(News news, String chat, Optional<Cause> cause, Optional<News.Message> page) {
   /** Phones show less. */
@@ -32,7 +32,7 @@ record PushMessage(News news, String chat, Optional<Cause> cause, Optional<News.
             .put("user", shown.user());
     message.root().ifPresent(root -> json.put("thread", root.id()));
     cause.ifPresent(why -> json.put("cause", why.apiCode()));
-    page.ifPresent(paged -> json.put("page", paged.index()));
+    page.ifPresent(paged -> json.put("page", news.page()));
     if (news.isRound()) {
       json.put("round", true);
     }

@@ -286,7 +286,7 @@ public final class PushSender {
   }
 
   private PushMessage message(Recipient to, String conversation) {
-    Optional<News> page = to.isCalled() ? queries.at(to.news().page()) : Optional.empty();
+    Optional<News> page = to.isCalled() ? queries.latestOf(to.news().page()) : Optional.empty();
     return new PushMessage(to.news(), conversation, to.cause(), page.map(News::message));
   }
 

@@ -29,6 +29,11 @@ public final class DueTimer implements Runnable {
   /** Many people choose nine o'clock, and many alerts fire together. */
   private static final int MAX_AT_ONCE = 200;
 
+  /**
+   * Proposals that arrive together are applied together, and everybody's messages wait for that.
+   */
+  private static final int MAX_TOGETHER = 20;
+
   private record Planned(LongPredicate isDueAt, LogCommand command) {}
 
   private final BooleanSupplier leads;
@@ -88,10 +93,18 @@ public final class DueTimer implements Runnable {
     }
     long now = clock.millis();
     proposed =
+        propose(plan.stream().filter(it -> it.isDueAt().test(now)).map(Planned::command).toList());
+  }
+
+  private CompletableFuture<?> propose(List<LogCommand> due) {
+    CompletableFuture<Void> first =
         CompletableFuture.allOf(
-            plan.stream()
-                .filter(planned -> planned.isDueAt().test(now))
-                .map(planned -> submit.apply(planned.command()).toCompletableFuture())
+            due.stream()
+                .limit(MAX_TOGETHER)
+                .map(command -> submit.apply(command).toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
+    return due.size() <= MAX_TOGETHER
+        ? first
+        : first.thenCompose(done -> propose(due.subList(MAX_TOGETHER, due.size())));
   }
 }

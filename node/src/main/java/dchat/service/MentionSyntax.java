@@ -71,7 +71,7 @@ public final class MentionSyntax {
    *
    * @param exists decides whether a full stop, dash or underscore at the end belongs to the name
    */
-  static List<String> marked(String text, Predicate<String> exists) {
+  public static List<String> marked(String text, Predicate<String> exists) {
     if (text.indexOf('@') < 0) {
       return List.of();
     }
@@ -82,6 +82,11 @@ public final class MentionSyntax {
         .flatMap(part -> longest(part.group("name").toLowerCase(Locale.ROOT), exists).stream())
         .distinct()
         .toList();
+  }
+
+  /** Returns the words that may mention somebody, in lower case and without closing punctuation. */
+  public static List<String> names(String text) {
+    return marked(text, name -> !name.matches(".*[._-]"));
   }
 
   /** Puts an invisible word joiner after each {@code @} that could mention somebody. */

@@ -130,6 +130,9 @@ public final class PersonLimits {
     if (command instanceof WebhookCommand.PostByHook post) {
       return List.of(new Bucket(generous, "hook " + post.tokenHash()));
     }
+    if (command instanceof WebhookCommand.SignOfLife(String tokenHash)) {
+      return List.of(new Bucket(generous, "hook " + tokenHash));
+    }
     if (command instanceof ChatCommand guest) {
       String key = Account.key(guest.user()) + ' ' + address;
       return List.of(

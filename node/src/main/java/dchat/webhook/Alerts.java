@@ -52,7 +52,7 @@ final class Alerts {
     Set<String> commonDetails = common(alerts, Alerts::details);
     List<String> lines = new ArrayList<>();
     alerts.forEach(alert -> lines.add(silencedIfOver(line(alert, commonLabels), alert, alerts)));
-    int truncated = group.path("truncatedAlerts").asInt();
+    int truncated = truncated(group);
     lines.add(truncated > 0 ? "… " + truncated + " more alerts" : "");
     lines.add(String.join(", ", commonLabels));
     lines.addAll(commonDetails);
@@ -64,6 +64,7 @@ final class Alerts {
         lines.add(silencedIfOver("\n" + heading + ":\n" + own, alert, alerts));
       }
     }
+    lines.add(joined(" ", addedMentions(group, lines)));
     lines.add(text(group, "externalURL"));
     return new ProgramMessage(
         joined("\n", lines.stream()), Optional.empty(), Optional.empty(), thread(group, alerts));
@@ -75,17 +76,38 @@ final class Alerts {
     return isResolved(alert) && anotherFires ? MentionSyntax.withoutMarks(text) : text;
   }
 
-  /** Alerts that the sender has left out may be firing, so the group's status counts, too. */
+  /** Senders compute {@code status} after cutting the list, so a truncated group never ends. */
   private static ThreadFields thread(ObjectNode group, List<JsonNode> alerts) {
-    List<String> firing =
-        alerts.stream()
-            .filter(alert -> !isResolved(alert))
-            .limit(NamedThread.MAX_ALERTS)
-            .map(Alerts::hash)
-            .toList();
+    List<JsonNode> firing = alerts.stream().filter(alert -> !isResolved(alert)).toList();
+    List<String> hashes = firing.stream().limit(NamedThread.MAX_ALERTS).map(Alerts::hash).toList();
+    int truncated = truncated(group) + firing.size() - hashes.size();
     boolean isFiring = !firing.isEmpty() || text(group, "status").equals("firing");
+    boolean isWatchdog =
+        !firing.isEmpty() && alerts.stream().map(Alerts::name).allMatch("Watchdog"::equals);
     return new ThreadFields(
-        text(group, "groupKey"), "", isFiring ? "firing" : "resolved", Optional.of(firing), false);
+        text(group, "groupKey"),
+        "",
+        isFiring ? "firing" : truncated > 0 ? "" : "resolved",
+        Optional.of(new ThreadFields.Group(hashes, truncated, isWatchdog)),
+        false);
+  }
+
+  private static int truncated(ObjectNode group) {
+    return Math.clamp(group.path("truncatedAlerts").asLong(), 0, 1_000_000_000);
+  }
+
+  /** Grafana's title and message repeat the alerts, but people add mentions there. */
+  private static Stream<String> addedMentions(ObjectNode group, List<String> lines) {
+    String added = text(group, "title") + "\n" + text(group, "message");
+    if (!added.contains("@")) {
+      return Stream.empty();
+    }
+    // Also those of resolved alerts, which must stay silent.
+    Set<String> known =
+        Set.copyOf(MentionSyntax.names(String.join("\n", lines).replace("\u2060", "")));
+    return MentionSyntax.names(added).stream()
+        .filter(name -> !known.contains(name))
+        .map("@"::concat);
   }
 
   /** With its start, an alert that fires again is new even if its end was never reported. */

@@ -11,6 +11,7 @@ import dchat.chat.command.Sha256;
 import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.command.WebhookCommand.PostByHook.Arrival;
 import dchat.chat.command.WebhookCommand.PostByHook.Delivery;
+import dchat.chat.command.WebhookCommand.SignOfLife;
 import dchat.chat.conversation.Room;
 import dchat.chat.webhook.Hook;
 import dchat.chat.webhook.HookQueries;
@@ -21,10 +22,13 @@ import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
+import dchat.service.MentionSyntax;
 import dchat.service.Tokens;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -75,8 +79,16 @@ public final class HookDeliveries extends Endpoint {
   }
 
   private CompletionStage<HttpResponse> publish(Request request, Uri url, Hook hook, byte[] body) {
+    // An empty body has no form, whatever its type says.
     ProgramMessage message =
-        new HookBody(request.entityType(), body).read(request.header("X-GitHub-Event"));
+        body.length == 0
+            ? new ProgramMessage("")
+            : new HookBody(request.entityType(), body).read(request.header("X-GitHub-Event"));
+    boolean isWatchdog =
+        message.thread().alerts().filter(ThreadFields.Group::isWatchdog).isPresent();
+    if (hook.alarm().expects() && (body.length == 0 || isWatchdog)) {
+      return signOfLife(request, hook);
+    }
     if (message.text().isEmpty()) {
       throw ProblemType.MISSING_FIELD.exception(
           "The message is empty. Send text, attachments or blocks as to Slack, or alerts as"
@@ -88,7 +100,8 @@ public final class HookDeliveries extends Endpoint {
     Optional<String> keyHeader = keyHeader(request);
     Optional<String> key = keyHeader.flatMap(request::header);
     ThreadFields inUrl = ThreadFields.inUrl(url);
-    Optional<NamedThread> thread = message.thread().or(inUrl).named();
+    ThreadFields fields = message.thread().or(inUrl);
+    Optional<NamedThread> thread = fields.named();
     String host = Tokens.hash(host(request));
     var post =
         new PostByHook(
@@ -102,7 +115,8 @@ public final class HookDeliveries extends Endpoint {
                     ? Arrival.ofAlerts(host, subject(thread))
                     : new Arrival(host, subject(thread))),
             Optional.empty(),
-            thread);
+            thread,
+            Optional.of(fields.beyond(omittedGroups(whole, text))));
     // Before the file, so that a sender that is too fast stores nothing.
     proposals.count(request, post);
     CompletionStage<Optional<String>> file =
@@ -117,6 +131,31 @@ public final class HookDeliveries extends Endpoint {
                 key.isPresent(),
                 this::posted,
                 reason -> rejection(reason, keyHeader).response()));
+  }
+
+  private CompletionStage<HttpResponse> signOfLife(Request request, Hook hook) {
+    var sign = new SignOfLife(hook.tokenHash());
+    proposals.count(request, sign);
+    return proposals.submitPatiently(
+        request,
+        sign,
+        true,
+        accepted -> Responses.text("ok", accepted),
+        reason -> rejection(reason, Optional.empty()).response());
+  }
+
+  /**
+   * Returns the groups that only the omitted part of a text mentions. If they page, that counts.
+   */
+  private List<String> omittedGroups(String whole, String text) {
+    if (text.equals(whole)) {
+      return List.of();
+    }
+    Set<String> groups = services.groups();
+    List<String> shown = MentionSyntax.marked(text, groups::contains);
+    return MentionSyntax.marked(whole, groups::contains).stream()
+        .filter(group -> !shown.contains(group))
+        .toList();
   }
 
   /** The same body may mean "firing" at one URL, and "resolved" at another. */

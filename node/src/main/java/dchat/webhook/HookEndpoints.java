@@ -11,9 +11,11 @@ import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Role;
 import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.AlarmChange;
 import dchat.chat.command.WebhookCommand.AllowLimitedCalls;
 import dchat.chat.command.WebhookCommand.RemoveHook;
 import dchat.chat.command.WebhookCommand.RenewHook;
+import dchat.chat.command.WebhookCommand.SetHookAlarm;
 import dchat.chat.conversation.Room;
 import dchat.chat.webhook.Hook;
 import dchat.http.api.Authority;
@@ -86,6 +88,7 @@ public final class HookEndpoints extends Endpoint {
     if (hook.usedAtMillis() > 0) {
       json.put("lastUsed", Json.time(hook.usedAtMillis()));
     }
+    AlarmFields.write(hook.alarm(), json);
     return json;
   }
 
@@ -101,7 +104,16 @@ public final class HookEndpoints extends Endpoint {
 
   private HttpResponse add(Request request, Authority by) {
     String id = request.idempotencyKey();
-    JsonFields fields = await(request.fields("name", "room", "to", "word", ChosenToken.FIELD));
+    JsonFields fields =
+        await(
+            request.fields(
+                "name",
+                "room",
+                "to",
+                "word",
+                AlarmFields.PAGES,
+                AlarmFields.EXPECT,
+                ChosenToken.FIELD));
     String name = Valid.accountName("name", fields.name("name"));
     String room = fields.name("room");
     String token = ChosenToken.in(fields, tokens);
@@ -110,15 +122,21 @@ public final class HookEndpoints extends Endpoint {
       require(Role.MODERATOR, by);
     }
     Optional<AddHook.Target> target = HookTarget.in(fields, settings.hookTargets());
+    Optional<AlarmChange> alarm = AlarmFields.in(fields, "to");
     return proposals.submit(
         request,
-        new AddHook(by.origin(), id, name, room, Tokens.hash(token), target),
+        new AddHook(by.origin(), id, name, room, Tokens.hash(token), target, alarm),
         accepted ->
             secret(request, name, token, target.isPresent()).withStatus(StatusCodes.CREATED),
-        reason -> refusal(reason, name, room).response());
+        reason ->
+            refusal(reason, name, reason == Reason.NOT_PAGING ? group(alarm) : room).response());
   }
 
-  private static Problem refusal(Reason reason, String name, String room) {
+  private static String group(Optional<AlarmChange> alarm) {
+    return alarm.flatMap(AlarmChange::pages).orElse("");
+  }
+
+  private static Problem refusal(Reason reason, String name, String missing) {
     return reason == Reason.NAME_TAKEN
         ? Problem.ofField(
             ProblemType.NAME_TAKEN,
@@ -126,7 +144,8 @@ public final class HookEndpoints extends Endpoint {
             "There is already a webhook or an account with the name "
                 + name
                 + ". Choose another name, or renew the webhook to get a new address.")
-        : Rejections.of(reason, reason == Reason.UNKNOWN_ROOM ? room : name);
+        : Rejections.of(
+            reason, reason == Reason.UNKNOWN_ROOM || reason == Reason.NOT_PAGING ? missing : name);
   }
 
   private HttpResponse renew(Request request, Authority by, String name) {
@@ -140,16 +159,22 @@ public final class HookEndpoints extends Endpoint {
   }
 
   private HttpResponse change(Request request, Authority by, String name) {
-    boolean allowed = await(request.fields("limited")).requiredFlag("limited");
+    JsonFields fields = await(request.fields("limited", AlarmFields.PAGES, AlarmFields.EXPECT));
+    Optional<AlarmChange> alarm = AlarmFields.in(fields, "limited");
+    String valid = Valid.name("name", name);
+    String unknown =
+        "There is no %s webhook with this name."
+            .formatted(alarm.isPresent() ? "incoming" : "outgoing");
     return proposals.submit(
         request,
-        new AllowLimitedCalls(by.origin(), Valid.name("name", name), allowed),
+        alarm.isPresent()
+            ? new SetHookAlarm(by.origin(), valid, alarm.get())
+            : new AllowLimitedCalls(by.origin(), valid, fields.requiredFlag("limited")),
         Responses::ok,
         reason ->
             (reason == Reason.UNKNOWN_HOOK
-                    ? Problem.of(
-                        ProblemType.UNKNOWN_HOOK, "There is no outgoing webhook with this name.")
-                    : Rejections.of(reason, name))
+                    ? Problem.of(ProblemType.UNKNOWN_HOOK, unknown)
+                    : refusal(reason, name, group(alarm)))
                 .response());
   }
 

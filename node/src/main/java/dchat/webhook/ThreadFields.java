@@ -3,6 +3,7 @@ package dchat.webhook;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.NamedThread;
 import dchat.chat.command.NamedThread.State;
+import dchat.chat.command.WebhookCommand.PostByHook.Beyond;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.service.Tokens;
@@ -20,15 +21,25 @@ import org.apache.pekko.http.scaladsl.model.IllegalUriException;
  *
  * @param key a name that the sender has chosen
  * @param ts Slack's field: the id of a message, or else a key
- * @param alerts present for a group of alerts, see {@link NamedThread#alerts}
+ * @param alerts present for a group of alerts
  * @param broadcast whether a reply appears in the room, too
  */
 record ThreadFields(
-    String key, String ts, String state, Optional<List<String>> alerts, boolean broadcast) {
+    String key, String ts, String state, Optional<Group> alerts, boolean broadcast) {
   static final String KEY = "thread_key";
   static final String TS = "thread_ts";
   static final String STATE = "state";
   static final String BROADCAST = "reply_broadcast";
+
+  /**
+   * A group of alerts from Alertmanager or Grafana.
+   *
+   * @param firing see {@link NamedThread#alerts}
+   * @param truncated how many others may be firing
+   * @param isWatchdog whether it has only the alert that always fires, to show that its sender
+   *     works
+   */
+  record Group(List<String> firing, int truncated, boolean isWatchdog) {}
 
   static final ThreadFields NONE = of(name -> "");
 
@@ -68,11 +79,15 @@ record ThreadFields(
     ThreadFields named = isNamed() ? this : other;
     boolean hasState = isNamed() ? !state.isEmpty() : state(state).isPresent();
     return new ThreadFields(
-        named.key,
-        named.ts,
-        hasState ? state : other.state,
-        named.alerts,
-        broadcast || other.broadcast);
+        named.key, named.ts, hasState ? state : other.state, alerts, broadcast || other.broadcast);
+  }
+
+  /** Returns what the command needs besides the thread. */
+  Beyond beyond(List<String> omittedGroups) {
+    return new Beyond(
+        !isNamed() && state(state).equals(Optional.of(State.RESOLVED)),
+        alerts.map(Group::truncated).orElse(0),
+        omittedGroups);
   }
 
   /** Returns a text that differs between names and states; empty if both are missing. */
@@ -102,7 +117,7 @@ record ThreadFields(
             Tokens.hash(key.isEmpty() ? ts : key),
             Optional.of(ts).filter(ChatSyntax::isId),
             state(state),
-            alerts.orElse(List.of()),
+            alerts.map(Group::firing).orElse(List.of()),
             broadcast));
   }
 }

@@ -58,6 +58,11 @@ public final class AuditSentences {
               e ->
                   e.did("stopped limited accounts from calling the webhook ")
                       + e.withRoom(" for ")),
+          entry(
+              "hook-alarm",
+              e ->
+                  e.did("changed the paging or the interval of the webhook ")
+                      + e.withRoom(" for ")),
           entry("hook-remove", e -> e.did("removed the webhook ") + e.withRoom(" for ")),
           entry(
               "hook-stop",

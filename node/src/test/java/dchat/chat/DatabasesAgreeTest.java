@@ -139,7 +139,7 @@ class DatabasesAgreeTest {
       answers.add(profiles.groupsOf(account));
       answers.add(personal.unread(account));
       answers.add(personal.unreadInJoined(account));
-      answers.add(pages.open(account, Long.MAX_VALUE, 100));
+      answers.add(pages.open(account, false, Long.MAX_VALUE, 100));
       answers.add(pages.statuses(account, LongStream.range(1, 500).boxed().toList()));
       answers.add(push.devicesOf(account));
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));

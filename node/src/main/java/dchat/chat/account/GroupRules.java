@@ -15,6 +15,7 @@ import dchat.chat.command.PeopleCommand.SetGroup;
 import dchat.chat.conversation.PosterRules;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.moderation.AuditLog;
+import dchat.chat.paging.PageTables;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -25,11 +26,13 @@ import java.util.Set;
 public final class GroupRules {
   private final CommandBatch batch;
   private final GroupTables tables;
+  private final PageTables paging;
 
   /** Creates the rules for one batch. */
   public GroupRules(CommandBatch batch) {
     this.batch = batch;
     tables = new GroupTables(batch.tables().sql());
+    paging = new PageTables(tables.sql());
   }
 
   /** Creates a group, or replaces its members. */
@@ -39,9 +42,10 @@ public final class GroupRules {
     if (refusal.isPresent()) {
       return new Rejected(refusal.get());
     }
-    // Lists of members leave out deactivated accounts, which return to the group when reactivated.
     Set<Long> members = new HashSet<>(tables.members(command.name()));
-    members.retainAll(batch.moderation().deactivated());
+    // Lists of members leave out deactivated accounts, which return to the group when reactivated.
+    // But nobody should return to a shift that is long over.
+    members.retainAll(isOnCall(command.name()) ? Set.of() : batch.moderation().deactivated());
     members.addAll(command.members());
     return save(actor, command.name(), members, now);
   }
@@ -60,6 +64,10 @@ public final class GroupRules {
   public ChatResult delete(Actor actor, DeleteGroup command, Moment now) throws SQLException {
     if (!exists(command.name())) {
       return new Rejected(Reason.UNKNOWN_GROUP);
+    }
+    if (batch.ruleSet().ringsInDoubt() && paging.isSecondGroup(command.name())
+        || !batch.moderation().hooksPaging(command.name()).isEmpty()) {
+      return new Rejected(Reason.GROUP_IN_USE);
     }
     tables.delete(command.name());
     new PosterRules(batch).forgetGroup(command.name());
@@ -81,6 +89,10 @@ public final class GroupRules {
       tables.add(name, Set.of(account));
     }
     return hasRoom;
+  }
+
+  private boolean isOnCall(String name) throws SQLException {
+    return batch.ruleSet().ringsInDoubt() && (paging.pages(name) || paging.isSecondGroup(name));
   }
 
   private boolean exists(String name) {

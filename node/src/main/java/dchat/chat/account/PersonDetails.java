@@ -141,8 +141,9 @@ public enum PersonDetails {
   TAKEN_PAGES("takenPages", false) {
     @Override
     String query(boolean complete) {
-      return "SELECT message AS \"message\", changed_at AS \"at\" FROM chat_page"
-          + " WHERE taker = :account ORDER BY message";
+      return "SELECT message AS \"message\", changed_at AS \"at\" FROM chat_page WHERE taker ="
+                 + " :account UNION ALL SELECT message, changed_at FROM chat_past_page WHERE taker"
+                 + " = :account ORDER BY 1";
     }
   },
   /** Devices that get notifications while the chat is closed there, without their addresses. */

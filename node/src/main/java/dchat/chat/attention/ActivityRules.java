@@ -54,6 +54,11 @@ public class ActivityRules {
     }
   }
 
+  /** Delivers an alarm that was just stored to the followers of its thread. */
+  public void alarmPosted(Moment now) throws SQLException {
+    written(batch.addedAt(now.index()).orElseThrow(), Mentions.NONE);
+  }
+
   /** Whoever may only reply in a room can't alert all of it that way. */
   protected Mentions permitted(CommandBatch.Added added, Mentions mentions) throws SQLException {
     Optional<Room> room = added.place().where().room().flatMap(batch::room);

@@ -66,7 +66,7 @@ public record ActivityTables(Statements sql) {
   }
 
   /** Gives these accounts an unread item. */
-  void add(List<Long> accounts, Place place, long message, Cause cause, long index)
+  public void add(List<Long> accounts, Place place, long message, Cause cause, long index)
       throws SQLException {
     update(
         "INSERT INTO chat_activity (account, message, conversation, cause, log_index, is_read,"

@@ -62,6 +62,10 @@ public sealed interface ChatResult {
     UNKNOWN_PAGE("unknown-page"),
     /** There are too many groups, or the group would have too many members. */
     GROUP_LIMIT("group-limit"),
+    /** A webhook or another group calls this group. */
+    GROUP_IN_USE("group-in-use"),
+    /** The group doesn't exist, or doesn't page. */
+    NOT_PAGING("not-paging"),
     /** Another bot or webhook has the token that the client has chosen. */
     TOKEN_TAKEN("token-taken"),
     /** The message belongs to someone else. */

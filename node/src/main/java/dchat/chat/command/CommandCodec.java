@@ -236,6 +236,10 @@ public final class CommandCodec {
               LogCommand.VERIFIED_REPLICAS;
           case ChangePolicy change -> Policy.isKnownBefore(change.values()) ? first : FILES;
           case RegisterFrom register -> register.displayName().isPresent() ? FILES : first;
+          case WebhookCommand.AddHook add when add.alarm().isPresent() ->
+              LogCommand.RULES_OF_0_12_0;
+          case WebhookCommand.PostByHook post when post.needsRulesOf0120() ->
+              LogCommand.RULES_OF_0_12_0;
           case WebhookCommand.PostByHook post ->
               post.isKnownBefore() ? first : LogCommand.VERIFIED_REPLICAS;
           case RoomCommand.ChangeRoom change when change.renamesOrArchives() ->

@@ -33,6 +33,12 @@ public record Mentions(
     present = List.copyOf(present);
   }
 
+  /** Returns these mentions such that some groups reach nobody. Their names stay. */
+  public Mentions without(List<String> silent) {
+    List<String> others = groups.stream().filter(group -> !silent.contains(group)).toList();
+    return new Mentions(names, accounts, others, present, channel);
+  }
+
   /** Returns these mentions without {@code @here} and {@code @channel}. */
   public Mentions withoutRoom() {
     List<String> others =

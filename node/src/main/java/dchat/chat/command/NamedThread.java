@@ -19,8 +19,11 @@ public record NamedThread(
     List<String> alerts,
     boolean alsoInRoom) {
 
-  /** The most alerts of a group that are compared with those of its previous message. */
-  public static final int MAX_ALERTS = 200;
+  /** The most alerts that a message names, and that a thread knows. */
+  public static final int MAX_ALERTS = 2_000;
+
+  /** The most that 0.11.0 can read. */
+  static final int MAX_ALERTS_BEFORE = 200;
 
   /** The length of an alert's hash, in hexadecimal digits. */
   public static final int ALERT_DIGITS = 8;
@@ -44,6 +47,11 @@ public record NamedThread(
             .allMatch(hash -> ChatSyntax.isId(hash) && hash.length() <= ALERT_DIGITS)) {
       throw new IllegalArgumentException("there are too many alerts, or one isn't a short hash");
     }
+  }
+
+  NamedThread withFewAlerts() {
+    return new NamedThread(
+        key, message, state, alerts.stream().limit(MAX_ALERTS_BEFORE).toList(), alsoInRoom);
   }
 
   /** Returns whether the message reports that an alert is firing. */

@@ -3,6 +3,7 @@ package dchat.chat.command;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import java.util.List;
 import java.util.Optional;
 
 /** Commands for incoming and outgoing webhooks. */
@@ -15,6 +16,7 @@ public sealed interface WebhookCommand extends LogCommand {
    *     received it
    * @param tokenHash SHA-256 of the token in hexadecimal digits
    * @param target the program that gets messages of the room, if any
+   * @param alarm whom it pages and what it expects, if there is no target
    */
   @Stored(name = "add_hook", format = 7)
   record AddHook(
@@ -23,7 +25,8 @@ public sealed interface WebhookCommand extends LogCommand {
       String name,
       String room,
       String tokenHash,
-      @JsonInclude(NON_EMPTY) Optional<Target> target)
+      @JsonInclude(NON_EMPTY) Optional<Target> target,
+      @JsonInclude(NON_EMPTY) Optional<AlarmChange> alarm)
       implements WebhookCommand, ByModerator {
 
     /**
@@ -32,6 +35,17 @@ public sealed interface WebhookCommand extends LogCommand {
      * @param url the program's address
      */
     public record Target(String url, String word) {}
+
+    /** Creates a webhook without an alarm. */
+    public AddHook(
+        Origin origin,
+        String id,
+        String name,
+        String room,
+        String tokenHash,
+        Optional<Target> target) {
+      this(origin, id, name, room, tokenHash, target, Optional.empty());
+    }
 
     /** Creates a webhook without a target. */
     public AddHook(Origin origin, String id, String name, String room, String tokenHash) {
@@ -47,11 +61,49 @@ public sealed interface WebhookCommand extends LogCommand {
       }
       // Most webhooks have no target, and then their encoding has no such field.
       target = Optional.ofNullable(target).flatMap(given -> given);
+      alarm = Optional.ofNullable(alarm).flatMap(given -> given);
+      if (target.isPresent() && alarm.isPresent()) {
+        throw new IllegalArgumentException("an outgoing webhook has no alarm");
+      }
       if (target.filter(program -> program.word().isEmpty()).isPresent()) {
         throw new IllegalArgumentException("the word is empty");
       }
     }
   }
+
+  /**
+   * New settings of an incoming webhook. Empty ones stay unchanged.
+   *
+   * @param pages the group that each of its messages calls; an empty text for none
+   * @param expectSeconds the longest time between two signs of life; 0 if it expects none
+   */
+  record AlarmChange(Optional<String> pages, Optional<Long> expectSeconds) {
+    public static final long MIN_SECONDS = 10;
+    public static final long MAX_SECONDS = 400 * 86_400;
+
+    /** Refuses an invalid name, and an interval outside the limits. */
+    public AlarmChange {
+      if (pages.filter(name -> !name.isEmpty() && !ChatSyntax.isName(name)).isPresent()
+          || expectSeconds
+              .filter(s -> s != 0 && (s < MIN_SECONDS || s > MAX_SECONDS))
+              .isPresent()) {
+        throw new IllegalArgumentException("the group or the interval isn't valid");
+      }
+    }
+  }
+
+  /** Changes whom an incoming webhook pages, and how often it expects a request. */
+  @Stored(name = "set_hook_alarm", format = LogCommand.RULES_OF_0_12_0)
+  record SetHookAlarm(Origin origin, String name, AlarmChange change)
+      implements WebhookCommand, ByModerator {}
+
+  /** Records that the sender of a webhook is alive, and resolves its alarm. */
+  @Stored(name = "sign_of_life", format = LogCommand.RULES_OF_0_12_0)
+  record SignOfLife(String tokenHash) implements WebhookCommand, ByNode {}
+
+  /** Raises a webhook's alarm, if its interval has passed at this entry's time. */
+  @Stored(name = "check_silence", format = LogCommand.RULES_OF_0_12_0)
+  record CheckSilence(String name) implements WebhookCommand, ByNode {}
 
   /** Replaces the token of a webhook. The old one ends. */
   @Stored(name = "renew_hook", format = 7)
@@ -76,6 +128,7 @@ public sealed interface WebhookCommand extends LogCommand {
    * @param arrival where the request has arrived; earlier versions don't say
    * @param file the id of a file with the whole text, see {@link AddHookFilePart}
    * @param thread the thread that the sender names, if any
+   * @param beyond present only if there is something, because 0.11.0 can't read it
    */
   @Stored(name = "post_by_hook", format = 7)
   record PostByHook(
@@ -86,8 +139,41 @@ public sealed interface WebhookCommand extends LogCommand {
       Delivery delivery,
       @JsonInclude(NON_EMPTY) Optional<Arrival> arrival,
       @JsonInclude(NON_EMPTY) Optional<String> file,
-      @JsonInclude(NON_EMPTY) Optional<NamedThread> thread)
+      @JsonInclude(NON_EMPTY) Optional<NamedThread> thread,
+      @JsonInclude(NON_EMPTY) Optional<Beyond> beyond)
       implements WebhookCommand, ByNode {
+
+    /**
+     * What matters for pages, but is neither in the text nor in the thread.
+     *
+     * @param resolved whether a message without a thread has that state
+     * @param truncated how many alerts of its group are left out
+     * @param groups those that only the omitted part of its text mentions
+     */
+    public record Beyond(boolean resolved, int truncated, List<String> groups) {
+      public static final Beyond NOTHING = new Beyond(false, 0, List.of());
+
+      /** Refuses a negative number, and more names than there can be groups. */
+      public Beyond {
+        groups = List.copyOf(groups);
+        if (truncated < 0 || groups.size() > PeopleCommand.MAX_GROUPS) {
+          throw new IllegalArgumentException("the alerts or the groups aren't valid");
+        }
+      }
+    }
+
+    /** Creates a command that has nothing beyond its text and its thread. */
+    public PostByHook(
+        String tokenHash,
+        String id,
+        Optional<String> user,
+        String text,
+        Delivery delivery,
+        Optional<Arrival> arrival,
+        Optional<String> file,
+        Optional<NamedThread> thread) {
+      this(tokenHash, id, user, text, delivery, arrival, file, thread, Optional.empty());
+    }
 
     /**
      * What a program reports with a message.
@@ -153,6 +239,10 @@ public sealed interface WebhookCommand extends LogCommand {
       arrival = Optional.ofNullable(arrival).flatMap(given -> given);
       file = Optional.ofNullable(file).flatMap(given -> given);
       thread = Optional.ofNullable(thread).flatMap(given -> given);
+      beyond =
+          Optional.ofNullable(beyond)
+              .flatMap(given -> given)
+              .filter(given -> !given.equals(Beyond.NOTHING));
       if (!ChatSyntax.isId(id) || !user.map(ChatSyntax::isName).orElse(true)) {
         throw new IllegalArgumentException("id or user isn't valid");
       }
@@ -167,7 +257,30 @@ public sealed interface WebhookCommand extends LogCommand {
     }
 
     public PostByHook withFile(Optional<String> stored) {
-      return new PostByHook(tokenHash, id, user, text, delivery, arrival, stored, thread);
+      return new PostByHook(tokenHash, id, user, text, delivery, arrival, stored, thread, beyond);
+    }
+
+    /**
+     * Returns what 0.11.0 can read of this command. COMPAT(0.11.0): webhooks post during an
+     * upgrade.
+     */
+    public PostByHook forPreviousRelease() {
+      return new PostByHook(
+          tokenHash,
+          id,
+          user,
+          text,
+          delivery,
+          arrival,
+          file,
+          thread.map(NamedThread::withFewAlerts));
+    }
+
+    boolean needsRulesOf0120() {
+      return beyond.isPresent()
+          || thread
+              .filter(named -> named.alerts().size() > NamedThread.MAX_ALERTS_BEFORE)
+              .isPresent();
     }
 
     /** Returns whether 0.3.0 can read this command. */

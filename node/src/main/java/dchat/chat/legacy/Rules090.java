@@ -10,6 +10,11 @@ public class Rules090 extends RuleSet {
   }
 
   @Override
+  public boolean ringsInDoubt() {
+    return false;
+  }
+
+  @Override
   public boolean keepsLimitedFromPrograms() {
     return false;
   }

@@ -7,6 +7,7 @@ import dchat.chat.command.Role;
 import dchat.chat.webhook.Hook;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +51,11 @@ public record Moderation(
   /** Returns the webhook with this name, ignoring case. */
   public Optional<Hook> hook(String name) {
     return Optional.ofNullable(hooks.get(Account.key(name)));
+  }
+
+  /** Returns the webhooks whose messages page this group. */
+  public List<Hook> hooksPaging(String group) {
+    return hooks.values().stream().filter(hook -> hook.alarm().pages().equals(group)).toList();
   }
 
   public Policy policy() {

@@ -3,14 +3,19 @@ package dchat.chat.paging;
 import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.attention.ActivityHistory;
+import dchat.chat.conversation.Room;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.moderation.Moderation;
 import dchat.chat.retention.LogTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
 
 /** Reads paging groups and pages. All methods block on the disk. */
 public final class PageQueries {
@@ -35,7 +40,7 @@ public final class PageQueries {
   /**
    * How a group pages.
    *
-   * @param then its second group, which may have been deleted since
+   * @param then its second group
    */
   public record Paging(long everySeconds, Optional<String> then) {}
 
@@ -58,12 +63,13 @@ public final class PageQueries {
    * A page that can be taken.
    *
    * @param mine whether the reader is in one of its groups or their second groups
+   * @param message the newest that has called for it
    */
   public record Open(long id, PageState state, int rounds, boolean mine, ChatEvent message) {}
 
   /** Returns the open pages before an id that an account may read, newest first. */
-  public Page<Open> open(long account, long before, int limit) {
-    record Row(long id, PageState state, int rounds, boolean mine) {}
+  public Page<Open> open(long account, boolean onlyMine, long before, int limit) {
+    record Row(long id, PageState state, int rounds, boolean mine, long latest) {}
     return reading.inTransaction(
         handle -> {
           Page<Row> rows =
@@ -72,9 +78,12 @@ public final class PageQueries {
                       .createQuery(
                           "SELECT p.message, p.state, p.rounds, "
                               + IS_MINE
+                              + ", "
+                              + StoredPage.LATEST
                               + READABLE
                               + " AND p.message < :before AND "
                               + StoredPage.IS_OPEN
+                              + (onlyMine ? " AND " + IS_MINE : "")
                               + " ORDER BY 1 DESC LIMIT :max")
                       .bind("me", account)
                       .bind("before", before)
@@ -85,17 +94,28 @@ public final class PageQueries {
                                   row.getLong(1),
                                   PageState.of(row.getString(2)),
                                   row.getInt(3),
-                                  row.getBoolean(4)))
+                                  row.getBoolean(4),
+                                  row.getLong(5)))
                       .list(),
                   limit);
           Map<Long, ChatEvent> messages =
               ActivityHistory.messages(
-                  handle, account, rows.items().stream().map(Row::id).toList());
+                  handle,
+                  account,
+                  rows.items().stream()
+                      .flatMap(row -> Stream.of(row.id, row.latest))
+                      .distinct()
+                      .toList());
           return new Page<>(
               rows.items().stream()
                   .map(
                       row ->
-                          new Open(row.id, row.state, row.rounds, row.mine, messages.get(row.id)))
+                          new Open(
+                              row.id,
+                              row.state,
+                              row.rounds,
+                              row.mine,
+                              messages.getOrDefault(row.latest, messages.get(row.id))))
                   .toList(),
               rows.more());
         });
@@ -135,7 +155,7 @@ public final class PageQueries {
             handle
                 .select(
                     """
-                    SELECT * FROM (SELECT root, 0 AS since, 0 AS pause FROM chat_page WHERE announce = 1
+                    SELECT * FROM (SELECT root, 0 AS since, 0 AS pause FROM chat_page WHERE announce > 0
                       UNION ALL SELECT p.root, p.changed_at, %s FROM chat_page p WHERE %s) AS due
                     ORDER BY since + pause, root LIMIT ?
                     """
@@ -145,17 +165,53 @@ public final class PageQueries {
                 .list());
   }
 
-  /** Returns for each group when the last of its pages that are still unanswered was given up. */
+  /** Returns for each group when its open pages were last found to have no answer. */
   public Map<String, Long> unanswered() {
+    return latestByGroup(
+        "CASE p.state WHEN 'unanswered' THEN p.changed_at ELSE c.unanswered_at END");
+  }
+
+  /** Returns for each group when one of its open pages last began to call nobody. */
+  public Map<String, Long> unreached() {
+    return latestByGroup("c.unreached_at");
+  }
+
+  private Map<String, Long> latestByGroup(String time) {
     return reading.withHandle(
         handle ->
             handle
                 .createQuery(
-                    "SELECT g.name, max(p.changed_at) FROM chat_page p JOIN chat_page_group g ON"
-                        + " g.root = p.root WHERE g.active = 1 AND p.state = 'unanswered' AND "
-                        + StoredPage.IS_OPEN
-                        + " GROUP BY g.name")
+                    """
+                    SELECT g.name, max(%1$s) FROM chat_page p JOIN chat_page_group g ON g.root = p.root
+                    LEFT JOIN chat_page_course c ON c.root = p.root
+                    WHERE g.active = 1 AND %1$s > 0 AND %2$s GROUP BY g.name
+                    """
+                        .formatted(time, StoredPage.IS_OPEN))
                 .map((row, context) -> Map.entry(row.getString(1), row.getLong(2)))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+  }
+
+  /**
+   * Returns the accounts that a new page for a paging group would call.
+   *
+   * @param sender 0 for a webhook
+   */
+  public List<Long> calledAtOnce(String group, Room room, long sender, Moderation moderation) {
+    var onCall =
+        new OnCall(moderation, one -> one != sender && room.isVisibleTo(OptionalLong.of(one)));
+    return reading.withHandle(
+        handle ->
+            onCall.among(
+                members(handle, "name", group), members(handle, "second_group", group), false));
+  }
+
+  private static List<Long> members(Handle handle, String column, String group) {
+    return handle
+        .select(
+            "SELECT m.account FROM chat_paging s JOIN chat_group_member m ON m.name = s.%s WHERE s.name = ?"
+                .formatted(column),
+            group)
+        .mapTo(Long.class)
+        .list();
   }
 }

@@ -4,10 +4,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * The latest page of a thread. {@code V50__paging.sql} describes the fields.
+ * The latest page of a thread. The migrations V50 and V52 describe the fields.
  *
  * @param sender the account of its message's author; 0 for a webhook
  * @param startedAtMillis the time of that message
+ * @param needsCheck whether {@link PageTables#fewOrMark} has marked it, with 2 in {@code announce}
  */
 record StoredPage(
     long root,
@@ -20,14 +21,50 @@ record StoredPage(
     long lastRound,
     long changedAtMillis,
     long resolvedAtMillis,
-    boolean needsNotice) {
+    boolean needsNotice,
+    boolean needsCheck,
+    Course course) {
+
+  /** In place of the time of the last round. */
+  static final long DUE_AT_ONCE = 0;
+
+  /** What has happened to a page beyond its rounds. */
+  record Course(
+      long latest,
+      int maxRounds,
+      boolean isEscalated,
+      long unansweredAtMillis,
+      long unreachedAtMillis) {
+    static Course of(long message) {
+      return new Course(message, RoundRules.MAX_ROUNDS, false, 0, 0);
+    }
+
+    Course withNews(long message, int minRounds) {
+      return new Course(
+          message,
+          Math.max(maxRounds, minRounds),
+          isEscalated,
+          unansweredAtMillis,
+          unreachedAtMillis);
+    }
+
+    Course afterUnanswered(long atMillis) {
+      return new Course(latest, maxRounds, true, atMillis, unreachedAtMillis);
+    }
+
+    Course unreachedSince(long atMillis) {
+      return new Course(latest, maxRounds, isEscalated, unansweredAtMillis, atMillis);
+    }
+  }
 
   /** Selects the pages {@code p} for {@link #read}. A condition follows. */
   static final String SELECT =
       """
       SELECT p.root, p.message, m.conversation, m.account, m.at, p.state, p.rounds, p.last_round,
-        p.changed_at, p.resolved_at, p.announce
-      FROM chat_page p JOIN chat_event m ON m.log_index = p.message WHERE
+        p.changed_at, p.resolved_at, p.announce, c.latest, c.max_rounds, c.escalated,
+        c.unanswered_at, c.unreached_at
+      FROM chat_page p JOIN chat_event m ON m.log_index = p.message
+      LEFT JOIN chat_page_course c ON c.root = p.root WHERE
       """;
 
   /** The condition that the page {@code p} gets further rounds. */
@@ -36,6 +73,13 @@ record StoredPage(
   /** The condition that it can be taken. */
   static final String IS_OPEN =
       "p.announce = 0 AND p.state IN ('waiting', 'unanswered') AND p.resolved_at = 0";
+
+  /** The newest message that has called for it and isn't deleted, or else its first. */
+  static final String LATEST =
+      """
+      coalesce((SELECT l.log_index FROM chat_page_course c JOIN chat_event l ON l.log_index = c.latest
+        WHERE c.root = p.root AND l.text IS NOT NULL AND l.thread = p.root), p.message)\
+      """;
 
   /** Its time between two rounds. */
   static final String INTERVAL =
@@ -56,7 +100,25 @@ record StoredPage(
         row.getLong(8),
         row.getLong(9),
         row.getLong(10),
-        row.getLong(11) == 1);
+        row.getLong(11) == 1,
+        row.getLong(11) == 2,
+        row.getLong(12) == 0
+            ? Course.of(row.getLong(2))
+            : new Course(
+                row.getLong(12),
+                row.getInt(13),
+                row.getLong(14) == 1,
+                row.getLong(15),
+                row.getLong(16)));
+  }
+
+  /** Returns whether its last round or message has called the second groups. */
+  boolean isEscalated() {
+    return isEscalatedIn(rounds);
+  }
+
+  boolean isEscalatedIn(int round) {
+    return course.isEscalated() || round >= RoundRules.FIRST_ESCALATED_ROUND;
   }
 
   boolean isResolved() {
@@ -65,6 +127,11 @@ record StoredPage(
 
   boolean isTakenAndUnresolved() {
     return state == PageState.TAKEN && !isResolved();
+  }
+
+  boolean isTakenLately(long clockMillis) {
+    return isTakenAndUnresolved()
+        && PageStarts.isRecent(changedAtMillis, PageStarts.SILENCE, clockMillis);
   }
 
   boolean isOpen() {

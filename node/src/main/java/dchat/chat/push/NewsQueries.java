@@ -7,6 +7,7 @@ import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.paging.PageStatus;
 import dchat.chat.push.PushHistory.Device;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -163,6 +164,20 @@ public final class NewsQueries {
   /** Returns the entry at this index, if it still is news. */
   public Optional<News> at(long index) {
     return between(index - 1, index).stream().findFirst();
+  }
+
+  /** Returns the newest message that has called for a page. */
+  public Optional<News> latestOf(long page) {
+    return reading
+        .withHandle(
+            handle ->
+                handle
+                    .select(
+                        "SELECT " + PageStatus.LATEST + " FROM chat_page p WHERE p.message = ?",
+                        page)
+                    .mapTo(Long.class)
+                    .findOne())
+        .flatMap(this::at);
   }
 
   /** Returns the devices of those whom the news reaches, or who may want every message there. */

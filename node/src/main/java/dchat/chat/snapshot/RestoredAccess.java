@@ -50,6 +50,7 @@ public record RestoredAccess(
     // Recovery codes may have been used since.
     sql.execute("UPDATE chat_two_factor SET recovery = '', pending = '', pending_index = 0");
     new PageTables(sql).stopRestored();
+    new HookTables(sql).restartAlarms();
     endSessions(sql, tokens);
     if (tokens == Tokens.END) {
       new HookTables(sql).stopRestored();

@@ -38,18 +38,18 @@ public final class FollowerRules {
     long index = added.event().index();
     tables.addMentioned(root, reply, index);
     if (reply == index) {
-      tables.addStarters(root, added.place().id(), index - 1);
+      addStarters(root, added.place().id(), index - 1);
       tables.follow(root, added.author(), index);
       tables.deliver(root, reply, added.author());
     }
     return tables.reachedBy(reply);
   }
 
-  /** Makes those follow whom a page's new reply has called, without delivering it to others. */
+  /** In 0.11.0, makes those follow whom a page's new reply has called. */
   public void called(CommandBatch.Added added, long root) throws SQLException {
     long index = added.event().index();
     tables.addMentioned(root, index, index);
-    tables.addStarters(root, added.place().id(), index - 1);
+    addStarters(root, added.place().id(), index - 1);
   }
 
   /** Called after a message was recovered. A reply gives its thread followers, but isn't unread. */
@@ -57,9 +57,13 @@ public final class FollowerRules {
     Optional<ThreadTables.Position> position = batch.tables().threads().position(message);
     if (position.isPresent()) {
       CommandBatch.Added added = batch.addedAt(message).orElseThrow();
-      tables.addStarters(position.get().root(), added.place().id(), message);
+      addStarters(position.get().root(), added.place().id(), message);
       tables.followUnlessLeft(position.get().root(), added.author(), message);
     }
+  }
+
+  private void addStarters(long root, long conversation, long since) throws SQLException {
+    tables.addStarters(root, conversation, since, !batch.ruleSet().ringsInDoubt());
   }
 
   public ChatResult follow(FollowThread command, Moment now) throws SQLException {

@@ -12,12 +12,19 @@ public record FollowerTables(Statements sql) {
   static final String IS_PERSONAL = "cause IN ('mention', 'reply', 'group', 'page')";
 
   /** The root's author, those whom it is meant for, and everybody in a direct conversation. */
-  static final String STARTERS =
+  private static final String STARTERS_IF =
       "SELECT account FROM chat_event WHERE log_index = ? UNION SELECT account FROM chat_activity"
-          + " WHERE message = ? AND "
-          + IS_PERSONAL
-          + " UNION SELECT account FROM chat_membership WHERE conversation = ? AND conversation <"
-          + " 0";
+          + " WHERE message = ? AND %s UNION SELECT account FROM chat_membership WHERE conversation"
+          + " = ? AND conversation < 0";
+
+  /** Those, without the people whom a program has paged: they would follow its alert for good. */
+  static final String STARTERS =
+      STARTERS_IF.formatted(
+          IS_PERSONAL
+              + " AND (cause <> 'page' OR EXISTS (SELECT 1 FROM chat_event e JOIN chat_account a ON"
+              + " a.id = e.account WHERE e.log_index = chat_activity.message AND a.deleted_at IS"
+              + " DISTINCT FROM 0 AND NOT EXISTS (SELECT 1 FROM chat_role r WHERE r.account = a.id"
+              + " AND r.role = 'bot')))");
 
   /** Selects the newest reply that can reach the row of {@code chat_follower}, or 0. */
   private static final String NEWEST =
@@ -42,9 +49,21 @@ public record FollowerTables(Statements sql) {
     add(root, since, false, "?", account);
   }
 
-  /** Adds the {@link #STARTERS}, except those who have left. */
-  void addStarters(long root, long conversation, long since) throws SQLException {
-    add(root, since, false, STARTERS, root, root, conversation);
+  /**
+   * Adds the {@link #STARTERS}, except those who have left.
+   *
+   * @param withPaged whether a program's page makes people follow too, as in 0.11.0
+   */
+  void addStarters(long root, long conversation, long since, boolean withPaged)
+      throws SQLException {
+    add(
+        root,
+        since,
+        false,
+        withPaged ? STARTERS_IF.formatted(IS_PERSONAL) : STARTERS,
+        root,
+        root,
+        conversation);
   }
 
   /** Adds those whom a reply names since the entry at this index: the reply or its edit. */

@@ -28,7 +28,8 @@ public record Hook(
     long madeBy,
     long madeAtMillis,
     long usedAtMillis,
-    Optional<Target> target) {
+    Optional<Target> target,
+    Alarm alarm) {
 
   /**
    * A program that gets the messages that begin with a word, and whose answers are posted.
@@ -110,7 +111,7 @@ public record Hook(
   }
 
   Hook withToken(String hash, String request) {
-    return new Hook(name, room, hash, request, madeBy, madeAtMillis, usedAtMillis, target);
+    return new Hook(name, room, hash, request, madeBy, madeAtMillis, usedAtMillis, target, alarm);
   }
 
   /** Returns whether it neither posts nor gets messages until somebody renews it. */
@@ -121,19 +122,33 @@ public record Hook(
   public Hook stopped() {
     Optional<Target> idle =
         target.map(to -> new Target(to.url(), to.word(), to.allowsLimited(), List.of()));
-    return new Hook(name, room, "", "", madeBy, madeAtMillis, usedAtMillis, idle);
+    return new Hook(name, room, "", "", madeBy, madeAtMillis, usedAtMillis, idle, alarm);
   }
 
   Hook takenOverBy(long account) {
-    return new Hook(name, room, tokenHash, requestId, account, madeAtMillis, usedAtMillis, target);
+    return new Hook(
+        name, room, tokenHash, requestId, account, madeAtMillis, usedAtMillis, target, alarm);
   }
 
   Hook usedAt(long millis) {
-    return new Hook(name, room, tokenHash, requestId, madeBy, madeAtMillis, millis, target);
+    return new Hook(name, room, tokenHash, requestId, madeBy, madeAtMillis, millis, target, alarm);
+  }
+
+  Hook with(Alarm changed) {
+    return new Hook(
+        name, room, tokenHash, requestId, madeBy, madeAtMillis, usedAtMillis, target, changed);
   }
 
   Hook to(Target changed) {
     return new Hook(
-        name, room, tokenHash, requestId, madeBy, madeAtMillis, usedAtMillis, Optional.of(changed));
+        name,
+        room,
+        tokenHash,
+        requestId,
+        madeBy,
+        madeAtMillis,
+        usedAtMillis,
+        Optional.of(changed),
+        alarm);
   }
 }

@@ -20,6 +20,7 @@ public record HookTables(Statements sql) {
   public Map<String, Hook> load() throws SQLException {
     convertSubjects();
     Map<String, Hook.Target> targets = loadTargets();
+    Map<String, Alarm> alarms = loadAlarms();
     return sql
         .list(
             "SELECT name, room, token_hash, request, account, made_at, used_at FROM chat_hook",
@@ -32,7 +33,8 @@ public record HookTables(Statements sql) {
                     row.getLong(5),
                     row.getLong(6),
                     row.getLong(7),
-                    Optional.ofNullable(targets.get(Account.key(row.getString(1))))))
+                    Optional.ofNullable(targets.get(Account.key(row.getString(1)))),
+                    alarms.getOrDefault(Account.key(row.getString(1)), Alarm.NONE)))
         .stream()
         .collect(Collectors.toMap(Hook::key, Function.identity()));
   }
@@ -75,6 +77,43 @@ public record HookTables(Statements sql) {
     return targets;
   }
 
+  private Map<String, Alarm> loadAlarms() throws SQLException {
+    return sql
+        .list(
+            "SELECT hook, pages, expect_ms, since, heard_at, silent FROM chat_hook_alarm",
+            row ->
+                Map.entry(
+                    row.getString(1),
+                    new Alarm(
+                        row.getString(2),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getLong(5),
+                        row.getLong(6) == 1)))
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  void saveAlarm(Hook hook, Alarm alarm) throws SQLException {
+    sql.update("DELETE FROM chat_hook_alarm WHERE hook = ?", hook.key());
+    if (!alarm.equals(Alarm.NONE)) {
+      sql.update(
+          "INSERT INTO chat_hook_alarm (hook, pages, expect_ms, since, heard_at, silent) VALUES (?,"
+              + " ?, ?, ?, ?, ?)",
+          hook.key(),
+          alarm.pages(),
+          alarm.expectMillis(),
+          alarm.sinceMillis(),
+          alarm.heardAtMillis(),
+          alarm.isSilent() ? 1 : 0);
+    }
+  }
+
+  /** Starts the intervals of a backup again, because it can't know what was heard since. */
+  public void restartAlarms() throws SQLException {
+    sql.execute("UPDATE chat_hook_alarm SET since = 0");
+  }
+
   void saveTarget(Hook hook, Hook.Target target) throws SQLException {
     sql.update(
         "INSERT INTO chat_hook_target (hook, url, word) VALUES (?, ?, ?)",
@@ -105,7 +144,7 @@ public record HookTables(Statements sql) {
         "DELETE FROM chat_hook_call WHERE hook = ? AND log_index = ?", hook.key(), call.message());
   }
 
-  /** Writes everything but the target. */
+  /** Writes everything but the target and the alarm. */
   void save(Hook hook) throws SQLException {
     deleteHook(hook);
     sql.update(
@@ -210,6 +249,7 @@ public record HookTables(Statements sql) {
     deleteHolder(hook);
     forgetStop(hook);
     allowLimited(hook, false);
+    saveAlarm(hook, Alarm.NONE);
     sql.update("DELETE FROM chat_hook_target WHERE hook = ?", hook.key());
     sql.update("DELETE FROM chat_hook_thread WHERE hook = ?", hook.key());
     sql.update("DELETE FROM chat_hook_call WHERE hook = ?", hook.key());

@@ -2,14 +2,18 @@ package dchat.chat.webhook;
 
 import dchat.chat.CommandBatch;
 import dchat.chat.command.NamedThread;
+import dchat.chat.command.WebhookCommand.PostByHook.Beyond;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
 import dchat.chat.message.MessageTables.Message;
+import dchat.chat.paging.Alert;
+import dchat.chat.paging.PageTables;
 import dchat.chat.thread.ReplyRules;
 import dchat.chat.thread.ThreadTables;
 import dchat.chat.thread.Threading;
-import dchat.chat.webhook.HookThreadTables.Reported;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -22,6 +26,9 @@ final class HookThreadRules {
   private final HookThreadTables keys;
   private final ThreadTables threads;
   private final ReplyRules replies;
+  private Optional<Posted> last = Optional.empty();
+
+  private record Posted(long index, Alert alert) {}
 
   HookThreadRules(CommandBatch batch) {
     this.batch = batch;
@@ -30,15 +37,39 @@ final class HookThreadRules {
     replies = new ReplyRules(batch);
   }
 
-  /** Makes the message that was just stored a reply, or the root of a new thread. */
-  void posted(Hook hook, Room room, NamedThread named, long index) throws SQLException {
+  /** Makes the message that was just stored a reply or the root of a thread, if it names one. */
+  void posted(Hook hook, Room room, Optional<NamedThread> thread, Beyond beyond, long index)
+      throws SQLException {
     Place place = Place.of(room);
-    Optional<Message> root = root(hook, place, named);
-    if (root.isPresent()) {
-      reply(hook, place, root.get(), named, index);
-    } else {
-      begin(hook, place, named, index);
+    boolean isNew = true;
+    if (thread.isPresent()) {
+      NamedThread named = thread.get();
+      Optional<Message> root = root(hook, place, named);
+      isNew =
+          root.isPresent()
+              ? reply(hook, place, root.get(), named, beyond.truncated(), index)
+              : begin(hook, place, named, beyond.truncated(), index);
     }
+    List<String> groups = new ArrayList<>(beyond.groups());
+    if (!hook.alarm().pages().isEmpty()) {
+      groups.add(hook.alarm().pages());
+    }
+    last = Optional.of(new Posted(index, new Alert(kind(thread, beyond, isNew), groups)));
+  }
+
+  private static Alert.Kind kind(Optional<NamedThread> thread, Beyond beyond, boolean isNew) {
+    Optional<NamedThread.State> state = thread.flatMap(NamedThread::state);
+    if (beyond.resolved() || state.equals(Optional.of(NamedThread.State.RESOLVED))) {
+      return Alert.Kind.RESOLVED;
+    }
+    if (isNew || state.isEmpty() && beyond.truncated() == 0) {
+      return Alert.Kind.NEWS;
+    }
+    return state.isPresent() ? Alert.Kind.REPEAT : Alert.Kind.UNCERTAIN;
+  }
+
+  Optional<Alert> alertAt(long index) {
+    return last.filter(posted -> posted.index() == index).map(Posted::alert);
   }
 
   /** People may go on below a deleted root, but an alert needs one that says what is broken. */
@@ -53,27 +84,59 @@ final class HookThreadRules {
     return root.filter(found -> found.text().isPresent());
   }
 
-  private void begin(Hook hook, Place place, NamedThread named, long index) throws SQLException {
-    keys.add(hook, named.key(), index, Reported.NOTHING.after(named));
+  /** Returns whether the message fires. */
+  private boolean begin(Hook hook, Place place, NamedThread named, int truncated, long index)
+      throws SQLException {
+    keys.forget(hook, named.key());
+    makeRoom(hook);
+    keys.add(hook, named.key(), index, after(Reported.NOTHING, named, truncated));
     if (named.state().isPresent()) {
       setState(index, place, named.state().get(), index);
       var root = new Threading.Root(threads.summary(index, index), false, false);
       batch.replaceLast(batch.addedAt(index).orElseThrow().event().with(root));
     }
+    return named.fires();
   }
 
-  /** A webhook doesn't change the state of a thread that somebody else has begun. */
-  private void reply(Hook hook, Place place, Message root, NamedThread named, long index)
+  /**
+   * Without its key, an alert's repeat would page again, and its end wouldn't stop the page. Kept
+   * keys count again when they are used, so two go at a time.
+   */
+  private void makeRoom(Hook hook) throws SQLException {
+    boolean keepsPages = batch.ruleSet().ringsInDoubt();
+    for (long root : keys.surplus(hook, keepsPages ? 2 : 1)) {
+      if (keepsPages && new PageTables(keys.sql()).isInUse(root, batch.clockMillis())) {
+        keys.keep(root);
+      } else {
+        batch.tables().hooks().forgetThread(root);
+      }
+    }
+  }
+
+  /**
+   * A webhook doesn't change the state of a thread that somebody else has begun.
+   *
+   * @return whether something fires that the thread didn't know
+   */
+  private boolean reply(
+      Hook hook, Place place, Message root, NamedThread named, int truncated, long index)
       throws SQLException {
     Optional<Reported> before = keys.reported(hook, root.index());
     if (before.isPresent()) {
-      keys.update(root.index(), before.get().after(named), index);
+      keys.update(root.index(), after(before.get(), named, truncated), index);
       if (named.state().isPresent()) {
         setState(root.index(), place, named.state().get(), index);
       }
     }
-    boolean isNews = named.fires() && !before.orElse(Reported.NOTHING).covers(named);
-    replies.posted(root, isNews || named.alsoInRoom(), index);
+    boolean isNew = before.orElse(Reported.NOTHING).lacks(named, truncated);
+    replies.posted(root, isNew || named.alsoInRoom(), index);
+    return isNew;
+  }
+
+  private Reported after(Reported before, NamedThread named, int truncated) {
+    return batch.ruleSet().ringsInDoubt()
+        ? before.after(named, truncated)
+        : before.replacedBy(named);
   }
 
   private void setState(long root, Place place, NamedThread.State state, long index)

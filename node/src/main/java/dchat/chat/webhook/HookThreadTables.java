@@ -1,6 +1,5 @@
 package dchat.chat.webhook;
 
-import dchat.chat.command.NamedThread;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.List;
@@ -11,23 +10,8 @@ record HookThreadTables(Statements sql) {
   /** The number of keys of one webhook. Commands in the log depend on it, so it never changes. */
   static final int MAX_KEYS = 1_000;
 
-  /**
-   * What a sender has last reported about a thread.
-   *
-   * @param alerts see {@link NamedThread#alerts}
-   */
-  record Reported(boolean isFiring, List<String> alerts) {
-    static final Reported NOTHING = new Reported(false, List.of());
-
-    Reported after(NamedThread message) {
-      return message.state().isPresent() ? new Reported(message.fires(), message.alerts()) : this;
-    }
-
-    /** Returns whether all that fires in a message was firing already. */
-    boolean covers(NamedThread message) {
-      return isFiring && alerts.containsAll(message.alerts());
-    }
-  }
+  /** Added to {@code firing} for a key that a page needs. It then doesn't count. */
+  private static final int KEPT = 2;
 
   Optional<Long> root(Hook hook, String key) throws SQLException {
     return sql.first(
@@ -41,23 +25,35 @@ record HookThreadTables(Statements sql) {
   Optional<Reported> reported(Hook hook, long root) throws SQLException {
     return sql.first(
         "SELECT firing, alerts FROM chat_hook_thread WHERE root = ? AND hook = ?",
-        row ->
-            new Reported(
-                row.getLong(1) == 1,
-                row.getString(2).isEmpty() ? List.of() : List.of(row.getString(2).split(" "))),
+        row -> Reported.of(row.getLong(1) % KEPT == 1, row.getString(2)),
         root,
         hook.key());
   }
 
-  /** Gives a key to a new root. Forgets the least recently used key, but firing alerts last. */
-  void add(Hook hook, String key, long root, Reported reported) throws SQLException {
+  /**
+   * Returns the roots whose keys have to make room for a new one: the least recently used, but
+   * firing alerts last.
+   */
+  List<Long> surplus(Hook hook, int max) throws SQLException {
+    return sql.list(
+        "SELECT root FROM chat_hook_thread WHERE hook = ? AND firing < %d ORDER BY firing DESC, used_index DESC LIMIT ? OFFSET %d"
+            .formatted(KEPT, MAX_KEYS - 1),
+        row -> row.getLong(1),
+        hook.key(),
+        max);
+  }
+
+  /** Exempts a key from the limit until it is used again. */
+  void keep(long root) throws SQLException {
+    sql.update("UPDATE chat_hook_thread SET firing = firing + ? WHERE root = ?", KEPT, root);
+  }
+
+  void forget(Hook hook, String key) throws SQLException {
     sql.update("DELETE FROM chat_hook_thread WHERE hook = ? AND key = ?", hook.key(), key);
-    sql.update(
-        "DELETE FROM chat_hook_thread WHERE root = (SELECT root FROM chat_hook_thread"
-            + " WHERE hook = ? ORDER BY firing DESC, used_index DESC LIMIT 1 OFFSET "
-            + (MAX_KEYS - 1)
-            + ")",
-        hook.key());
+  }
+
+  /** Gives a key to a new root. */
+  void add(Hook hook, String key, long root, Reported reported) throws SQLException {
     sql.update(
         "INSERT INTO chat_hook_thread (root, hook, key, firing, alerts, used_index)"
             + " VALUES (?, ?, ?, ?, ?, ?)",
@@ -65,7 +61,7 @@ record HookThreadTables(Statements sql) {
         hook.key(),
         key,
         reported.isFiring() ? 1L : 0L,
-        String.join(" ", reported.alerts()),
+        reported.stored(),
         root);
   }
 
@@ -73,7 +69,7 @@ record HookThreadTables(Statements sql) {
     sql.update(
         "UPDATE chat_hook_thread SET firing = ?, alerts = ?, used_index = ? WHERE root = ?",
         reported.isFiring() ? 1L : 0L,
-        String.join(" ", reported.alerts()),
+        reported.stored(),
         index,
         root);
   }

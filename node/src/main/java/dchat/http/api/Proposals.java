@@ -157,11 +157,21 @@ public final class Proposals {
    */
   public CompletionStage<HttpResponse> submitPatiently(
       Request request,
-      WebhookCommand.PostByHook command,
+      WebhookCommand command,
       boolean hasKey,
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
-    return (hasKey ? consensus.submitUntilApplied(command) : consensus.submitUntilKnown(command))
+    Function<LogCommand, CompletionStage<Outcome>> submit =
+        hasKey ? consensus::submitUntilApplied : consensus::submitUntilKnown;
+    return submit
+        .apply(command)
+        // COMPAT(0.11.0): alerts must arrive during an upgrade, even if they page as before.
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.UpgradeUnderWay
+                        && command instanceof WebhookCommand.PostByHook post
+                    ? submit.apply(post.forPreviousRelease())
+                    : CompletableFuture.completedFuture(outcome))
         .thenApply(
             outcome ->
                 outcome instanceof Outcome.NotLeader

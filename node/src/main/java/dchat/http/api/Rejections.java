@@ -161,6 +161,14 @@ public final class Rejections {
               ProblemType.GROUP_LIMIT,
               "There can be at most %d groups, with %d members each."
                   .formatted(PeopleCommand.MAX_GROUPS, PeopleCommand.MAX_GROUP_MEMBERS));
+      case GROUP_IN_USE ->
+          Problem.of(ProblemType.GROUP_IN_USE, "Pages depend on this group. " + about);
+      case NOT_PAGING ->
+          Problem.ofField(
+              ProblemType.UNKNOWN_GROUP,
+              "pages",
+              "There is no paging group %s. Create the group and turn paging on first: dchat group paging %<s"
+                  .formatted(about));
       case TOKEN_TAKEN ->
           Problem.ofField(
               ProblemType.WRONG_FIELD_TYPE,

@@ -71,6 +71,7 @@ public enum ProblemType {
   ROOM_PROTECTED(409, "room-protected", "The room can't be changed like this"),
   ROOM_LIMIT(409, "room-limit", "There are too many rooms"),
   GROUP_LIMIT(409, "group-limit", "There are too many groups or members"),
+  GROUP_IN_USE(409, "group-in-use", "A webhook or another group calls this group"),
   FILE_LIMIT(409, "file-limit", "You have sent too many files today"),
   ACCOUNT_DEACTIVATED(409, "account-deactivated", "The account is deactivated"),
   LAST_OWNER(409, "last-owner", "The last owner can't be removed"),

@@ -221,7 +221,7 @@ class PageRulesTest {
     people.accepted(people.makePrivate("olga", "ops"));
     long page = people.accepted(reply("m1", mention("olga", "m2", "oncall")));
     assertThat(take("carl", page)).isEqualTo("unknown-page");
-    assertThat(queries.open(people.account("carl"), 999, 9).items()).isEmpty();
+    assertThat(queries.open(people.account("carl"), false, 999, 9).items()).isEmpty();
     take("olga", page);
     people.accepted(change(Optional.of(false), Optional.empty()));
     assertThat(queries.nextDue(9)).isEmpty();

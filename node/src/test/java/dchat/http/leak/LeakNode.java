@@ -140,7 +140,7 @@ final class LeakNode implements AutoCloseable {
   /** Returns the ids of the pages that an account can take. */
   List<Long> openPages(String name) {
     return new PageQueries(fixture.queries)
-        .open(account(name), Long.MAX_VALUE, 1_000).items().stream()
+        .open(account(name), false, Long.MAX_VALUE, 1_000).items().stream()
             .map(PageQueries.Open::id)
             .toList();
   }

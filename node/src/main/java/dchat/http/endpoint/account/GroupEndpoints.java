@@ -37,6 +37,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -132,7 +134,7 @@ public final class GroupEndpoints extends Endpoint {
   }
 
   private HttpResponse remove(Request request, Authority by, String name) {
-    return submit(request, new DeleteGroup(by.origin(), name), name);
+    return unlessInUse(request, new DeleteGroup(by.origin(), name), by, name);
   }
 
   private HttpResponse page(Request request, Authority by, String name) {
@@ -160,7 +162,46 @@ public final class GroupEndpoints extends Endpoint {
   }
 
   private HttpResponse stop(Request request, Authority by, String name) {
-    return submit(request, new PagingCommand.StopPaging(by.origin(), name), name);
+    return unlessInUse(request, new PagingCommand.StopPaging(by.origin(), name), by, name);
+  }
+
+  private HttpResponse unlessInUse(Request request, LogCommand command, Authority by, String name) {
+    return proposals.submitAndQuery(
+        request,
+        command,
+        Responses::ok,
+        reason ->
+            problem(
+                    reason,
+                    reason == Reason.GROUP_IN_USE
+                        ? callers(name, by, command instanceof DeleteGroup)
+                        : name)
+                .response());
+  }
+
+  /** For others than its members, the webhooks of a private room have no name. */
+  private String callers(String name, Authority by, boolean withGroups) {
+    Stream<String> hooks =
+        services.moderation().hooksPaging(name).stream()
+            .map(
+                hook ->
+                    services
+                            .chat()
+                            .get()
+                            .room(hook.room())
+                            .filter(room -> !room.isVisibleTo(by.account()))
+                            .isPresent()
+                        ? "a webhook of a private room"
+                        : "the webhook " + hook.name());
+    Stream<String> groups =
+        new PageQueries(services.history())
+            .groups().entrySet().stream()
+                .filter(one -> withGroups && one.getValue().then().equals(Optional.of(name)))
+                .map(one -> "@" + one.getKey());
+    return Stream.concat(groups, hooks)
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(", ", "First change those that call it: ", "."));
   }
 
   private List<Long> accounts(JsonFields fields, String field) {

@@ -67,7 +67,8 @@ public final class SubscriptionEndpoints extends ConversationResource {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Misnamed> misnamed,
       boolean confirm,
       List<String> mentions,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pages) {}
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pages,
+      List<String> called) {}
 
   /** Makes a command from the sender's session and the conversation in the path. */
   private interface Change extends BiFunction<SessionRef, Conversation, AttentionCommand> {}
@@ -202,9 +203,33 @@ public final class SubscriptionEndpoints extends ConversationResource {
               .toList();
     }
     boolean confirm = notified > MAX_UNASKED || !unreachable.isEmpty() || !misnamed.isEmpty();
+    List<String> pages = pages(found, where, member);
     return Json.response(
         new Preview(
-            notified, unreachable, misnamed, confirm, found.names(), pages(found, where, member)));
+            notified,
+            unreachable,
+            misnamed,
+            confirm,
+            found.names(),
+            pages,
+            query(() -> called(pages, where, member))));
+  }
+
+  private List<String> called(List<String> groups, Conversation where, Caller member) {
+    var queries = new PageQueries(services.history());
+    return where.room().flatMap(services::room).stream()
+        .flatMap(
+            room ->
+                groups.stream()
+                    .map(
+                        group ->
+                            queries.calledAtOnce(group, room, member.id(), services.moderation())))
+        .flatMap(List::stream)
+        .distinct()
+        .flatMap(account -> services.accounts().withId(account).stream())
+        .map(Account::name)
+        .sorted(String.CASE_INSENSITIVE_ORDER)
+        .toList();
   }
 
   private List<String> pages(Mentions found, Conversation where, Caller member) {

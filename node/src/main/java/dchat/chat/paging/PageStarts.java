@@ -1,0 +1,128 @@
+package dchat.chat.paging;
+
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.paging.PageTables.Group;
+import dchat.chat.paging.StoredPage.Course;
+import dchat.chat.retention.LogTime;
+import dchat.chat.thread.ReplyRules;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The rules for a message that calls paging groups. An alert that nobody had seen when they took
+ * the page rings, because a needless page costs a minute, and a missing one costs the night.
+ */
+final class PageStarts {
+  /** An alert that still fires pages again this long after it was taken. */
+  static final Duration SILENCE = Duration.ofHours(1);
+
+  private static final int ROUNDS_AFTER_NEWS = 4;
+
+  /** The thread's page, as the message finds it. */
+  private enum Found {
+    WAITING,
+    TAKEN_LATELY,
+    /** It was taken long ago, given up, stopped or resolved, or there is none. */
+    OVER
+  }
+
+  private final CommandBatch batch;
+  private final PageTables tables;
+  private final RoundRules rounds;
+  private final PageEndings endings;
+
+  PageStarts(CommandBatch batch, RoundRules rounds, PageEndings endings) {
+    this.batch = batch;
+    this.rounds = rounds;
+    this.endings = endings;
+    tables = new PageTables(batch.tables().sql());
+  }
+
+  /**
+   * Applies the message that was just stored. It is news for a group that the thread hasn't had.
+   */
+  void called(long root, List<Group> groups, boolean isRepeat, Moment now) throws SQLException {
+    Optional<StoredPage> earlier = endings.checked(root, now);
+    boolean isNews =
+        !isRepeat || !tables.everPaged(root).containsAll(groups.stream().map(Group::name).toList());
+    switch (earlier.map(this::found).orElse(Found.OVER)) {
+      case WAITING -> {
+        if (isNews) {
+          join(earlier.orElseThrow(), groups, now);
+        }
+      }
+      case TAKEN_LATELY -> {
+        if (isNews) {
+          // Its groups stay known, so that their repeats remain silent.
+          tables.keep(root);
+          start(root, groups, Course.of(now.index()), now);
+        }
+      }
+      case OVER -> replace(root, earlier, groups, now);
+    }
+  }
+
+  private Found found(StoredPage page) {
+    if (page.isWaiting()) {
+      return Found.WAITING;
+    }
+    return page.isTakenLately(batch.clockMillis()) ? Found.TAKEN_LATELY : Found.OVER;
+  }
+
+  /** If the clocks have gone back, one page too many is better than a silent alert. */
+  static boolean isRecent(long millis, Duration period, long clockMillis) {
+    return clockMillis - millis < period.toMillis() && !LogTime.wentBack(millis, clockMillis);
+  }
+
+  /** The next round keeps its time, or frequent news would put off the second group for ever. */
+  private void join(StoredPage page, List<Group> groups, Moment now) throws SQLException {
+    tables.addGroups(page.root(), groups);
+    tables.save(
+        page.root(), page.course().withNews(now.index(), page.rounds() + ROUNDS_AFTER_NEWS));
+    rounds.call(onCall(groups, page.isEscalated(), now), page.root(), now);
+  }
+
+  /** A page that nobody has answered passes on its groups, its escalation and its warning. */
+  private void replace(long root, Optional<StoredPage> earlier, List<Group> groups, Moment now)
+      throws SQLException {
+    List<Group> all = new ArrayList<>(groups);
+    Course course = Course.of(now.index());
+    if (earlier.filter(StoredPage::isOpen).isPresent()) {
+      all.addAll(tables.groupsOf(root));
+      course = course.afterUnanswered(earlier.get().changedAtMillis());
+      endings.ended(earlier.get(), now);
+    }
+    endings.remove(root);
+    start(root, all, course, now);
+  }
+
+  /** If it calls nobody, its first round is due at once, to say so. */
+  private void start(long root, List<Group> groups, Course course, Moment now) throws SQLException {
+    Set<Long> called = onCall(groups, course.isEscalated(), now);
+    tables.start(
+        root, now.index(), called.isEmpty() ? StoredPage.DUE_AT_ONCE : batch.clockMillis());
+    tables.save(root, course);
+    tables.addGroups(root, groups);
+    new ReplyRules(batch).summaryChanged(root, now.index());
+    rounds.call(called, root, now);
+  }
+
+  private Set<Long> onCall(List<Group> groups, boolean isEscalated, Moment now)
+      throws SQLException {
+    CommandBatch.Added added = batch.addedAt(now.index()).orElseThrow();
+    return rounds.onCall(groups, isEscalated, added.place(), added.author());
+  }
+
+  /** Called for an alert that calls no group. It must not look taken because an earlier one was. */
+  void firesWithoutCalling(long root, Moment now) throws SQLException {
+    if (tables.inThread(root).filter(StoredPage::isResolved).isPresent()) {
+      endings.remove(root);
+      new ReplyRules(batch).summaryChanged(root, now.index());
+    }
+  }
+}
