@@ -68,14 +68,16 @@ final class ChatWalls {
           Map.entry("account", Set.of("attention", "conversation", "moderation", "webhook")),
           Map.entry("conversation", Set.of("attention", "moderation", "thread")),
           Map.entry("attention", Set.of("conversation", "message", "thread")),
-          Map.entry("message", Set.of("attention", "conversation", "file", "thread", "webhook")),
+          Map.entry(
+              "message",
+              Set.of("account", "attention", "conversation", "file", "thread", "webhook")),
           Map.entry("thread", Set.of("attention", "conversation", "message")),
           Map.entry("moderation", Set.of("account", "message", "webhook")),
           Map.entry(
               "imports",
               Set.of("account", "attention", "conversation", "message", "file", "thread")),
           Map.entry("health", Set.of("account", "conversation")),
-          Map.entry("paging", Set.of("account", "attention", "message", "thread")),
+          Map.entry("paging", Set.of("attention", "message", "thread")),
           Map.entry("webhook", Set.of("file", "message", "thread")),
           // Overrides steps of the rules of these features.
           Map.entry("legacy", Set.of("attention", "conversation", "message", "file", "retention")));

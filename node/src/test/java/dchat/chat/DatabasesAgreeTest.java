@@ -18,6 +18,7 @@ import dchat.chat.event.PublicHistory;
 import dchat.chat.event.StreamScope;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
+import dchat.chat.paging.PageHistory;
 import dchat.chat.paging.PageQueries;
 import dchat.chat.push.NewsQueries;
 import dchat.chat.push.PushHistory;
@@ -109,7 +110,8 @@ class DatabasesAgreeTest {
     answers.add(profiles.groups());
     answers.add(profiles.statuses(ChatFixture.T0));
     var pages = new PageQueries(chat);
-    answers.addAll(List.of(pages.groups(), pages.nextDue(100), pages.unanswered()));
+    answers.addAll(
+        List.of(pages.groups(), pages.nextDue(100), pages.unanswered(), pages.unreached()));
     var push = new PushHistory(chat);
     answers.add(push.sender());
     var news = new NewsQueries(chat);
@@ -140,6 +142,8 @@ class DatabasesAgreeTest {
       answers.add(personal.unread(account));
       answers.add(personal.unreadInJoined(account));
       answers.add(pages.open(account, false, Long.MAX_VALUE, 100));
+      answers.add(pages.open(account, true, Long.MAX_VALUE, 100));
+      answers.add(new PageHistory(chat).since(account, 0, Long.MAX_VALUE, 100));
       answers.add(pages.statuses(account, LongStream.range(1, 500).boxed().toList()));
       answers.add(push.devicesOf(account));
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));

@@ -21,7 +21,11 @@ import dchat.chat.command.RoomCommand.ChangeRoom;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.ThreadRef;
 import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.AlarmChange;
+import dchat.chat.command.WebhookCommand.CheckSilence;
 import dchat.chat.command.WebhookCommand.PostByHook;
+import dchat.chat.command.WebhookCommand.SetHookAlarm;
+import dchat.chat.command.WebhookCommand.SignOfLife;
 import dchat.chat.conversation.Room;
 import dchat.chat.webhook.Hook;
 import java.util.ArrayList;
@@ -51,6 +55,9 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
     all.add(1, StopPaging.class, () -> new StopPaging(a.by(Role.MODERATOR), group()));
     all.add(1, TakePages.class, this::take);
     all.add(2, AdvancePage.class, this::advance);
+    all.add(1, SetHookAlarm.class, this::setAlarm);
+    all.add(1, SignOfLife.class, () -> new SignOfLife(hook().tokenHash()));
+    all.add(2, CheckSilence.class, () -> new CheckSilence(hook().name()));
   }
 
   /** Starts a page, lets it wait for up to seven rounds, and ends it in some way. */
@@ -69,6 +76,21 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
     story.add(this::end);
     story.add(a.flag() ? this::advance : () -> alert(NamedThread.State.FIRING));
     return story;
+  }
+
+  private SetHookAlarm setAlarm() {
+    return new SetHookAlarm(
+        a.by(Role.MODERATOR),
+        hook().name(),
+        new AlarmChange(
+            a.oneOf(Optional.empty(), Optional.of(""), Optional.of(GROUP), Optional.of(group())),
+            a.oneOf(Optional.empty(), Optional.of(0L), Optional.of(10L), Optional.of(11L))));
+  }
+
+  private Hook hook() {
+    return a.view().moderation().hooks().values().stream()
+        .min(Comparator.comparing(Hook::key))
+        .orElseThrow();
   }
 
   private LogCommand end() {

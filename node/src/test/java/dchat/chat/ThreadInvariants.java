@@ -47,7 +47,11 @@ public final class ThreadInvariants {
               AND m.conversation >= 0)
           """,
           "pages that name an erased account",
-          "SELECT root FROM chat_page WHERE taker NOT IN (SELECT id FROM chat_account)",
+          """
+          SELECT root FROM (SELECT root, taker FROM chat_page UNION SELECT root, taker FROM chat_past_page
+            UNION SELECT root, account FROM chat_page_call) AS pages
+          WHERE taker NOT IN (SELECT id FROM chat_account)
+          """,
           "groups of pages without a root, or that don't page",
           """
           SELECT root FROM chat_page_group WHERE root NOT IN (SELECT log_index FROM chat_event)

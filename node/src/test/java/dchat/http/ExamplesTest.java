@@ -217,6 +217,7 @@ class ExamplesTest extends HttpTest {
       -           ann PUT /v1/rooms/general/messages/p1 {"text":"@oncall the database is down"}
       pages       ann GET /v1/pages
       taken-pages ann POST /v1/pages/take {"pages":[$INDEX]}
+      page-history ann GET /v1/pages/history
       """;
 
   private final DescribedAnswers api = new DescribedAnswers();

@@ -222,6 +222,7 @@ class RoutePermissionsTest extends HttpTest {
       PUT /v1/groups/{id}/paging | 401 403 403 404 404 403 403 401 401
       DELETE /v1/groups/{id}/paging | 401 403 403 404 404 403 403 401 401
       GET /v1/pages | 401 200 200 200 200 200 403 401 401
+      GET /v1/pages/history | 401 200 200 200 200 200 403 401 401
       POST /v1/pages/take {"pages":[1]} | 401 404 404 404 404 404 403 401 401
       DELETE /v1/groups/{id} | 401 403 403 404 404 403 403 401 401
       GET /v1/files | 401 403 403 200 200 403 403 401 401

@@ -15,7 +15,7 @@ import dchat.chat.command.PeopleCommand.SetGroup;
 import dchat.chat.conversation.PosterRules;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.moderation.AuditLog;
-import dchat.chat.paging.PageTables;
+import dchat.chat.paging.PageRules;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashSet;
@@ -26,13 +26,13 @@ import java.util.Set;
 public final class GroupRules {
   private final CommandBatch batch;
   private final GroupTables tables;
-  private final PageTables paging;
+  private final PageRules paging;
 
   /** Creates the rules for one batch. */
   public GroupRules(CommandBatch batch) {
     this.batch = batch;
     tables = new GroupTables(batch.tables().sql());
-    paging = new PageTables(tables.sql());
+    paging = new PageRules(batch);
   }
 
   /** Creates a group, or replaces its members. */

@@ -12,7 +12,7 @@ import dchat.chat.command.WebhookCommand.PostByHook.Beyond;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
 import dchat.chat.message.ClusterPosts;
-import dchat.chat.paging.PageTables;
+import dchat.chat.paging.PageRules;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
@@ -37,7 +37,7 @@ final class AlarmRules {
   /** Returns whether a change names a group that doesn't page. */
   boolean lacksGroup(AlarmChange change) throws SQLException {
     String group = change.pages().orElse("");
-    return !group.isEmpty() && !new PageTables(batch.tables().sql()).pages(group);
+    return !group.isEmpty() && !new PageRules(batch).pages(group);
   }
 
   /** Returns false if nothing changes. So a script that sets it often doesn't put off an alarm. */

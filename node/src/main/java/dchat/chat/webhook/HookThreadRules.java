@@ -7,7 +7,7 @@ import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
 import dchat.chat.message.MessageTables.Message;
 import dchat.chat.paging.Alert;
-import dchat.chat.paging.PageTables;
+import dchat.chat.paging.PageRules;
 import dchat.chat.thread.ReplyRules;
 import dchat.chat.thread.ThreadTables;
 import dchat.chat.thread.Threading;
@@ -105,7 +105,7 @@ final class HookThreadRules {
   private void makeRoom(Hook hook) throws SQLException {
     boolean keepsPages = batch.ruleSet().ringsInDoubt();
     for (long root : keys.surplus(hook, keepsPages ? 2 : 1)) {
-      if (keepsPages && new PageTables(keys.sql()).isInUse(root, batch.clockMillis())) {
+      if (keepsPages && new PageRules(batch).isInUse(root)) {
         keys.keep(root);
       } else {
         batch.tables().hooks().forgetThread(root);

@@ -397,6 +397,29 @@ class CommandCodecTest {
         new RemoveHook(MEMBER, "alerts").once(KEY),
         new RemoveHook(MEMBER, "alerts"),
         new AllowLimitedCalls(MEMBER, "deploy", true),
+        new AddHook(
+            MEMBER,
+            "r1",
+            "nightly",
+            "ops",
+            "ab".repeat(32),
+            Optional.empty(),
+            Optional.of(
+                new WebhookCommand.AlarmChange(Optional.of("oncall"), Optional.of(90_000L)))),
+        new WebhookCommand.SetHookAlarm(
+            MEMBER, "nightly", new WebhookCommand.AlarmChange(Optional.of(""), Optional.empty())),
+        new WebhookCommand.SignOfLife("ab".repeat(32)),
+        new WebhookCommand.CheckSilence("nightly"),
+        new PostByHook(
+            "ab".repeat(32),
+            "m1",
+            Optional.empty(),
+            "down",
+            PostByHook.Delivery.of("c"),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(new PostByHook.Beyond(false, 3, List.of("oncall")))),
         new PostByHook(
             "ab".repeat(32),
             "m1",

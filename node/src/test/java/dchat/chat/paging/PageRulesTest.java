@@ -33,11 +33,14 @@ import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.Event;
 import dchat.chat.event.PersonalEvent;
+import dchat.chat.push.News;
+import dchat.chat.push.NewsQueries;
 import dchat.chat.thread.Threading;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -60,8 +63,12 @@ class PageRulesTest {
 
   @BeforeEach
   void open(@TempDir Path folder) {
+    begin(folder, LogCommand.LATEST_FORMAT);
+  }
+
+  private void begin(Path folder, int rules) {
     node = new ChatFixture(folder);
-    people = new People(node);
+    people = new People(node, rules);
     queries = new PageQueries(node.queries);
     NAMES.forEach(people::join);
     people.accepted(people.create("olga", "ops"));
@@ -299,7 +306,9 @@ class PageRulesTest {
   }
 
   @Test
-  void a_flapping_alert_continues_its_page() {
+  void a_flapping_alert_continued_its_page_in_format_14(@TempDir Path folder) {
+    node.close();
+    begin(folder, LogCommand.PAGING);
     people.accepted(alert("db", FIRING));
     after(5);
     after(5);
@@ -312,6 +321,169 @@ class PageRulesTest {
     after(30);
     people.accepted(alert("db", FIRING));
     assertThat(after(5)).containsExactly("waiting, calls ann");
+  }
+
+  @Test
+  void an_outage_after_a_resolved_one_gets_its_own_page() {
+    take("ann", people.accepted(firing("web3")));
+    people.accepted(alert("db", RESOLVED));
+    after(20);
+    people.accepted(firing("db1"));
+    assertThat(last()).isEqualTo("waiting, calls ann");
+  }
+
+  @Test
+  void after_a_take_only_an_alert_that_the_thread_has_not_seen_pages() {
+    take("ann", people.accepted(firing("web3", "web4")));
+    people.accepted(firing("web3"));
+    people.accepted(firing("web3", "web4"));
+    assertThat(last()).isEqualTo("taken by ann");
+    assertThat(lastEvent().details().mentioned().reached()).isEmpty();
+    people.accepted(firing("web3", "db1"));
+    assertThat(last()).isEqualTo("waiting, calls ann");
+  }
+
+  @Test
+  void news_calls_at_once_and_adds_rounds_but_puts_off_neither_the_backup_nor_the_warning() {
+    long page = people.accepted(firing("a0"));
+    long latest = 0;
+    for (int round = 1; round <= 7; round++) {
+      after(4);
+      latest = people.accepted(firing("a" + round));
+      assertThat(last()).isEqualTo(round <= 3 ? "waiting, calls ann" : "waiting, calls ann bob");
+      assertThat(queries.unanswered()).isEmpty();
+      assertThat(after(1))
+          .containsExactly(round < 3 ? "waiting, calls ann" : "waiting, calls ann bob");
+    }
+    assertThat(queries.unanswered()).containsOnlyKeys("oncall");
+    PageQueries.Open open = queries.open(people.account("ann"), true, 999, 9).items().getFirst();
+    assertThat(List.of(open.id(), open.message().index())).containsExactly(page, latest);
+    assertThat(new NewsQueries(node.queries).latestOf(page).map(News::index)).contains(latest);
+    for (int round = 8; round <= 10; round++) {
+      assertThat(after(5)).containsExactly("waiting, calls ann bob");
+    }
+    assertThat(after(5)).containsExactly("unanswered, in the room");
+  }
+
+  @Test
+  void a_repeat_restarts_a_page_that_was_given_up_with_its_backup_and_its_warning() {
+    people.accepted(firing("web3"));
+    IntStream.range(0, 7).forEach(round -> after(5));
+    Map<String, Long> warning = queries.unanswered();
+    after(1);
+    long again = people.accepted(firing("web3"));
+    assertThat(last()).isEqualTo("waiting, calls ann bob");
+    assertThat(queries.unanswered()).isEqualTo(warning).containsOnlyKeys("oncall");
+    take("bob", again);
+    assertThat(queries.unanswered()).isEmpty();
+  }
+
+  @Test
+  void a_check_mark_on_any_later_message_of_the_alert_takes_its_page() {
+    people.accepted(firing("db1"));
+    people.accepted(firing("db1"));
+    react("ann", lastEvent().id(), "✅");
+    assertThat(after(0)).containsExactly("taken by ann");
+  }
+
+  @Test
+  void nobody_follows_an_alert_for_being_called_and_its_takers_get_the_all_clear() {
+    long first = people.accepted(firing("web3"));
+    IntStream.range(0, 3).forEach(round -> after(5));
+    take("carl", first);
+    people.accepted(firing("web3", "db1"));
+    people.accepted(alert("db", RESOLVED));
+    assertThat(lastEvent().details().mentioned().reached())
+        .containsOnlyKeys(people.account("carl"));
+
+    take("ann", people.accepted(firing("web5")));
+    assertThat(lastEvent().details().mentioned().reached()).containsOnlyKeys(people.account("ann"));
+    people.accepted(alert("db", RESOLVED));
+    assertThat(lastEvent().details().mentioned().reached()).containsOnlyKeys(people.account("ann"));
+  }
+
+  @Test
+  void an_alert_that_calls_nobody_does_not_look_taken_because_an_earlier_one_was() {
+    take("ann", people.accepted(firing("web3")));
+    people.accepted(alert("db", RESOLVED));
+    people.accepted(((Mentioning) firing("db1")).wrapped());
+    assertThat(last()).isEqualTo("no page");
+  }
+
+  @Test
+  void a_page_that_calls_nobody_says_so_at_once() {
+    people.accepted(people.makePrivate("olga", "ops"));
+    people.accepted(firing("web3"));
+    assertThat(after(0)).containsExactly("waiting");
+    assertThat(lastEvent().text().orElseThrow()).startsWith("This page calls nobody");
+    assertThat(queries.unreached()).containsOnlyKeys("oncall");
+    group("oncall", "olga");
+    assertThat(after(5)).containsExactly("waiting, calls olga");
+    assertThat(queries.unreached()).isEmpty();
+  }
+
+  @Test
+  void each_page_keeps_its_times_and_its_taker() {
+    long first = people.accepted(firing("web3"));
+    after(2);
+    take("ann", first);
+    long takenAt = people.now;
+    take("bob", people.accepted(firing("db1")));
+    people.accepted(firing("db2"));
+    after(1);
+    people.accepted(alert("db", RESOLVED));
+
+    List<PageHistory.Outcome> pages =
+        new PageHistory(node.queries)
+            .since(people.account("carl"), 0, 999, 9).items().stream()
+                .map(PageHistory.Item::outcome)
+                .toList();
+    assertThat(pages)
+        .map(page -> page.state() + page.takenBy().map(" by "::concat).orElse(""))
+        .containsExactly("resolved", "taken by bob", "taken by ann");
+    assertThat(pages.getLast())
+        .isEqualTo(
+            new PageHistory.Outcome(
+                first, "taken", List.of("oncall"), 0, takenAt, Optional.of("ann"), people.now));
+  }
+
+  @Test
+  void a_deactivated_person_does_not_return_to_a_shift_that_is_over() {
+    long ann = people.account("ann");
+    people.accepted(new PeopleCommand.SetDeactivated(ADMINISTRATOR, ann, true));
+    group("oncall", "carl");
+    people.accepted(new PeopleCommand.SetDeactivated(ADMINISTRATOR, ann, false));
+    people.accepted(firing("web3"));
+    assertThat(last()).isEqualTo("waiting, calls carl");
+  }
+
+  @Test
+  void the_upgrade_forgets_a_second_group_that_was_deleted(@TempDir Path folder) {
+    node.close();
+    begin(folder, LogCommand.PAGING);
+    people.accepted(new PeopleCommand.DeleteGroup(ADMINISTRATOR, "backup"));
+    people.cleanUp();
+    assertThat(queries.groups().get("oncall").then()).isEmpty();
+  }
+
+  @Test
+  void a_webhook_keeps_the_keys_of_more_open_pages_than_its_limit() {
+    people.acceptedTogether(
+        IntStream.range(0, 1_010).mapToObj(n -> alert("a" + n, FIRING)).toList());
+    for (int n = 0; n < 20; n++) {
+      people.accepted(alert("a" + n, FIRING));
+      assertThat(last()).isEqualTo("waiting");
+    }
+  }
+
+  @Test
+  void many_pages_stop_in_later_entries_and_get_no_round_meanwhile() {
+    IntStream.range(0, 30).forEach(n -> people.accepted(alert("a" + n, FIRING)));
+    people.accepted(new StopPaging(ADMINISTRATOR, "oncall"));
+    assertThat(queries.open(people.account("ann"), false, 999, 99).items()).isEmpty();
+    assertThat(after(5)).hasSize(30).containsOnly("no page");
+    assertThat(lastEvent().text().orElseThrow()).contains("turned off");
+    assertThat(queries.nextDue(9)).isEmpty();
   }
 
   @Test
@@ -476,9 +648,13 @@ class PageRulesTest {
         : new InThread(thread, message.encoded());
   }
 
-  private LogCommand alert(String key, NamedThread.State state) {
+  private LogCommand firing(String... alerts) {
+    return alert("db", FIRING, alerts);
+  }
+
+  private LogCommand alert(String key, NamedThread.State state, String... alerts) {
     String id = people.id();
-    var thread = new NamedThread(key, Optional.empty(), Optional.of(state), List.of(), false);
+    var thread = new NamedThread(key, Optional.empty(), Optional.of(state), List.of(alerts), false);
     return mentioning(
         new PostByHook(
             "token",

@@ -90,6 +90,7 @@ final class LeakPageCommands extends LeakCommands {
       node.advance(INTERVAL);
     }
     LeakModel.ACCOUNTS.forEach(reader -> run.reads.read("/v1/pages", reader));
+    LeakModel.ACCOUNTS.forEach(reader -> run.reads.read("/v1/pages/history", reader));
   }
 
   /** Prefers somebody who can't read the page, and must get the response to a missing one. */

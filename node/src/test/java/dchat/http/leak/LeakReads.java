@@ -62,6 +62,7 @@ final class LeakReads {
           "/v1/activity",
           "/v1/saved",
           "/v1/pages",
+          "/v1/pages/history",
           "/v1/search",
           "/v1/reports",
           "/v1/rooms/{room}",
