@@ -1,5 +1,6 @@
 package dchat.client.text;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -23,6 +24,14 @@ public final class Formats {
 
   static String day(Instant instant) {
     return DAY.format(instant.atZone(ZoneId.systemDefault()));
+  }
+
+  /** Returns a length of time as it is typed, such as 2m10s, 25h or 7d. */
+  public static String length(Duration length) {
+    long days = length.toDays() < 2 ? 0 : length.toDays();
+    long seconds = Math.max(0, length.minusDays(days).toSeconds());
+    String rest = Duration.ofSeconds(seconds).toString().substring(2).toLowerCase(Locale.ROOT);
+    return days == 0 ? rest : days + "d" + (seconds == 0 ? "" : rest);
   }
 
   /** Returns a number with its noun. */

@@ -6,6 +6,7 @@ import static dchat.client.api.transport.Request.encoded;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
 import dchat.client.api.common.Reply;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,9 @@ public final class HookCalls {
    * @param room empty if the room is deleted
    * @param to the URL that an outgoing webhook sends to
    * @param limited whether limited accounts can call it
+   * @param pages the group that each of its messages pages
+   * @param expect the seconds after which silence raises an alarm
+   * @param silent whether that alarm is firing
    */
   public record Hook(
       String name,
@@ -25,7 +29,20 @@ public final class HookCalls {
       boolean limited,
       String by,
       Optional<Instant> lastUsed,
-      boolean stopped) {}
+      boolean stopped,
+      Optional<String> pages,
+      Optional<Long> expect,
+      Optional<Instant> lastHeard,
+      boolean silent) {}
+
+  /** The settings of an incoming webhook that are to be set. */
+  public record Alarms(Optional<String> pages, Optional<Duration> expect) {
+    private ObjectNode addTo(ObjectNode body) {
+      pages.ifPresent(group -> body.put("pages", group));
+      expect.ifPresent(interval -> body.put("expect", interval.toSeconds()));
+      return body;
+    }
+  }
 
   public record Hooks(List<Hook> hooks) {}
 
@@ -35,8 +52,21 @@ public final class HookCalls {
   private HookCalls() {}
 
   /** Creates a URL at which other services can post in a room. */
-  public static Call<Credential> addIncoming(String name, String room, String token) {
-    return post("/v1/hooks", object().put("name", name).put("room", room), token);
+  public static Call<Credential> addIncoming(
+      String name, String room, Alarms alarms, String token) {
+    return post("/v1/hooks", alarms.addTo(object().put("name", name).put("room", room)), token);
+  }
+
+  /** Sets or turns off the settings of an incoming webhook. The others stay. */
+  public static Call<Reply> change(String name, Alarms alarms, boolean noPages, boolean noExpect) {
+    ObjectNode body = alarms.addTo(object());
+    if (noPages) {
+      body.putNull("pages");
+    }
+    if (noExpect) {
+      body.putNull("expect");
+    }
+    return Call.of("PATCH", "/v1/hooks/" + encoded(name), body);
   }
 
   /** Sends the messages of a room that begin with a word to a URL. */

@@ -6,6 +6,8 @@ import dchat.client.api.admin.HookCalls.Credential;
 import dchat.client.api.admin.HookCalls.Hook;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.text.Formats;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -54,11 +56,15 @@ public final class HookCommand implements Runnable {
         spec.commandLine(), "add a command: add, list, set, renew or remove");
   }
 
-  private static int print(CommandSpec spec, ApiOptions api, Call<Credential> call) {
+  private static int print(
+      CommandSpec spec, ApiOptions api, Call<Credential> call, List<String> notes) {
     return api.run(
         call,
         made -> List.of(made.url().orElse(made.secret())),
-        made -> Secrets.explain(spec, made.url().isPresent() ? URL_NOTE : SECRET_NOTE));
+        made -> {
+          Secrets.explain(spec, made.url().isPresent() ? URL_NOTE : SECRET_NOTE);
+          return api.remark(notes);
+        });
   }
 
   /** {@code dchat hook add}. */
@@ -72,7 +78,8 @@ public final class HookCommand implements Runnable {
       footer = {
         "",
         "Examples:",
-        "  dchat hook add alerts --room ops",
+        "  dchat hook add alerts --room ops --pages oncall",
+        "  dchat hook add nightly-backup --room ops --pages oncall --expect 25h",
         "  dchat hook add deploy --room ops --to https://ci.example.org/deploy --on '!deploy'"
       })
   static final class Add implements Callable<Integer> {
@@ -103,25 +110,30 @@ public final class HookCommand implements Runnable {
         description = "Send the messages that begin with this word, such as '!deploy'.")
     private Optional<String> word;
 
+    @Mixin private AlarmOptions alarms;
+
     @Override
     public Integer call() {
       if (target.isPresent() != word.isPresent()) {
         throw new ParameterException(
             spec.commandLine(), "--to URL and --on WORD must be used together");
       }
+      if (target.isPresent() && alarms.isGiven()) {
+        throw new ParameterException(spec.commandLine(), "--to takes neither --pages nor --expect");
+      }
       String where = room.replaceFirst("^#", "");
       Call<Credential> add =
           target.isPresent()
               ? HookCalls.addOutgoing(name, where, target.get(), word.get(), Secrets.next())
-              : HookCalls.addIncoming(name, where, Secrets.next());
-      return print(spec, api, add);
+              : HookCalls.addIncoming(name, where, alarms.read(), Secrets.next());
+      return print(spec, api, add, alarms.describe(name));
     }
   }
 
   /** {@code dchat hook list}. */
   @Command(
       name = "list",
-      description = "List the webhooks, their rooms and when they were used.",
+      description = "List the webhooks, their rooms and settings, and when they were used.",
       footer = {"", "Example:", "  dchat hook list"})
   static final class All implements Callable<Integer> {
     private static final String STOPPED =
@@ -149,16 +161,32 @@ public final class HookCommand implements Runnable {
           + hook.room().map(room -> "  in #" + room).orElse("  its room is deleted")
           + hook.to().map(url -> ", sends \"" + hook.word() + "\" to " + url).orElse("")
           + (hook.limited() ? ", also for limited accounts" : "")
+          + hook.pages().map(group -> ", pages @" + group).orElse("")
+          + hook.expect().map(seconds -> expecting(hook, seconds)).orElse("")
           + (", by " + hook.by())
           + hook.lastUsed().map(at -> ", last used " + Formats.time(at)).orElse(", never used");
+    }
+
+    private static String expecting(Hook hook, long seconds) {
+      return (hook.silent() ? ", SILENT" : "")
+          + (", expects a request every " + Formats.length(Duration.ofSeconds(seconds)))
+          + hook.lastHeard()
+              .map(at -> ", last heard " + Formats.time(at))
+              .orElse(", not heard yet");
     }
   }
 
   /** {@code dchat hook set}. */
   @Command(
       name = "set",
-      description = "Choose whether limited accounts can call an outgoing webhook.",
-      footer = {"", "Example:", "  dchat hook set helpdesk --limited allow"})
+      description = "Change the settings of a webhook. Those that you leave out stay.",
+      footer = {
+        "",
+        "Examples:",
+        "  dchat hook set alerts --pages oncall",
+        "  dchat hook set nightly-backup --no-expect",
+        "  dchat hook set helpdesk --limited allow"
+      })
   static final class Change implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @Mixin private ApiOptions api;
@@ -166,17 +194,48 @@ public final class HookCommand implements Runnable {
     @Parameters(paramLabel = "NAME", description = "The name of the webhook.")
     private String name;
 
+    @Mixin private AlarmOptions alarms;
+
+    @Option(names = "--no-pages", description = "Page only the groups that a message mentions.")
+    private boolean noPages;
+
+    @Option(names = "--no-expect", description = "Stop expecting requests.")
+    private boolean noExpect;
+
     @Option(
         names = "--limited",
-        required = true,
         paramLabel = "allow|deny",
-        description = "A new webhook denies them.")
-    private String limited;
+        description =
+            "Whether limited accounts can call an outgoing webhook. A new one denies them.")
+    private Optional<String> limited = Optional.empty();
 
     @Override
     public Integer call() {
-      boolean allowed = limited.equals("allow");
-      if (!allowed && !limited.equals("deny")) {
+      HookCalls.Alarms set = alarms.read();
+      if (limited.isPresent() == (alarms.isGiven() || noPages || noExpect)
+          || noPages && set.pages().isPresent()
+          || noExpect && set.expect().isPresent()) {
+        throw new ParameterException(
+            spec.commandLine(),
+            "give --pages or --no-pages, and/or --expect or --no-expect; for an outgoing webhook,"
+                + " only --limited");
+      }
+      if (limited.isPresent()) {
+        return allowLimited(limited.get());
+      }
+      List<String> lines = new ArrayList<>(alarms.describe(name));
+      if (noPages) {
+        lines.add(name + " pages only the groups that its messages mention");
+      }
+      if (noExpect) {
+        lines.add(name + " no longer expects requests");
+      }
+      return api.run(HookCalls.change(name, set, noPages, noExpect), reply -> lines);
+    }
+
+    private int allowLimited(String choice) {
+      boolean allowed = choice.equals("allow");
+      if (!allowed && !choice.equals("deny")) {
         throw new ParameterException(spec.commandLine(), "--limited must be allow or deny");
       }
       return api.run(
@@ -200,7 +259,7 @@ public final class HookCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return print(spec, api, HookCalls.renew(name, Secrets.next()));
+      return print(spec, api, HookCalls.renew(name, Secrets.next()), List.of());
     }
   }
 
