@@ -2,9 +2,13 @@ package dchat.client.text;
 
 import dchat.client.api.threads.PageCalls;
 import dchat.client.api.threads.PageStatus;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Describes pages, in the same words in the terminal client and on the command line. */
 public final class PageText {
@@ -23,16 +27,51 @@ public final class PageText {
 
   public static String line(PageCalls.Item page) {
     PageCalls.Message said = page.message();
-    String start = (page.mine() ? "* " : "  ") + page.id() + "  " + Formats.time(said.at());
-    return "%s  %s  #%s %s: %s"
-        .formatted(start, page.state().wireName(), said.room(), said.user(), said.text());
+    return line(page.mine(), page.id(), said.at(), page.state().wireName(), said);
+  }
+
+  private static String line(
+      boolean mine, long id, Instant at, String state, PageCalls.Message said) {
+    String text = said.text().isEmpty() ? "(deleted)" : said.text();
+    return "%s %s  %s  %s  #%s %s: %s"
+        .formatted(mine ? "*" : " ", id, Formats.time(at), state, said.room(), said.user(), text);
+  }
+
+  public static List<String> history(PageCalls.History history) {
+    return Formats.list(history.pages(), PageText::past, "no page has started in that time");
+  }
+
+  private static String past(PageCalls.Past page) {
+    String outcome =
+        Stream.of(
+                page.takenAt().map(at -> "taken by " + taker(page.takenBy()) + after(page, at)),
+                page.resolvedAt().map(at -> "resolved" + after(page, at)))
+            .flatMap(Optional::stream)
+            .reduce((taken, resolved) -> taken + ", " + resolved)
+            .orElse(page.state());
+    String groups = page.groups().isEmpty() ? "" : "  @" + String.join(" @", page.groups());
+    return line(page.mine(), page.id(), page.startedAt(), outcome + groups, page.message());
+  }
+
+  private static String after(PageCalls.Past page, Instant at) {
+    return " after " + Formats.length(Duration.between(page.startedAt(), at));
+  }
+
+  /** Says who has taken a page, after {@link #NONE_MINE}. Returns empty if nobody has. */
+  public static Optional<String> faster(PageCalls.Past page) {
+    return page.takenAt()
+        .map(at -> "; " + taker(page.takenBy()) + " took the last one on " + Formats.time(at));
+  }
+
+  private static String taker(Optional<String> name) {
+    return name.orElse("somebody");
   }
 
   /** Counts the pages of each taker, because somebody else may have been faster. */
   public static List<String> taken(PageCalls.Taken answer) {
     Map<String, Integer> counts = new TreeMap<>();
     for (PageStatus page : answer.pages()) {
-      String taker = "taken by " + page.takenBy().orElse("somebody");
+      String taker = "taken by " + taker(page.takenBy());
       counts.merge(page.isTaken() ? taker : "that you aren't allowed to take", 1, Integer::sum);
     }
     return counts.keySet().stream()

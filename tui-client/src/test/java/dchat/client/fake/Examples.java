@@ -58,9 +58,9 @@ public final class Examples {
     return read("next-unread");
   }
 
-  /** Returns open pages, and what {@code /take} does. It can take only a room's first page. */
+  /** Returns open pages, and what {@code /take} does. */
   public static JsonNode take() {
-    return read("take");
+    return read("take").required("cases");
   }
 
   /** Returns realistic messages: program output, notes and everyday sentences. */

@@ -10,16 +10,19 @@ import java.util.Optional;
  * @param misnamed display names after an {@code @}, which are no mentions
  * @param mentions the names in it that exist, unless the node is too old to report them
  * @param pages the groups that it would page as a new message
+ * @param called the accounts that the page would call at once. COMPAT(0.11.0): its nodes omit them
  */
 public record Audience(
     int notified,
     List<String> unreachable,
     Optional<List<Misnamed>> misnamed,
     Optional<List<String>> mentions,
-    List<String> pages) {
+    List<String> pages,
+    Optional<List<String>> called) {
   /** Lets a message go without a question. */
   public static final Audience NOBODY =
-      new Audience(0, List.of(), Optional.empty(), Optional.of(List.of()), List.of());
+      new Audience(
+          0, List.of(), Optional.empty(), Optional.of(List.of()), List.of(), Optional.empty());
 
   public Audience {
     unreachable = List.copyOf(unreachable);

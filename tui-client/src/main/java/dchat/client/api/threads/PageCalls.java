@@ -8,10 +8,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Lists and takes pages. */
 public final class PageCalls {
-  /** The waiting and unanswered pages that a person can read, newest first. */
+  /** The waiting and unanswered pages that a person can read; see {@link PageLists}. */
   public record Open(List<Item> pages, boolean more) {
     /** Returns those that call the reader, now or in a later round. */
     public List<Item> mine() {
@@ -26,7 +27,26 @@ public final class PageCalls {
       boolean mine,
       @JsonSetter(nulls = Nulls.FAIL) Message message) {}
 
-  /** The message that started a page. */
+  /** Pages in any state, newest first. */
+  public record History(List<Past> pages) {}
+
+  /**
+   * A page with its times.
+   *
+   * @param takenBy empty unless it was taken, and if that account is gone
+   */
+  public record Past(
+      long id,
+      String state,
+      List<String> groups,
+      boolean mine,
+      Instant startedAt,
+      Optional<Instant> takenAt,
+      Optional<String> takenBy,
+      Optional<Instant> resolvedAt,
+      @JsonSetter(nulls = Nulls.FAIL) Message message) {}
+
+  /** The message that has paged. */
   public record Message(String room, String user, String text, Instant at) {}
 
   /** The answer of {@link #take}. It lacks the pages that are over. */
@@ -34,9 +54,9 @@ public final class PageCalls {
 
   private PageCalls() {}
 
-  /** Reads as many pages as can be taken at once. */
-  public static Call<Open> list() {
-    return Call.get("/v1/pages?limit=500", Open.class);
+  /** Reads the page with this id or, if the reader can't see it, the one before. */
+  public static Call<History> upTo(long id) {
+    return Call.get("/v1/pages/history?limit=1&before=" + (id + 1), History.class);
   }
 
   /** Takes pages. Safe to repeat. */

@@ -58,12 +58,26 @@ public final class ApiOptions {
 
   /** Does the same, and then lets {@code next} add notes and choose the exit code. */
   public <T> int run(Call<T> call, Function<T, List<String>> text, ToIntFunction<T> next) {
-    return with(
-        call.returning(Reply.class),
+    return show(send(call.returning(Reply.class)), call.answer(), text, next);
+  }
+
+  /** Prints an answer that was put together from several calls, and returns the exit code. */
+  public <T> int show(Outcome<Reply> outcome, Class<T> type, Function<T, List<String>> text) {
+    return show(outcome, type, text, answer -> ExitCode.OK);
+  }
+
+  private <T> int show(
+      Outcome<Reply> outcome,
+      Class<T> type,
+      Function<T, List<String>> text,
+      ToIntFunction<T> next) {
+    return Answers.print(
+        spec,
+        outcome,
         reply ->
             Answers.print(
                 spec,
-                call.read(reply),
+                reply.as(type),
                 answer -> {
                   print(reply, text.apply(answer));
                   return next.applyAsInt(answer);

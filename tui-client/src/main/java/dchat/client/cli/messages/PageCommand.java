@@ -1,12 +1,19 @@
 package dchat.client.cli.messages;
 
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.threads.PageCalls;
+import dchat.client.api.threads.PageLists;
 import dchat.client.api.threads.PageStatus;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.common.IntervalConverter;
 import dchat.client.text.PageText;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,14 +43,33 @@ public final class PageCommand implements Runnable {
   /** {@code dchat page list}. */
   @Command(
       name = "list",
-      description = "List the waiting and unanswered pages, newest first. A * marks yours.",
-      footer = {"", "Example:", "  dchat page list -o json | jq '.pages[].id'"})
+      description = "List the waiting and unanswered pages. Yours come first, marked with a *.",
+      footer = {
+        "",
+        "Examples:",
+        "  dchat page list -o json | jq '.pages[].id'",
+        "  dchat page list --since 7d"
+      })
   static final class All implements Callable<Integer> {
     @Mixin private ApiOptions api;
 
+    @Option(
+        names = "--since",
+        paramLabel = "DURATION",
+        converter = IntervalConverter.class,
+        description =
+            "List all pages of this period instead, newest first, with who took them and how fast.")
+    private Optional<Duration> since = Optional.empty();
+
     @Override
     public Integer call() {
-      return api.asUser().run(PageCalls.list(), PageText::list);
+      PageLists lists = new PageLists(api.asUser()::send);
+      if (since.isEmpty()) {
+        return api.show(lists.open(), PageCalls.Open.class, PageText::list);
+      }
+      long start = Math.max(0, Instant.now().getEpochSecond() - since.get().toSeconds());
+      return api.show(
+          lists.since(Instant.ofEpochSecond(start)), PageCalls.History.class, PageText::history);
     }
   }
 
@@ -71,7 +97,12 @@ public final class PageCommand implements Runnable {
         throw new ParameterException(spec.commandLine(), "give either the ids of pages or --all");
       }
       api.asUser();
-      return all ? api.with(PageCalls.list(), this::takeMine) : take(ids);
+      if (!all) {
+        return take(ids);
+      }
+      Outcome<Reply> own = new PageLists(api::send).mine(PageLists.MAX);
+      return Answers.print(
+          spec, own.flatMap(list -> list.as(PageCalls.Open.class)), this::takeMine);
     }
 
     private int takeMine(PageCalls.Open open) {

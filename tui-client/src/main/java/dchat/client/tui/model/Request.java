@@ -17,6 +17,8 @@ import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SavedMessage;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.threads.PageCalls.Open;
+import dchat.client.api.threads.PageLists;
 import dchat.client.api.threads.ThreadPage;
 import dchat.client.local.FilePreview;
 import java.time.Duration;
@@ -164,6 +166,24 @@ public sealed interface Request<T> {
     @Override
     public Outcome<SearchResults> send(ClusterClient client) {
       return client.library().search(words, cursor);
+    }
+  }
+
+  /** Reads the open pages, the reader's first. */
+  record OpenPages() implements Request<Open> {
+    @Override
+    public Outcome<Open> send(ClusterClient client) {
+      return new PageLists(client.library().current()::send).open().flatMap(r -> r.as(Open.class));
+    }
+  }
+
+  /** Reads the reader's newest open pages. */
+  record OwnPages(int limit) implements Request<Open> {
+    @Override
+    public Outcome<Open> send(ClusterClient client) {
+      return new PageLists(client.library().current()::send)
+          .mine(limit)
+          .flatMap(r -> r.as(Open.class));
     }
   }
 

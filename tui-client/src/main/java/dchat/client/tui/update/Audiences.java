@@ -39,6 +39,8 @@ final class Audiences {
   /** The sender is asked above this number of people. */
   private static final int FEW = 20;
 
+  private static final int MAX_NAMES = 5;
+
   private static final Set<String> WHOLE_ROOM = Set.of("@here", "@channel", "@all", "@everyone");
 
   private Audiences() {}
@@ -84,7 +86,10 @@ final class Audiences {
     }
     Command command = waiting.get();
     Optional<String> page =
-        paging(command, audience.map(Audience::pages).orElse(guessPages(model, command)));
+        paging(
+            command,
+            audience.map(Audience::pages).orElse(guessPages(model, command)),
+            audience.flatMap(Audience::called));
     Optional<String> warning =
         Stream.of(audience.isPresent() ? warning(command, audience.get()) : guess(command), page)
             .flatMap(Optional::stream)
@@ -107,10 +112,20 @@ final class Audiences {
   }
 
   /** The node answers as for a new message, but an edit never pages. */
-  private static Optional<String> paging(Command command, List<String> groups) {
+  private static Optional<String> paging(
+      Command command, List<String> groups, Optional<List<String>> called) {
+    String effect = called.map(Audiences::calls).orElse(" until somebody takes it");
     return command instanceof Command.Say && !groups.isEmpty()
-        ? Optional.of("This pages @" + String.join(" and @", groups) + " until somebody takes it")
+        ? Optional.of("This pages @" + String.join(" and @", groups) + effect)
         : Optional.empty();
+  }
+
+  private static String calls(List<String> names) {
+    int shown = Math.min(names.size(), MAX_NAMES);
+    String rest = shown < names.size() ? " and " + (names.size() - shown) + " more" : "";
+    return names.isEmpty()
+        ? ", but nobody will be called"
+        : " and calls " + String.join(", ", names.subList(0, shown)) + rest;
   }
 
   private static List<String> guessPages(Model model, Command command) {

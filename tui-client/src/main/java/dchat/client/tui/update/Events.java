@@ -105,7 +105,7 @@ final class Events {
             && model.chat().isOpen(conversation);
     return Notifications.onEvent(
             model,
-            Badges.onEvent(model, after, event),
+            PageWatch.onEvent(Badges.onEvent(model, after, event), event),
             event,
             m -> Seen.isOnScreen(timeline, m, event))
         .then(m -> wrote ? OwnRooms.joinIfVisiting(m, conversation) : Step.of(m))

@@ -4,12 +4,14 @@ import dchat.client.api.Call;
 import dchat.client.api.Names;
 import dchat.client.api.accounts.GroupCalls;
 import dchat.client.api.accounts.GroupCalls.Groups;
+import dchat.client.api.accounts.GroupCalls.Paging;
 import dchat.client.api.common.Reply;
 import dchat.client.text.Formats;
 import dchat.client.text.GroupText;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
+import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +25,12 @@ final class GroupCommand {
       "/group oncall set ann,bob makes a group; then /group oncall add carl, remove ann, or delete."
           + " Also: /group paging oncall";
   private static final String PAGING_USAGE =
-      "/group paging oncall [every 5m] [then backup] turns paging on; /group paging oncall off";
-  private static final String THEN = "(?: (?:--)?then[ =]@?(\\S+))?";
+      "/group paging oncall [every 5m] [then backup, or then none] turns paging on or changes it;"
+          + " /group paging oncall off";
+  private static final String THEN = "(?: (?:--)?then[ =](\\S+))?";
   private static final Pattern PAGING =
       Pattern.compile(
-          "(?i)(\\S+)(?:( (?:--)?off)|" + THEN + "(?: (?:--)?every[ =](.+?))?" + THEN + ")");
+          "(?i)@?(\\S+)(?:( (?:--)?off)|" + THEN + "(?: (?:--)?every[ =](.+?))?" + THEN + ")");
 
   private GroupCommand() {}
 
@@ -41,7 +44,7 @@ final class GroupCommand {
             ? model.chat().presence().mentionable().group(name).isPresent()
             : words.get(1).matches("set|add|remove|delete");
     if ("paging".equalsIgnoreCase(name) && !isAboutGroup) {
-      return paging(model, words.subList(1, words.size()));
+      return paging(model, Stream.of(argument.split("[\\s,]+")).skip(1).toList());
     }
     if (words.size() <= 1) {
       return Actions.ask(model, new ApiAction<>(GroupCalls.list(), all -> list(all, name)));
@@ -76,12 +79,32 @@ final class GroupCommand {
     if (typed.group(2) != null) {
       return ask(model, GroupCalls.stopPaging(name), GroupText.stopped(name));
     }
-    String every = typed.group(4) == null ? GroupText.DEFAULT_INTERVAL : typed.group(4);
-    String then = typed.group(5) == null ? typed.group(3) : typed.group(5);
-    return GroupText.interval(every)
-        .map(seconds -> new GroupCalls.Paging(seconds, Optional.ofNullable(then)))
-        .map(set -> ask(model, GroupCalls.startPaging(name, set), GroupText.started(name, set)))
-        .orElseGet(() -> Step.of(model.error("'every' needs " + GroupText.INTERVALS)));
+    Optional<String> every = Optional.ofNullable(typed.group(4));
+    Optional<Long> seconds = GroupText.interval(every.orElse(GroupText.DEFAULT_INTERVAL));
+    if (seconds.isEmpty()) {
+      return Step.of(model.error("'every' needs " + GroupText.INTERVALS));
+    }
+    Optional<String> then = Optional.ofNullable(typed.group(typed.group(5) == null ? 3 : 5));
+    Optional<String> second =
+        then.filter(word -> !"none".equalsIgnoreCase(word))
+            .map(word -> word.replaceFirst("^@", ""));
+    // The request replaces the whole setting, and the client's own copy may be old or missing.
+    return Actions.send(
+        model,
+        new Request.Api<>(GroupCalls.list()),
+        (m, all) -> {
+          Paging old =
+              all.groups().stream()
+                  .filter(group -> group.name().equalsIgnoreCase(name))
+                  .findFirst()
+                  .flatMap(GroupCalls.Group::paging)
+                  .orElse(new Paging(seconds.get(), second));
+          Paging set =
+              new Paging(
+                  every.isPresent() ? seconds.get() : old.every(),
+                  then.isPresent() ? second : old.then());
+          return ask(m, GroupCalls.startPaging(name, set), GroupText.started(name, set));
+        });
   }
 
   private static Step ask(Model model, Call<Reply> call, String confirmation) {

@@ -53,7 +53,9 @@ final class People {
         var old =
             model.identity().signedIn().flatMap(any -> chat.presence().mentionable().groups());
         var next = new Mentionable(read.statuses(), read.groups().or(() -> old));
-        yield model.chat(chat.presence(chat.presence().names(names).mentionable(next)));
+        // This follows each start, outage and change of a group.
+        yield PageWatch.stale(
+            model.chat(chat.presence(chat.presence().names(names).mentionable(next))));
       }
       case Outcome.Rejected<?> refusal -> model;
       case Outcome.Failed<?> failed ->

@@ -102,6 +102,7 @@ public final class Update {
             .then(after -> position.update(model, after))
             .then(Marks::update)
             .then(Badges::update)
+            .then(PageWatch::update)
             .then(after -> Step.of(RoomsPane.follow(model, after, msg)))
             .then(after -> Typing.report(model, after))
             .then(after -> Preferences.keepList(model, after));
@@ -238,7 +239,8 @@ public final class Update {
       case StreamEvent.PreferencesChanged(long index) ->
           // Another event with the same index may follow.
           Lists.reload(
-              Badges.stale(model.chat(model.chat().passed(index - 1))), Source.Saved.class);
+              PageWatch.staleIfPaged(Badges.stale(model.chat(model.chat().passed(index - 1)))),
+              Source.Saved.class);
       case StreamEvent.Reminded(long index, long message) ->
           Reminders.onDue(Badges.stale(model.chat(model.chat().passed(index))), message);
       case StreamEvent.SessionOver over -> SessionEnd.onSessionOver(model, over);

@@ -2,10 +2,15 @@ package dchat.client.cli.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
+import dchat.client.api.threads.PageLists;
 import dchat.client.cli.Main;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.AfterEach;
@@ -51,7 +56,11 @@ class PageCommandsTest {
   }
 
   private void serve(String... pages) {
-    node.respond("/v1/pages", "{\"pages\":[" + String.join(",", pages) + "]}");
+    node.respond("/v1/pages", list(false, pages));
+  }
+
+  private static String list(boolean more, String... pages) {
+    return "{\"pages\":[" + String.join(",", pages) + "],\"more\":" + more + "}";
   }
 
   @ParameterizedTest
@@ -72,6 +81,16 @@ class PageCommandsTest {
         "group paging oncall --every 500ms",
         "group paging oncall --every 2d",
         "group paging oncall --off --then backup",
+        "page list --since 7",
+        "page list --since 1M",
+        "hook add nightly --room ops --expect 25",
+        "hook add nightly --room ops --expect 9s",
+        "hook add nightly --room ops --expect 401d",
+        "hook add deploy --room ops --to http://127.0.0.1/ --on go --pages oncall",
+        "hook set nightly",
+        "hook set nightly --pages oncall --no-pages",
+        "hook set nightly --expect 1h --no-expect",
+        "hook set nightly --limited allow --no-pages",
         "page take",
         "page take 7 --all"
       })
@@ -103,6 +122,128 @@ class PageCommandsTest {
         .satisfiesExactly(
             line -> assertThat(line).startsWith("* 8 ").contains("waiting", "#ops bob: disk"),
             line -> assertThat(line).startsWith("  7 ").contains("unanswered"));
+  }
+
+  @Test
+  void own_pages_are_listed_first() {
+    serve(page(9, "waiting", false), page(8, "waiting", true), page(7, "waiting", false));
+    assertThat(dchat("page list")).isZero();
+    assertThat(out.toString().lines().map(line -> line.substring(0, 3)))
+        .containsExactly("* 8", "  9", "  7");
+  }
+
+  @Test
+  void newer_pages_of_other_groups_do_not_hide_own_ones() {
+    String own = page(8, "waiting", true);
+    node.respond(
+        "/v1/pages",
+        list(true, page(9, "waiting", false), own),
+        list(false, own, page(2, "waiting", true)));
+    assertThat(dchat("page list -o json")).isZero();
+    assertThat(out.toString())
+        .isEqualTo(list(true, own, page(2, "waiting", true), page(9, "waiting", false)) + "\n");
+    assertThat(node.requests().getLast().path()).contains("mine=true");
+  }
+
+  @Test
+  void taking_all_lets_the_node_find_own_pages() {
+    serve(page(2, "waiting", true));
+    node.respond("/v1/pages/take", "{\"pages\":[{\"id\":2,\"state\":\"taken\"}]}");
+    assertThat(dchat("page take --all")).isZero();
+    assertThat(node.requests().getFirst().path()).contains("mine=true");
+    assertThat(node.requests().getLast().body()).isEqualTo("{\"pages\":[2]}");
+  }
+
+  /** COMPAT(0.11.0): its nodes refuse the filter. */
+  @Test
+  void own_pages_are_found_on_a_node_without_the_filter() throws IOException {
+    String all = list(false, page(9, "waiting", false), page(8, "waiting", true));
+    Reply reply = new Reply(new ObjectMapper().readTree(all), false);
+    var lists =
+        new PageLists(
+            call ->
+                call.path().contains("mine")
+                    ? new Outcome.Rejected<>("invalid-parameter", "")
+                    : new Outcome.Done<>(reply));
+    assertThat(lists.mine(1).answer().orElseThrow().body())
+        .hasToString(list(false, page(8, "waiting", true)));
+  }
+
+  @Test
+  void past_pages_show_who_answered_and_how_fast() {
+    String past =
+        """
+        {"id":%d,"state":"%s","groups":["oncall"],"startedAt":"2027-01-04T03:00:00.250Z"%s,\
+        "message":{"room":"ops","user":"bob","text":"%s"}}\
+        """;
+    String taken = ",\"takenAt\":\"2027-01-04T03:02:10.900Z\"";
+    String resolved = ",\"resolvedAt\":\"2027-01-04T04:00:00.250Z\"";
+    String[] answers = {
+      list(true, past.formatted(9, "taken", taken + ",\"takenBy\":\"ann\"" + resolved, "full")),
+      list(
+          false,
+          past.formatted(8, "taken", taken, ""),
+          past.formatted(7, "resolved", resolved, "full"),
+          past.formatted(6, "unanswered", "", "full"))
+    };
+    node.respond("/v1/pages/history", answers);
+    assertThat(dchat("page list --since 7d")).isZero();
+    assertThat(node.requests().getLast().path()).contains("since=20", "before=9");
+    assertThat(out.toString().lines().map(line -> line.replaceFirst("\\d Jan \\S+", "TIME")))
+        .containsExactly(
+            "  9  TIME  taken by ann after 2m10s, resolved after 1h  @oncall  #ops bob: full",
+            "  8  TIME  taken by somebody after 2m10s  @oncall  #ops bob: (deleted)",
+            "  7  TIME  resolved after 1h  @oncall  #ops bob: full",
+            "  6  TIME  unanswered  @oncall  #ops bob: full");
+
+    node.respond("/v1/pages/history", answers);
+    assertThat(dchat("page list --since 7d -o json")).isZero();
+    assertThat(out.toString()).contains("\"takenBy\":\"ann\"", "\"id\":6", "\"more\":false");
+  }
+
+  @Test
+  void a_webhook_that_expects_requests_comes_with_instructions() {
+    node.respond("/v1/hooks", "{\"url\":\"http://127.0.0.1/v1/hooks/nightly/s3cret\"}");
+    assertThat(dchat("hook add nightly --room ops --pages @oncall --expect 25h")).isZero();
+    assertThat(node.requests().getLast().body()).contains("\"pages\":\"oncall\",\"expect\":90000");
+    assertThat(out).hasToString("http://127.0.0.1/v1/hooks/nightly/s3cret\n");
+    assertThat(err.toString()).contains("25h", "curl -fsS -X POST URL").doesNotContain("s3cret");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --pages oncall           | {"pages":"oncall"}           | nightly pages @oncall
+          --no-pages               | {"pages":null}               | only the groups
+          --expect 7d              | {"expect":604800}            | every 7d
+          --no-expect --pages dba  | {"pages":"dba","expect":null} | no longer expects
+          """)
+  void setting_a_webhook_changes_only_what_is_given(String options, String body, String answer) {
+    node.respond("/v1/hooks/nightly", "{\"index\":7}");
+    assertThat(dchat("hook set nightly " + options)).isZero();
+    assertThat(node.requests().getLast().body()).isEqualTo(body);
+    assertThat(out.toString()).contains(answer);
+  }
+
+  @Test
+  void the_list_of_webhooks_shows_paging_and_silence() {
+    node.respond(
+        "/v1/hooks",
+        """
+        {"hooks":[{"name":"nightly","room":"ops","by":"ann","pages":"oncall","expect":90000,\
+        "lastHeard":"2027-01-04T12:00:00Z","silent":true},\
+        {"name":"fresh","room":"ops","by":"ann","expect":90}]}\
+        """);
+    assertThat(dchat("hook list")).isZero();
+    assertThat(out.toString().lines())
+        .satisfiesExactly(
+            line ->
+                assertThat(line)
+                    .contains("SILENT", "pages @oncall", "a request every 25h, last heard "),
+            line ->
+                assertThat(line).contains("every 1m30s, not heard yet").doesNotContain("SILENT"));
   }
 
   @Test

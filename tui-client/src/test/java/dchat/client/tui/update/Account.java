@@ -18,6 +18,7 @@ import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
+import dchat.client.api.threads.PageCalls;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
@@ -56,6 +57,7 @@ final class Account {
 
   String role = "member";
   boolean isLimited;
+  final ObjectNode groups = Json.object();
   Optional<JsonNode> quietHours = Optional.empty();
   private final List<String> rooms = new ArrayList<>(List.of("general"));
   private final List<ChatEvent> messages = new ArrayList<>();
@@ -218,6 +220,8 @@ final class Account {
         c.reply(query, new Reply(Json.object(), false));
         move(id, Math.max(upTo, marker(id)), false);
       }
+      case Cmd.Query<?> query when query.request() instanceof Request.OwnPages ->
+          c.reply(query, new PageCalls.Open(List.of(), false));
       case Cmd.Visit(Set<ConversationId> open) -> {
         visited.clear();
         visited.addAll(open);
@@ -252,7 +256,7 @@ final class Account {
     return switch (parts[2]) {
       case "unread" -> unread();
       case "activity" -> activity(path);
-      case "pages" -> Json.object();
+      case "groups" -> groups;
       case "accounts" -> Json.object().put("role", role).put("limited", isLimited);
       default -> path.contains("?") ? directory() : room(parts[3]);
     };

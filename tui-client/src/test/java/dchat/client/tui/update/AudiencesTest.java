@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class AudiencesTest {
   private static final Audience MANY =
-      new Audience(34, List.of(), Optional.empty(), Optional.empty(), List.of());
+      new Audience(34, List.of(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
   private final TestClient c =
       TestClient.live(100, 24).signedIn(new Session("ann", "token")).connect();
@@ -30,7 +30,14 @@ class AudiencesTest {
   void a_message_to_a_few_is_sent_without_a_question() {
     assertThat(c.enter("hi @bob").sent()).isEmpty();
     assertThat(
-            reaches(new Audience(1, List.of(), Optional.empty(), Optional.empty(), List.of()))
+            reaches(
+                    new Audience(
+                        1,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty()))
                 .sent())
         .containsExactly("id-1");
   }
@@ -52,7 +59,12 @@ class AudiencesTest {
     assertThat(
             reaches(
                     new Audience(
-                        0, List.of(), Optional.of(List.of(dana)), Optional.empty(), List.of()))
+                        0,
+                        List.of(),
+                        Optional.of(List.of(dana)),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty()))
                 .screen())
         .contains("to notify Dana, write @dlevi or @dm");
     assertThat(c.sent()).containsExactly("id-1");
@@ -61,7 +73,14 @@ class AudiencesTest {
   @Test
   void a_mention_of_somebody_who_cannot_read_it_is_sent_with_a_warning() {
     c.enter("can you ask @dana for the key?").enter("it is urgent");
-    reaches(new Audience(20, List.of("dana"), Optional.empty(), Optional.empty(), List.of()))
+    reaches(
+            new Audience(
+                20,
+                List.of("dana"),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty()))
         .answered("id-1", Examples.committed(9, false));
     assertThat(c.sent()).containsExactly("id-1", "id-2");
     assertThat(c.screen()).contains("dana can't read #general and won't be notified");
@@ -71,7 +90,14 @@ class AudiencesTest {
   void a_refused_message_can_be_edited() {
     c.enter("@here ask @bob");
     assertThat(
-            reaches(new Audience(21, List.of("bob"), Optional.empty(), Optional.empty(), List.of()))
+            reaches(
+                    new Audience(
+                        21,
+                        List.of("bob"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        Optional.empty()))
                 .screen())
         .contains("bob can't read #general", "notifies 21 people in #general. Send? y/n");
     assertThat(c.press(Key.Name.ESCAPE).pass(Duration.ofMinutes(1)).sent()).isEmpty();

@@ -103,7 +103,9 @@ class LongTextsTest {
 
   private static TestClient lookUp(TestClient c) {
     List<String> names = notified(c.requests(Request.Reach.class).getLast().text());
-    Audience audience = new Audience(0, List.of(), Optional.empty(), Optional.of(names), List.of());
+    Audience audience =
+        new Audience(
+            0, List.of(), Optional.empty(), Optional.of(names), List.of(), Optional.empty());
     return c.answerLast(Request.Reach.class, new Outcome.Done<>(audience));
   }
 

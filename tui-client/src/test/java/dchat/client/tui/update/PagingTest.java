@@ -14,6 +14,7 @@ import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.EventJson;
 import dchat.client.api.threads.PageCalls;
+import dchat.client.api.threads.PageLists;
 import dchat.client.api.transport.Json;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
@@ -21,11 +22,14 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Request;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,9 +46,13 @@ class PagingTest {
           Optional.of(new Paging(300, Optional.of("backup"))),
           List.of("bob"));
   private static final Audience PAGES =
-      new Audience(1, List.of(), Optional.empty(), Optional.empty(), List.of("oncall"));
+      new Audience(
+          1, List.of(), Optional.empty(), Optional.empty(), List.of("oncall"), Optional.empty());
 
-  private static final Request<PageCalls.Open> LIST = new Request.Api<>(PageCalls.list());
+  private static final Request<PageCalls.Open> LIST = new Request.OpenPages();
+  private static final Request<PageCalls.Open> OWN = new Request.OwnPages(PageLists.MAX);
+  private static final Request<PageCalls.Open> WATCH = new Request.OwnPages(1);
+  private static final Group BACKUP = new Group("backup", List.of("ann"));
 
   private final Account ann = new Account(120, 24, "ops", "dev").connect().enter("/room ops");
   private final TestClient c = ann.c;
@@ -97,18 +105,22 @@ class PagingTest {
         .set("message", root(id, room, "waiting"));
   }
 
-  private TestClient list(ObjectNode... pages) {
+  private TestClient list(Request<PageCalls.Open> request, ObjectNode... pages) {
     ObjectNode body = Json.object();
     body.putArray("pages").addAll(List.of(pages));
-    return c.answer(LIST, PageCalls.list().read(new Reply(body, false)));
+    return c.answer(request, new Reply(body, false).as(PageCalls.Open.class));
   }
 
   private List<Call<?>> takes() {
     return c.actions().stream().filter(call -> call.path().endsWith("/take")).toList();
   }
 
-  private long listRequests() {
-    return c.requests(Request.Api.class).stream().filter(LIST::equals).count();
+  private long count(Request<?> request) {
+    return c.requests().stream().filter(request::equals).count();
+  }
+
+  private boolean isPaged() {
+    return c.statusLine().contains("PAGED (/take)");
   }
 
   @Test
@@ -185,6 +197,12 @@ class PagingTest {
   }
 
   @Test
+  void the_status_line_shows_a_page_at_once() {
+    assertThat(receive(root(99, "ops", "waiting")).statusLine()).doesNotContain("PAGED");
+    assertThat(receive(paged(root(100, "dev", "waiting"))).statusLine()).contains("PAGED (/take)");
+  }
+
+  @Test
   void the_badge_follows_the_page() {
     assertThat(receive(root(100, "ops", "waiting")).screen()).contains("[Paging]");
     receive(reply(101, "pageNotice", root(100, "ops", "unanswered")).put("alsoInRoom", true));
@@ -201,20 +219,94 @@ class PagingTest {
   }
 
   @Test
-  void a_burst_of_pages_rings_once_says_where_and_causes_no_requests() {
+  void a_burst_of_pages_rings_once_says_where_and_causes_one_request_at_a_time() {
     groups(ONCALL);
-    for (int id = 100; id < 300; id++) {
+    for (int id = 100; id < 2_100; id++) {
       receive(paged(root(id, "dev", "waiting")));
     }
     assertThat(c.pass(Duration.ofMinutes(2)).screen()).containsOnlyOnce("you are paged in #dev");
-    assertThat(listRequests()).isZero();
+    assertThat(count(WATCH)).isOne();
     assertThat(ann.bells()).isOne();
+
+    list(WATCH, open(100, "dev", true));
+    receive(paged(root(2_100, "dev", "waiting")));
+    assertThat(count(WATCH)).isOne();
+    c.pass(Duration.ofSeconds(2));
+    assertThat(count(WATCH)).isEqualTo(2);
+  }
+
+  @Test
+  void people_who_are_not_on_call_never_ask_for_pages() {
+    groups(ONCALL);
+    receive(root(100, "ops", "waiting")).pass(Duration.ofMinutes(2));
+    assertThat(count(WATCH)).isZero();
+  }
+
+  @Test
+  void a_client_that_starts_or_reconnects_during_a_page_shows_it() {
+    c.people(DisplayNames.NONE, new Mentionable(Map.of(), Optional.of(List.of(ONCALL, BACKUP))));
+    list(WATCH, open(100, "dev", true));
+    assertThat(isPaged()).isTrue();
+
+    ann.disconnect();
+    c.pass(Duration.ofSeconds(5)).stream(
+        new StreamEvent.Live(URI.create("http://127.0.0.1:9000"), true));
+    c.people(DisplayNames.NONE);
+    assertThat(count(WATCH)).isEqualTo(2);
+    list(WATCH);
+    assertThat(isPaged()).isFalse();
+  }
+
+  @Test
+  void the_groups_may_arrive_before_the_snapshot() {
+    c.restart().stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9000")));
+    c.people(DisplayNames.NONE, new Mentionable(Map.of(), Optional.of(List.of(ONCALL, BACKUP))));
+    c.snapshot(Map.of(), "ops");
+    list(WATCH, open(100, "ops", true));
+    assertThat(isPaged()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"taken", "resolved", "in another room", "without an event"})
+  void the_status_line_drops_a_page_that_has_ended(String how) {
+    receive(paged(root(100, "ops", "waiting")));
+    list(WATCH, open(100, "ops", true)).pass(Duration.ofSeconds(2));
+    assertThat(count(WATCH)).isOne();
+    switch (how) {
+      case "taken" -> receive(reply(101, "pageNotice", root(100, "ops", "taken")));
+      case "resolved" -> receive(reply(101, "member", root(100, "ops", "").without("page")));
+      case "in another room" -> c.stream(new StreamEvent.PreferencesChanged(101));
+      default -> c.pass(Duration.ofSeconds(30));
+    }
+    assertThat(count(WATCH)).isEqualTo(2);
+    list(WATCH);
+    assertThat(isPaged()).isFalse();
+    c.pass(Duration.ofMinutes(5));
+    assertThat(count(WATCH)).isEqualTo(2);
+  }
+
+  @Test
+  void neither_an_outdated_answer_nor_a_failure_hides_a_page() {
+    groups(ONCALL, BACKUP);
+    receive(paged(root(100, "ops", "waiting")));
+    list(WATCH).pass(Duration.ofSeconds(2));
+    c.answer(WATCH, new Outcome.Unavailable<>("no leader")).pass(Duration.ofSeconds(2));
+    assertThat(isPaged()).isTrue();
+    assertThat(count(WATCH)).isEqualTo(3);
+  }
+
+  @Test
+  void hundreds_of_other_pages_do_not_push_own_ones_off_the_screen() {
+    c.enter("/pages");
+    var pages = LongStream.range(100, 600).mapToObj(id -> open(id, "dev", id == 100));
+    assertThat(list(LIST, pages.toArray(ObjectNode[]::new)).screen())
+        .contains("* 100 ", " 101 ", "more pages are open");
   }
 
   @Test
   void pages_are_listed_with_the_ids_that_take_accepts() {
     c.enter("/pages");
-    assertThat(list(open(100, "dev", true)).lastNote())
+    assertThat(list(LIST, open(100, "dev", true)).lastNote())
         .startsWith("* 100 ")
         .endsWith("#dev bob: @oncall disk 100 is full");
     c.enter("/take 100");
@@ -228,53 +320,97 @@ class PagingTest {
   @ParameterizedTest
   @MethodSource("takeCases")
   void take_does_what_the_shared_table_says(JsonNode example) {
-    List<ObjectNode> pages = new ArrayList<>();
-    example.get("here").forEach(whose -> pages.add(open(100 + pages.size(), "ops", isMine(whose))));
-    long firstElsewhere = 100 + pages.size();
-    example
-        .get("elsewhere")
-        .forEach(whose -> pages.add(open(100 + pages.size(), "dev", isMine(whose))));
+    Map<String, Long> ids = new HashMap<>();
+    List<ObjectNode> own = new ArrayList<>();
+    long id = 100;
+    for (String place : List.of("thread", "here", "elsewhere")) {
+      JsonNode listed = example.path(place);
+      for (JsonNode page : listed.isTextual() ? List.of(listed) : listed) {
+        String kind = page.asText();
+        String room = "elsewhere".equals(place) ? "dev" : "ops";
+        id += 10;
+        happen(id, room, kind);
+        if ("mine".equals(kind)) {
+          own.addFirst(open(id, room, true));
+        }
+        if ("thread".equals(place)) {
+          c.press(Key.control('t'));
+          ids.put("take thread", id);
+        }
+        ids.put("mine".equals(kind) ? "take " + place : kind, id);
+      }
+    }
     c.enter("/take");
-    list(pages.toArray(ObjectNode[]::new));
+    if (count(OWN) > 0) {
+      list(OWN, own.toArray(ObjectNode[]::new));
+    }
 
     String does = example.get("does").asText();
-    switch (does) {
-      case "take here" -> assertThat(takes()).containsExactly(PageCalls.take(List.of(100L)));
-      case "take elsewhere" ->
-          assertThat(takes()).containsExactly(PageCalls.take(List.of(firstElsewhere)));
-      default -> assertThat(takes()).isEmpty();
+    if ("name rob".equals(does)) {
+      answerThatRobTook(ids.get("taken by rob"));
+    } else {
+      assertThat(takes())
+          .isEqualTo(
+              Stream.ofNullable(ids.get(does)).map(it -> PageCalls.take(List.of(it))).toList());
     }
-    assertThat(c.screen().contains("none was taken")).isEqualTo("ask".equals(does));
+    assertThat(c.screen().contains("/take all")).isEqualTo("ask".equals(does));
   }
 
-  private static boolean isMine(JsonNode whose) {
-    return "mine".equals(whose.asText());
+  /** Sends the events of a page of the shared table. */
+  private void happen(long id, String room, String kind) {
+    ObjectNode root = root(id, room, "waiting");
+    switch (kind) {
+      case "none" -> receive(root.without("page"));
+      case "other" -> receive(root);
+      default -> receive(paged(root.deepCopy()));
+    }
+    if (kind.startsWith("taken by ")) {
+      root.withObjectProperty("page").put("state", "taken").put("takenBy", kind.split(" ")[2]);
+      receive(reply(id + 1, "pageNotice", root));
+    }
+  }
+
+  /**
+   * In a thread, the client repeats the taking, which changes nothing. Elsewhere, it only reads.
+   */
+  private void answerThatRobTook(long id) {
+    ObjectNode body = Json.object();
+    body.putArray("pages")
+        .add(
+            open(id, "ops", true)
+                .put("state", "taken")
+                .put("takenBy", "rob")
+                .put("takenAt", c.model.now().toString()));
+    if (c.model.chat().place().isThread()) {
+      Call<PageCalls.Taken> take = PageCalls.take(List.of(id));
+      assertThat(takes()).containsExactly(take);
+      c.answer(new Request.Action<>(take), take.read(new Reply(body, false)));
+      assertThat(c.screen()).contains("1 page taken by rob");
+    } else {
+      assertThat(takes()).isEmpty();
+      c.answer(
+          new Request.Api<>(PageCalls.upTo(id)), PageCalls.upTo(id).read(new Reply(body, false)));
+      assertThat(c.lastNote()).startsWith("none of your pages is open; rob took the last one");
+    }
   }
 
   @Test
   void take_does_not_choose_among_several_pages() {
     c.enter("/take");
-    assertThat(list(open(100, "ops", true), open(90, "ops", true)).screen())
+    assertThat(list(OWN, open(100, "ops", true), open(90, "ops", true)).screen())
         .contains("none was taken", "* 100 ", "* 90 ");
     assertThat(takes()).isEmpty();
   }
 
   @Test
-  void take_in_a_thread_never_takes_another_page() {
-    receive(root(100, "ops", "taken")).press(Key.control('t')).enter("/take");
-    assertThat(takes()).containsExactly(PageCalls.take(List.of(100L)));
-
-    ObjectNode resolved = root(100, "ops", "taken");
-    resolved.remove("page");
-    receive(reply(101, "pageNotice", resolved)).enter("/take");
-    assertThat(takes()).hasSize(1);
-    assertThat(listRequests()).isZero();
-  }
-
-  @Test
   void take_all_leaves_other_teams_pages_and_says_who_was_faster() {
     c.enter("/take all");
-    list(open(4, "ops", true), open(3, "ops", false), open(2, "dev", true), open(1, "dev", true));
+    list(
+        OWN,
+        open(4, "ops", true),
+        open(3, "ops", false),
+        open(2, "dev", true),
+        open(1, "dev", true));
     ObjectNode answer = Json.object();
     Map.of(4, "ann", 2, "ann", 1, "carl")
         .forEach(
@@ -296,6 +432,23 @@ class PagingTest {
     assertThat(c.screen()).contains("This pages @oncall until somebody takes it. Send? y/n");
     assertThat(c.pass(Duration.ofMinutes(1)).sent()).isEmpty();
     assertThat(c.enter("y").sent()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 'This pages @oncall, but nobody will be called. Send?'",
+    "bob carl, 'This pages @oncall and calls bob, carl. Send?'",
+    "a b c d e f g, 'This pages @oncall and calls a, b, c, d, e and 2 more. Send?'"
+  })
+  void the_question_names_who_will_be_called(String names, String question) {
+    ObjectNode body = Json.object();
+    body.putArray("pages").add("oncall");
+    Stream.of(names.split(" "))
+        .filter(name -> !name.isEmpty())
+        .forEach(body.putArray("called")::add);
+    c.enter("@oncall help")
+        .answerLast(Request.Reach.class, new Reply(body, false).as(Audience.class));
+    assertThat(c.screen()).contains(question);
   }
 
   @Test

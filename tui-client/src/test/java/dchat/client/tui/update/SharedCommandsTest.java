@@ -41,6 +41,13 @@ class SharedCommandsTest {
   @ParameterizedTest
   @MethodSource("cases")
   void typed_text_has_its_listed_effects(String typed, List<String> expected) {
+    ann.groups
+        .withArray("groups")
+        .addObject()
+        .put("name", "dba")
+        .putObject("paging")
+        .put("every", 600)
+        .put("then", "backup");
     ann.connect().enter("/room ops").changes.clear();
 
     ann.enter(typed);
