@@ -164,7 +164,9 @@ public final class HookCommand implements Runnable {
           + hook.pages().map(group -> ", pages @" + group).orElse("")
           + hook.expect().map(seconds -> expecting(hook, seconds)).orElse("")
           + (", by " + hook.by())
-          + hook.lastUsed().map(at -> ", last used " + Formats.time(at)).orElse(", never used");
+          + hook.lastUsed()
+              .map(at -> ", last used " + Formats.time(at))
+              .orElse(hook.lastHeard().isPresent() ? "" : ", never used");
     }
 
     private static String expecting(Hook hook, long seconds) {

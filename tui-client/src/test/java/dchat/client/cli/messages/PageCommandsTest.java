@@ -241,7 +241,8 @@ class PageCommandsTest {
         .satisfiesExactly(
             line ->
                 assertThat(line)
-                    .contains("SILENT", "pages @oncall", "a request every 25h, last heard "),
+                    .contains("SILENT", "pages @oncall", "a request every 25h, last heard ")
+                    .doesNotContain("never used"),
             line ->
                 assertThat(line).contains("every 1m30s, not heard yet").doesNotContain("SILENT"));
   }
