@@ -43,12 +43,14 @@ function browser({ safari = false } = {}) {
   const clients = { matchAll: async () => pages, openWindow: async (url) => opened.push(url) };
   const badges = [];
   const navigator = { setAppBadge: async (count) => badges.push(count) };
+  const network = { requests: [], answer: async () => ({ ok: true }) };
+  const fetch = (url, request) => network.requests.push({ url, ...request }) && network.answer();
   return {
-    clock, badges, navigator, shown, heard, pages, opened, caches, clients, registration,
+    network, clock, badges, navigator, shown, heard, pages, opened, caches, clients, registration,
     /** Starts a worker. Returns how to send it an event, and waits until it is done. */
     start() {
       const listeners = {};
-      runInNewContext(SOURCE, { addEventListener: (type, listener) => (listeners[type] = listener), caches, registration, clients, navigator, Response, URL, Notification, Date: class extends Date { static now = clock.now; } });
+      runInNewContext(SOURCE, { addEventListener: (type, listener) => (listeners[type] = listener), caches, registration, clients, navigator, fetch, crypto, AbortSignal, Response, URL, Notification, Date: class extends Date { static now = clock.now; } });
       return async (type, event) => {
         const work = [];
         listeners[type]({ waitUntil: (promise) => work.push(promise), ...event });
@@ -155,7 +157,7 @@ test('what Safari refused to close goes when it is read, or when a page asks aga
   for (const index of [1, 2, 4, 3]) await send('push', pushed(`m${index}`, { index }));
   phone.clock.time += 31_000;
   await send('message', { data: { close: { tag: '@ann', line: { index: 2 } } } });
-  assert.deepEqual(bodies(phone), ['text of m4', 'text of m3']);
+  assert.deepEqual(bodies(phone), ['text of m4', 'text of m4']);
   const { shown } = await listed(send);
   assert.deepEqual([shown.length, shown[0].line.index, bodies(phone)], [1, 4, ['text of m4']]);
 });
@@ -317,4 +319,59 @@ test('a page has one lasting notification, which rings once for each round and o
   assert.deepEqual([...phone.shown.values()].map(({ requireInteraction }) => requireInteraction), [true, false, false]);
   await send('notificationclick', { notification: phone.shown.get('page 7') });
   assert.deepEqual(phone.opened, ['/#/message/9']);
+});
+
+for (const safari of [false, true]) {
+  test(`a push that arrives late rings, but leaves the newer message on the screen${safari ? ' in Safari' : ''}`, async () => {
+    for (const more of [{}, { chat: '#ops', page: 5 }]) {
+      const phone = browser({ safari });
+      const push = (id, place) => (phone.clock.time += 35_000) && phone.start()('push', pushed(id, { ...more, ...place }));
+      await push('newer', { index: 9 });
+      await push('older', { index: 8 });
+      assert.deepEqual([bodies(phone), phone.heard.length], [['text of newer'], 2]);
+      await push('edited', { index: 6, edit: 11 });
+      await push('before the edit', { index: 10 });
+      assert.deepEqual(bodies(phone), ['text of edited']);
+    }
+  });
+}
+
+/** A browser that has lost its subscription. Firefox passes neither the old nor a new one to the event. */
+async function lapsed(subscriber = { token: 'secret', key: 'chat key' }) {
+  const laptop = browser();
+  if (subscriber) await (await laptop.caches.open('shown')).put('/subscriber', Response.json(subscriber));
+  laptop.registration.pushManager = {
+    subscribe: async ({ applicationServerKey }) => ({ toJSON: () => ({ endpoint: `new for ${applicationServerKey}`, keys: { p256dh: 'k', auth: 's' } }) }),
+  };
+  return laptop;
+}
+
+test('a lost subscription is replaced while the chat is closed', async () => {
+  const laptop = await lapsed();
+  await laptop.start()('pushsubscriptionchange', {});
+  const [{ url, method, headers, body }] = laptop.network.requests;
+  assert.deepEqual([method, url, headers.Authorization], ['PUT', '/v1/session/push', 'Bearer secret']);
+  assert.deepEqual(JSON.parse(body), { address: 'new for chat key', key: 'k', secret: 's' });
+  assert.deepEqual(laptop.heard, []);
+});
+
+test('if a lost subscription cannot be replaced, a notification asks to open the chat', async () => {
+  const fail = () => Promise.reject(new Error('not now'));
+  for (const cause of [
+    (laptop) => (laptop.network.answer = fail),
+    (laptop) => (laptop.network.answer = async () => ({ ok: false })),
+    (laptop) => (laptop.registration.pushManager.subscribe = fail),
+  ]) {
+    const laptop = await lapsed();
+    cause(laptop);
+    await laptop.start()('pushsubscriptionchange', {});
+    assert.match(laptop.heard.join(), /^Open DChat/);
+    assert.equal((await listed(laptop.start())).shown[0].lapsed, true);
+  }
+});
+
+test('a browser whose user has signed out or turned notifications off does not subscribe again', async () => {
+  const laptop = await lapsed(null);
+  await laptop.start()('pushsubscriptionchange', {});
+  assert.deepEqual([laptop.network.requests, laptop.heard], [[], []]);
 });

@@ -5,6 +5,8 @@ const FILES = '{{files}}'.split(' ');
 const ICON = FILES.find((file) => file.endsWith('/icon.png'));
 /** A node that takes longer to answer is treated as down. */
 const PATIENCE = 1000;
+/** Firefox stops a worker after 30 seconds. */
+const RESUBSCRIBE_TIMEOUT = 15_000;
 
 addEventListener('install', (event) => {
   event.waitUntil((async () => {
@@ -70,6 +72,24 @@ addEventListener('message', (event) => {
 });
 // Every push must show a notification. Safari ends the subscription after three that don't.
 addEventListener('push', (event) => event.waitUntil(receive(event.data)));
+
+addEventListener('pushsubscriptionchange', (event) => event.waitUntil(resubscribe()));
+
+/** Replaces a subscription that the push service has dropped. Browsers may omit the event's subscriptions, so it ignores them. */
+async function resubscribe() {
+  const subscriber = await (await (await caches.open(SHOWN)).match('/subscriber'))?.json();
+  if (!subscriber) return;
+  try {
+    const subscription = await registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: subscriber.key });
+    const { endpoint, keys } = subscription.toJSON();
+    const body = JSON.stringify({ address: endpoint, key: keys.p256dh, secret: keys.auth });
+    const headers = { Authorization: `Bearer ${subscriber.token}`, 'Idempotency-Key': crypto.randomUUID(), Prefer: 'dchat-not-leader=forward' };
+    if ((await fetch('/v1/session/push', { method: 'PUT', headers, body, redirect: 'error', signal: AbortSignal.timeout(RESUBSCRIBE_TIMEOUT) })).ok) return;
+  } catch {
+    // A page can try the other nodes.
+  }
+  await inTurn(() => registration.showNotification('Open DChat to keep getting notifications', { body: 'This device gets none until then.', tag: 'lapsed', icon: ICON, data: { lapsed: true }, requireInteraction: true }));
+}
 
 async function receive(data) {
   try {
@@ -138,7 +158,7 @@ async function raiseBadge({ chat, cause = 'thread', index }) {
 }
 
 /** A push has no `tab`. */
-async function show({ chat, user, reminder, text, id, index, thread, cause, revisedAt, page: paged }, tab) {
+async function show({ chat, user, reminder, text, id, index, thread, cause, edit, revisedAt, page: paged }, tab) {
   const pages = await chats();
   // The focused tab gets the message too, and only it knows whether anybody has seen it.
   const focused = pages.filter((page) => page.focused);
@@ -150,13 +170,13 @@ async function show({ chat, user, reminder, text, id, index, thread, cause, revi
   const usualTag = reminder || thread ? `${chat} ${reminder ?? thread}` : chat;
   const tag = paged ? `page ${paged}` : usualTag;
   const place = chat.startsWith('#') || chat.includes(',') ? ` in ${chat}` : '';
-  // A repetition must not replace a newer message, so it shows the present notification again.
-  const earlier = fresh && REPLACES ? [] : await newestFirst({ tag });
-  const [shown] = fresh ? [] : earlier;
+  // Neither a repetition nor a late push may replace a newer message, so they show the present notification again.
+  const earlier = await newestFirst({ tag }).catch(() => []);
+  const shown = earlier.find((one) => !fresh || (!tab && positionOf(one) > (edit ?? index)));
   const { title, body, data } = shown ?? {
     title: (paged ? `Page from ${user}` : reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
     body: bodyOf(text) ?? (paged ? 'Open the chat to take it.' : reminder ? 'A saved message' : 'New message'),
-    data: { chat, line: { id, index }, thread, reminder, revisedAt, hasText: text !== undefined, ...(paged && { page: paged, thread: thread ?? id }) },
+    data: { chat, line: { id, index }, thread, reminder, edit, revisedAt, hasText: text !== undefined, ...(paged && { page: paged, thread: thread ?? id }) },
   };
   if (!REPLACES) for (const one of earlier) one.close();
   await registration.showNotification(title, { body, tag, icon: ICON, data, requireInteraction: Boolean(paged), ...(fresh ? { renotify: true } : { silent: true }) });
@@ -170,8 +190,10 @@ const REPLACES = 'renotify' in (globalThis.Notification?.prototype ?? {});
 const TAP_TIMEOUT = 30_000;
 
 const indexOf = ({ data }) => data?.line?.index ?? 0;
+/** An edit that adds a mention is newer than its message. */
+const positionOf = (one) => one.data?.edit ?? indexOf(one);
 const revisionOf = ({ data }) => data?.revisedAt ?? 0;
-const newestFirst = async (filter) => [...await registration.getNotifications(filter)].sort((a, b) => indexOf(b) - indexOf(a) || revisionOf(b) - revisionOf(a));
+const newestFirst = async (filter) => [...await registration.getNotifications(filter)].sort((a, b) => positionOf(b) - positionOf(a) || revisionOf(b) - revisionOf(a));
 
 /** Sends a page any tap that it has missed, and the newest notification of each tag. Closes the others. */
 async function list(page, isRetry) {

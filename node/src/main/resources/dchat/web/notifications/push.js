@@ -1,7 +1,7 @@
 // @ts-check
 /** Notifications for this device while the chat is closed: subscribes the browser, and lets the nodes know. */
 
-import { SLOW, STILL_WAITING, renew } from './subscription.js';
+import { SLOW, STILL_WAITING, keepForWorker, renew } from './subscription.js';
 import { newId } from '../composer/outbox.js';
 import { keep, recall } from '../storage/storage.js';
 import { send } from '../api/client.js';
@@ -32,10 +32,16 @@ export const isSilent = () => Boolean(chosen().off);
 export function pushes({ nodes, model, dispatch }) {
   /** Whoever uses this browser next must not get the notifications. */
   async function leave() {
+    await keepForWorker(null);
     const registration = await navigator.serviceWorker?.getRegistration();
     const subscription = await registration?.pushManager?.getSubscription();
     await subscription?.unsubscribe();
   }
+
+  // The worker lists its notifications whenever the page appears.
+  navigator.serviceWorker?.addEventListener('message', ({ data }) => {
+    if (data.shown?.some((/** @type {{lapsed?: boolean}} */ one) => one.lapsed)) renew(nodes, model(), chosen()).catch(() => {});
+  });
 
   return {
     /** Follows what the nodes have to know. @param {import('../state/model.js').Model} before @param {import('../state/model.js').Model} now */

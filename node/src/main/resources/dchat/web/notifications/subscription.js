@@ -34,6 +34,7 @@ export async function renew(nodes, { me }, { who, sent }) {
     const advice = 'brave' in navigator ? 'Allow push messaging in Brave’s privacy settings.' : BLOCKED;
     return `The push service of this browser doesn’t answer. ${advice}`;
   }
+  await keepForWorker({ token: me.token, key: state.data.key });
   const { endpoint, keys } = subscription.toJSON();
   const body = { address: endpoint, key: keys?.p256dh, secret: keys?.auth };
   if (state.data.on && sent === JSON.stringify(body)) return '';
@@ -41,6 +42,22 @@ export async function renew(nodes, { me }, { who, sent }) {
   if (!answer.ok) return answer.reason;
   keep('push', { who, sent: JSON.stringify(body) });
   return '';
+}
+
+/**
+ * Keeps what the worker needs to replace a lost subscription, because workers can't read localStorage.
+ *
+ * @param {{token: string, key: string} | null} subscriber null forgets it
+ */
+export async function keepForWorker(subscriber) {
+  try {
+    const store = await caches.open('shown');
+    await (subscriber
+      ? store.put('/subscriber', new Response(JSON.stringify(subscriber)))
+      : store.delete('/subscriber'));
+  } catch {
+    // The next visit subscribes again.
+  }
 }
 
 /** Subscribes this browser. A chat that was set up again has other keys. @param {string} key @returns {Promise<PushSubscription | null>} */
