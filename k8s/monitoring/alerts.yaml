@@ -97,6 +97,14 @@ spec:
           annotations:
             summary: "dchat cluster status has a warning for {{ $labels.cluster }}"
             description: "For example an unfinished upgrade, a cloned machine, a damaged file, or a clock that jumped."
+        - alert: DChatPushFailing
+          expr: max by (namespace, cluster) (dchat_push_services_failing) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "A push service accepts nothing from {{ $labels.cluster }}, so pages miss phones"
+            description: "dchat cluster health names the service. Check the leader's firewall and outbound proxy. Send this alert to a receiver other than DChat."
         - alert: DChatPeerBehind
           expr: dchat_raft_peer_lag_entries > 10000
           for: 5m

@@ -51,6 +51,7 @@ final class Findings {
                     new NameChecks.Unnamed(names),
                     new NameChecks.Records(names),
                     new SsoCheck(sso),
+                    new PushCheck(),
                     new SettingsChecks.Differences(),
                     new NodeChecks.Repaired(),
                     new BackupDamage(),

@@ -31,6 +31,7 @@ record ChatParts(
     ActiveUsers activeUsers,
     SearchIndex search,
     CheckedFiles files,
+    RoundCount rounds,
     ChatStateMachine stateMachine) {
   private static final Duration LIMIT_LOG_EVERY = Duration.ofSeconds(1);
   private static final Duration CHECK_SEARCH_EVERY = Duration.ofSeconds(5);
@@ -73,16 +74,19 @@ record ChatParts(
                     message instanceof PartExchange.Copy copy ? copy.bytes().length : 0),
             PartExchange.TIMEOUT);
     CheckedFiles files = new CheckedFiles(data.chat(), exchange, onDatabaseDamaged);
+    RoundCount rounds = new RoundCount();
     ChatStateMachine stateMachine =
         new ChatStateMachine(
-            data.chat(), ChatListener.all(feed, activeUsers, search, auditLines, files), files);
+            data.chat(),
+            ChatListener.all(feed, activeUsers, search, auditLines, files, rounds),
+            files);
     context.spawn(
         exchange.serve(stateMachine::historyId, files::ownCopy),
         PartExchange.NAME,
         DispatcherSelector.blocking());
     system.getWhenTerminated().thenRun(files::close);
     files.start();
-    return new ChatParts(history, feed, activeUsers, search, files, stateMachine);
+    return new ChatParts(history, feed, activeUsers, search, files, rounds, stateMachine);
   }
 
   Backup backup(NodeSettings settings, NodeData data) {

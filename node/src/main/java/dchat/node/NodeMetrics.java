@@ -11,6 +11,7 @@ import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
 import dchat.service.Overload;
+import dchat.service.PushOutcomes;
 import dchat.verification.Difference;
 import dchat.verification.VerificationStatus;
 import io.micrometer.core.instrument.Counter;
@@ -218,6 +219,22 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
         "How long the oldest new connection has been waiting",
         Tags.empty(),
         now -> now.load().admissionDelay().toNanos() / 1e9);
+  }
+
+  /** Adds the metrics of parts that start later than consensus. */
+  void bindPaging(PushOutcomes pushes, RoundCount rounds) {
+    for (PushOutcomes.Kind kind : PushOutcomes.Kind.values()) {
+      FunctionCounter.builder("dchat.push.attempts", pushes, all -> all.total(kind))
+          .description("Attempts to pass a notification to a push service")
+          .tag("outcome", name(kind))
+          .register(registry);
+    }
+    Gauge.builder("dchat.push.services.failing", pushes, all -> all.report().failing().size())
+        .description("Push services that accept nothing from this leader; 0 elsewhere")
+        .register(registry);
+    FunctionCounter.builder("dchat.page.rounds", rounds, RoundCount::total)
+        .description("Rounds of pages that nobody had taken")
+        .register(registry);
   }
 
   private void bindJvm() {

@@ -7,6 +7,7 @@ import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.security.interfaces.ECPublicKey;
 import java.util.Arrays;
+import java.util.HexFormat;
 import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.Mac;
@@ -25,6 +26,9 @@ public final class Encryption {
   private static final byte LAST_RECORD = 2;
 
   private static final int MAX_SECRET_BYTES = 64;
+
+  /** A topic has at most 32 characters (RFC 8030, section 5.4). */
+  private static final int TOPIC_BYTES = 16;
 
   private Encryption() {}
 
@@ -71,6 +75,15 @@ public final class Encryption {
             .put((byte) ownKey.length)
             .array();
     return joined(header, ownKey, cipher.doFinal(joined(plain, new byte[] {LAST_RECORD})));
+  }
+
+  /**
+   * Returns the header {@code Topic}. The push service doesn't know the browser's secret, so it can
+   * neither guess the conversation nor recognise it on other devices.
+   */
+  static String topic(String name, byte[] secret) throws GeneralSecurityException {
+    byte[] hash = hmac(secret, ("topic " + name).getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(hash, 0, TOPIC_BYTES);
   }
 
   /** What both sides derive from the agreed secret. */

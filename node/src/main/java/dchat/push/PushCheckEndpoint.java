@@ -11,6 +11,7 @@ import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
+import dchat.push.PushClient.Push;
 import dchat.push.PushClient.Result;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.Caller;
@@ -43,7 +44,7 @@ public final class PushCheckEndpoint extends Endpoint {
   public PushCheckEndpoint(ActorSystem<?> system, Context context) {
     super(context);
     history = new PushHistory(services.history());
-    client = new PushClient(system, settings.pushServices(), settings.outboundProxy());
+    client = new PushClient(system, settings, services.pushes());
     contact = new SenderContact(settings);
   }
 
@@ -81,11 +82,11 @@ public final class PushCheckEndpoint extends Endpoint {
   private ObjectNode send(Device device, SenderKeys keys) {
     RaftStatus status = consensus.status();
     String id = Request.newId();
-    byte[] content = Json.bytes(Json.object().put("test", id));
+    var push = new Push(Json.bytes(Json.object().put("test", id)), KEPT, "test", false);
     String sender = contact.address(PushSender.clientUrl(status));
     long now = services.clock().millis();
     ObjectNode body =
-        switch (await(client.send(device, content, KEPT, keys, sender, now))) {
+        switch (await(client.send(device, push, keys, sender, now))) {
           case Result.Taken taken -> Json.object().put("outcome", "accepted");
           case Result.Ended ended -> Json.object().put("outcome", "expired");
           case Result.Later later when later.isAnswer() -> failed(device, "busy", later.why());

@@ -2,8 +2,10 @@ package dchat.push;
 
 import dchat.chat.push.PushHistory.Device;
 import dchat.http.api.AllowedTargets;
+import dchat.http.api.HttpSettings;
 import dchat.http.api.TargetClient;
-import dchat.service.OutboundProxy;
+import dchat.service.PushOutcomes;
+import dchat.service.PushOutcomes.Kind;
 import dchat.storage.RootCause;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -22,9 +24,12 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Passes encrypted notifications to push services. */
 final class PushClient {
+  private static final Logger LOG = LoggerFactory.getLogger(PushClient.class);
   private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
 
   /** How long a service keeps a notification for a device that is switched off. */
@@ -36,6 +41,14 @@ final class PushClient {
   private static final int MAX_REASON_CHARACTERS = 300;
   private static final Duration REASON_WITHIN = Duration.ofSeconds(2);
 
+  /**
+   * A notification before its encryption.
+   *
+   * @param kept how long the service may keep it for a device that is offline
+   * @param topic a later notification with the same topic may replace this one at the service
+   */
+  record Push(byte[] content, Duration kept, String topic, boolean isPage) {}
+
   /** What became of a notification. */
   sealed interface Result {
     /** The service has taken it. */
@@ -44,22 +57,40 @@ final class PushClient {
     /** The device no longer exists, or its owner has forbidden notifications. */
     record Ended() implements Result {}
 
+    /** The device may still exist, but the service hasn't taken its notification. */
+    sealed interface Failure extends Result {
+      String why();
+
+      /** Returns the service's HTTP status, or 0 if it hasn't answered. */
+      int status();
+
+      default boolean isAnswer() {
+        return status() != 0;
+      }
+    }
+
     /** The service can't take it now, or hasn't answered. */
-    record Later(String why, Optional<Duration> wanted, boolean isAnswer) implements Result {}
+    record Later(String why, Optional<Duration> wanted, int status) implements Failure {}
 
     /** Another attempt would fail, too. */
-    record Refused(String why, boolean isAnswer) implements Result {}
+    record Refused(String why, int status) implements Failure {}
   }
 
   private final ActorSystem<?> system;
   private final TargetClient client;
+  private final AllowedTargets allowed;
+  private final PushOutcomes outcomes;
   private final SenderTokens tokens = new SenderTokens();
 
-  PushClient(ActorSystem<?> system, AllowedTargets allowed, OutboundProxy proxy) {
+  PushClient(ActorSystem<?> system, HttpSettings settings, PushOutcomes outcomes) {
     this.system = system;
+    this.outcomes = outcomes;
+    allowed = settings.pushServices();
     // A name server that hangs must not occupy the threads that run queries.
     var lookups = Thread.ofPlatform().name("dchat-push-lookup").daemon().factory();
-    client = new TargetClient(system, allowed, proxy, Executors.newCachedThreadPool(lookups));
+    client =
+        new TargetClient(
+            system, allowed, settings.outboundProxy(), Executors.newCachedThreadPool(lookups));
   }
 
   /**
@@ -73,35 +104,70 @@ final class PushClient {
   }
 
   /**
-   * Sends a notification. Never fails. It has no {@code Topic}, because Google delivers only 20 of
-   * those to a device, and then one every three minutes.
+   * Sends a notification, and records the result. Never fails.
    *
-   * @param kept how long the service may keep it for a device that is offline
    * @param contact see {@link SenderKeys#authorization}
    */
   CompletionStage<Result> send(
-      Device device, byte[] content, Duration kept, SenderKeys keys, String contact, long now) {
+      Device device, Push push, SenderKeys keys, String contact, long now) {
     HttpRequest request;
     URI url;
     try {
       url = URI.create(device.address());
-      byte[] secret = Curve.bytes(device.secret());
-      String authorization = tokens.authorization(keys, url, contact, now);
-      request =
-          HttpRequest.POST(TargetClient.path(url))
-              .withEntity(
-                  ContentTypes.APPLICATION_OCTET_STREAM,
-                  Encryption.encrypt(content, Curve.bytes(device.key()), secret))
-              .addHeader(RawHeader.create("Content-Encoding", "aes128gcm"))
-              .addHeader(RawHeader.create("TTL", Long.toString(kept.toSeconds())))
-              .addHeader(RawHeader.create("Urgency", "high"))
-              .addHeader(RawHeader.create("Authorization", authorization));
+      request = request(device, push, tokens.authorization(keys, url, contact, now));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      return CompletableFuture.completedFuture(new Result.Refused(RootCause.describe(e), false));
+      outcomes.count(Kind.REFUSED);
+      return CompletableFuture.completedFuture(new Result.Refused(RootCause.describe(e), 0));
     }
     return client
         .send(url, request, ANSWER_WITHIN, response -> result(url, response))
-        .exceptionally(failure -> failure(url, failure));
+        .exceptionally(failure -> failure(url, failure))
+        .whenComplete((result, never) -> record(device, push, result));
+  }
+
+  /**
+   * Only Mozilla gets a {@code Topic}, because it drops a subscription with a long backlog. Google
+   * delivers only 20 pushes with a topic to a device, and then one every three minutes.
+   */
+  static HttpRequest request(Device device, Push push, String authorization)
+      throws GeneralSecurityException {
+    URI url = URI.create(device.address());
+    byte[] secret = Curve.bytes(device.secret());
+    HttpRequest request =
+        HttpRequest.POST(TargetClient.path(url))
+            .withEntity(
+                ContentTypes.APPLICATION_OCTET_STREAM,
+                Encryption.encrypt(push.content(), Curve.bytes(device.key()), secret))
+            .addHeader(RawHeader.create("Content-Encoding", "aes128gcm"))
+            .addHeader(RawHeader.create("TTL", Long.toString(push.kept().toSeconds())))
+            .addHeader(RawHeader.create("Urgency", "high"))
+            .addHeader(RawHeader.create("Authorization", authorization));
+    return serviceOf(device).startsWith("mozilla.com:")
+        ? request.addHeader(RawHeader.create("Topic", Encryption.topic(push.topic(), secret)))
+        : request;
+  }
+
+  /** Returns the name of a device's service for the health, unless the settings have dropped it. */
+  Optional<String> entryOf(Device device) {
+    return allowed.entryOf(URI.create(device.address()));
+  }
+
+  private void record(Device device, Push push, Result result) {
+    outcomes.count(
+        switch (result) {
+          case Result.Taken taken -> Kind.ACCEPTED;
+          case Result.Ended ended -> Kind.EXPIRED;
+          case Result.Refused refused -> refused.isAnswer() ? Kind.REFUSED : Kind.FAILED;
+          case Result.Later later -> Kind.FAILED;
+        });
+    Optional<String> service = entryOf(device);
+    if (result instanceof Result.Taken) {
+      service.ifPresent(outcomes::accepted);
+    } else if (result instanceof Result.Failure failure
+        && service.isPresent()
+        && outcomes.failed(service.get(), device.account(), failure.status(), push.isPage())) {
+      LOG.warn("a request to the push service {} has failed: {}", service.get(), failure.why());
+    }
   }
 
   private CompletionStage<Result> result(URI url, HttpResponse response) {
@@ -121,8 +187,8 @@ final class PushClient {
               .thenApply(
                   why ->
                       isTemporary
-                          ? new Result.Later(why, retryAfter(response), true)
-                          : new Result.Refused(why, true));
+                          ? new Result.Later(why, retryAfter(response), status)
+                          : new Result.Refused(why, status));
     };
   }
 
@@ -173,7 +239,7 @@ final class PushClient {
             ? "no response within %d seconds".formatted(ANSWER_WITHIN.toSeconds())
             : oneLine(url, RootCause.describe(failure));
     return RootCause.of(failure) instanceof TargetClient.RefusedException
-        ? new Result.Refused(why, false)
-        : new Result.Later(why, Optional.empty(), false);
+        ? new Result.Refused(why, 0)
+        : new Result.Later(why, Optional.empty(), 0);
   }
 }

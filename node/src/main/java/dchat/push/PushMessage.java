@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.attention.Cause;
 import dchat.chat.push.News;
 import dchat.http.message.Json;
+import dchat.push.PushClient.Push;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -21,7 +23,20 @@ record PushMessage(News news, String chat, Optional<Cause> cause, Optional<News.
   /**
    * @param withText whether to add the message's text, which is on the screen of a locked phone
    */
-  byte[] json(boolean withText) {
+  Push push(boolean withText) {
+    // A phone that comes online shouldn't ring for pages that are long over.
+    Duration kept = news.isRound() ? PushSender.TOO_OLD : PushClient.KEPT;
+    return new Push(json(withText), kept, topic(), page.isPresent());
+  }
+
+  /** Follows the worker's tags. A round expires early, so it must not replace its page. */
+  private String topic() {
+    return page.isPresent()
+        ? (news.isRound() ? "round " : "page ") + news.page()
+        : chat + " " + (news.isReminder() ? news.index() : news.message().thread());
+  }
+
+  private byte[] json(boolean withText) {
     News.Message message = news.message();
     News.Message shown = page.filter(any -> news.isRound()).orElse(message);
     ObjectNode json =
@@ -35,6 +50,9 @@ record PushMessage(News news, String chat, Optional<Cause> cause, Optional<News.
     page.ifPresent(paged -> json.put("page", news.page()));
     if (news.isRound()) {
       json.put("round", true);
+    }
+    if (news.isEdit()) {
+      json.put("edit", news.index());
     }
     if (news.isReminder()) {
       json.put("reminder", news.index());

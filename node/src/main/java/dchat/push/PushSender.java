@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -96,7 +97,7 @@ public final class PushSender {
     history = new PushHistory(services.history());
     queries = new NewsQueries(services.history());
     recipients = new Recipients(services, queries);
-    client = new PushClient(system, settings.pushServices(), settings.outboundProxy());
+    client = new PushClient(system, settings, services.pushes());
     contact = new SenderContact(settings);
     warnings = new SessionWarnings(services, client, contact);
   }
@@ -114,6 +115,7 @@ public final class PushSender {
     RaftStatus status = services.consensus().status();
     if (!status.isLeader()) {
       term = 0;
+      status.leader().ifPresent(other -> services.pushes().forget());
       return;
     }
     if (term == status.term() && isIdle() || !busy.compareAndSet(false, true)) {
@@ -158,6 +160,7 @@ public final class PushSender {
     mustRecord = false;
     long sent = history.sender().map(PushHistory.Sender::sentIndex).orElse(0L);
     position = history.before(sent, services.clock().millis() - TOO_OLD.toMillis());
+    services.pushes().setInUse(servicesInUse());
     term = newTerm;
   }
 
@@ -184,10 +187,18 @@ public final class PushSender {
     }
     if (warnings.areDue()) {
       warnings.send();
+      services.pushes().setInUse(servicesInUse());
     }
     if (mustRecord && System.nanoTime() - recordedAtNanos >= RECORD_EVERY.toNanos()) {
       record();
     }
+  }
+
+  private Set<String> servicesInUse() {
+    return history.all().stream()
+        .filter(device -> services.policy().sendsPush() && services.sessionOf(device).isPresent())
+        .flatMap(device -> client.entryOf(device).stream())
+        .collect(Collectors.toSet());
   }
 
   // --- which messages
@@ -275,9 +286,7 @@ public final class PushSender {
     client
         .send(
             device.get(),
-            message.get().json(services.policy().pushesTexts()),
-            // A phone that comes online shouldn't ring for pages that are long over.
-            message.get().news().isRound() ? TOO_OLD : PushClient.KEPT,
+            message.get().push(services.policy().pushesTexts()),
             keys.get(),
             contact.address(clientUrl(services.consensus().status())),
             now)
@@ -318,9 +327,9 @@ public final class PushSender {
         ended.add(device.address());
         mustRecord = true;
       }
-      case Result.Refused(String why, boolean isAnswer) ->
+      case Result.Refused(String why, int status) ->
           LOG.warn("{} refuses a notification: {}", host(device), why);
-      case Result.Later(String why, Optional<Duration> wanted, boolean isAnswer) -> {
+      case Result.Later(String why, Optional<Duration> wanted, int status) -> {
         Duration usual = FIRST_RETRY.multipliedBy(1L << notice.attempts());
         Duration pause = wanted.filter(longer -> longer.compareTo(usual) > 0).orElse(usual);
         if (now + pause.toMillis() - notice.atMillis() <= TOO_OLD.toMillis()) {

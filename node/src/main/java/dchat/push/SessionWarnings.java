@@ -5,6 +5,7 @@ import dchat.chat.account.Session;
 import dchat.chat.push.PushHistory;
 import dchat.chat.push.PushHistory.Device;
 import dchat.http.message.Json;
+import dchat.push.PushClient.Push;
 import dchat.push.PushClient.Result;
 import dchat.service.Services;
 import java.time.Duration;
@@ -99,8 +100,7 @@ final class SessionWarnings {
     client
         .send(
             device,
-            content,
-            Duration.ofMillis(limit.atMillis() - now),
+            new Push(content, Duration.ofMillis(limit.atMillis() - now), "session", false),
             new SenderKeys(sender.publicKey(), sender.privateKey()),
             contact.address(PushSender.clientUrl(services.consensus().status())),
             now)

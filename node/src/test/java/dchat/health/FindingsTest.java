@@ -17,6 +17,7 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.NodeName;
+import dchat.service.PushOutcomes;
 import dchat.service.SingleSignOn;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +46,7 @@ class FindingsTest {
   private final Map<String, Machine> machines = new HashMap<>();
   private final Map<String, NodeName> names = new HashMap<>();
   private final Map<String, Map<String, String>> settings = new HashMap<>();
+  private final Map<String, PushOutcomes.Report> pushes = new HashMap<>();
   private final List<String> issuers = new ArrayList<>();
   private final Map<String, String> troubles = new HashMap<>();
   private final Map<String, NodeReport.Files> files = new HashMap<>();
@@ -126,7 +128,8 @@ class FindingsTest {
         seen.hadLeader(),
         files.getOrDefault(id, new NodeReport.Files(false, false)),
         warnings.getOrDefault(id, Map.of()),
-        settings.getOrDefault(id, Map.of()));
+        settings.getOrDefault(id, Map.of()),
+        pushes.getOrDefault(id, PushOutcomes.Report.NONE));
   }
 
   private void pass(int seconds) {
@@ -161,6 +164,32 @@ class FindingsTest {
     if (!line.isEmpty()) {
       commands.add(line);
     }
+  }
+
+  @Test
+  void every_node_names_the_leaders_failing_push_service_until_a_leader_reaches_it() {
+    Set<String> service = Set.of("push.example.org:8443");
+    elect("b");
+    pushes.put(
+        "b", new PushOutcomes.Report(true, service, Set.of(), Map.of("push.example.org:8443", 0)));
+    pass(8);
+    assertThat(health().matters())
+        .extracting(Matter::name)
+        .containsExactly("push/push.example.org/8443");
+    pass(64);
+    assertThat(commands).containsExactly("+push/push.example.org/8443");
+
+    elect("c");
+    pushes.put("b", new PushOutcomes.Report(true, service, service, Map.of()));
+    pass(60);
+    pushes.put("c", new PushOutcomes.Report(true, service, Set.of(), Map.of()));
+    pass(3_600);
+    assertThat(commands).hasSize(1);
+    assertThat(health().state()).isEqualTo(Health.State.ATTENTION);
+
+    pushes.put("c", new PushOutcomes.Report(true, service, service, Map.of()));
+    pass(8);
+    assertThat(commands).endsWith("-push/push.example.org/8443");
   }
 
   @Test

@@ -10,6 +10,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.service.PushOutcomes;
 import dchat.service.SingleSignOn;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -177,7 +178,8 @@ class ToleranceTest {
         true,
         new NodeReport.Files(false, false),
         Map.of(),
-        Map.of());
+        Map.of(),
+        PushOutcomes.Report.NONE);
   }
 
   private static RaftStatus status(World world, int node) {

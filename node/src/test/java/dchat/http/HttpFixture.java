@@ -42,6 +42,7 @@ import dchat.service.OutboundProxy;
 import dchat.service.Overload;
 import dchat.service.PeerCalls;
 import dchat.service.PublicNames;
+import dchat.service.PushOutcomes;
 import dchat.service.Services;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
@@ -232,6 +233,7 @@ public final class HttpFixture implements AutoCloseable {
                 () -> TimeUnit.MILLISECONDS.toNanos(nowMillis),
                 () -> isStopping),
             new Overload(),
+            new PushOutcomes(clock),
             Optional::empty,
             clock);
     watch =

@@ -135,6 +135,16 @@ class PushTest extends HttpTest {
   }
 
   @Test
+  void an_edit_has_its_own_position_so_that_browsers_do_not_take_it_for_a_late_push() {
+    String id = post("ann", "ops", "look");
+    chat.ask("ann", "PATCH", "/v1/rooms/ops/messages/" + id, "{\"text\":\"look, @bob\"}");
+    textsUpTo("phone", "look, @bob");
+
+    JsonNode push = service.notifications("phone").getFirst();
+    assertThat(push.path("edit").asLong()).isGreaterThan(push.path("index").asLong());
+  }
+
+  @Test
   void a_group_notifies_under_its_own_name() throws Exception {
     subscribe("bob", "phone");
     chat.ask("ann", "PUT", "/v1/dms/bob,olga/messages/d1", "{\"text\":\"lunch?\"}");

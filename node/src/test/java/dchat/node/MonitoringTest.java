@@ -17,11 +17,13 @@ import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
 import dchat.service.Overload;
+import dchat.service.PushOutcomes;
 import dchat.verification.Difference;
 import dchat.verification.VerificationStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +92,7 @@ class MonitoringTest {
     String section = document.substring(document.indexOf("\n## Metrics"));
     Set<String> described =
         Pattern.compile(
-                "`((?:raft|http|ready|overloaded|verification|warnings|file)[a-z_]*)(?:\\{[a-z,]+})?`")
+                "`((?:raft|http|ready|overloaded|verification|warnings|file|push|page)[a-z_]*)(?:\\{[a-z,]+})?`")
             .matcher(section)
             .results()
             .map(found -> "dchat_" + found.group(1))
@@ -197,6 +199,7 @@ class MonitoringTest {
             false,
             Optional.empty());
     try (NodeMetrics metrics = new NodeMetrics("chat", leading)) {
+      metrics.bindPaging(new PushOutcomes(InstantSource.system()), new RoundCount());
       metrics.accept(leading);
       metrics.route("POST", "/chat").answered(200, 1);
       HttpMeter.Moment moment =

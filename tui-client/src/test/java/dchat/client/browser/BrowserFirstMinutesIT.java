@@ -97,11 +97,37 @@ class BrowserFirstMinutesIT {
         register(page, "olga");
         page.locator("nav .me").click();
         sendTests(browser, service, page);
+        replaceSubscription(service, page);
         assertThat(browser.errors()).isEmpty();
       } finally {
         server.kill();
       }
     }
+  }
+
+  /** The worker gets the new subscription to the node without any help from the page. */
+  private void replaceSubscription(FakePushService service, Page page) {
+    String sent = (String) page.evaluate("JSON.parse(localStorage.getItem('dchat.push')).sent");
+    FakePushService.inWorker(
+        page,
+        address,
+        """
+        new Promise((resolve) => {
+          const { address, key, secret } = %s;
+          const toJSON = () => ({ endpoint: `${address}-new`, keys: { p256dh: key, auth: secret } });
+          PushManager.prototype.subscribe = async () => ({ toJSON });
+          dispatchEvent(Object.assign(new Event('pushsubscriptionchange'), { waitUntil: resolve }));
+        }).then(() => true)
+        """
+            .formatted(sent));
+    page.evaluate(
+        """
+        async () => void (await fetch('/v1/session/push/test', {
+          method: 'POST',
+          headers: { Authorization: `Bearer ${JSON.parse(localStorage.getItem('dchat.me')).token}` },
+        }))
+        """);
+    assertThat(service.notifications("laptop-new", page)).hasSize(1);
   }
 
   private void sendTests(WebBrowser browser, FakePushService service, Page page) {
