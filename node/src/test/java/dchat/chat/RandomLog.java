@@ -254,7 +254,9 @@ final class RandomLog {
   }
 
   private void append(LogCommand command) {
-    if (command instanceof PagingCommand.AdvancePage && random.nextInt(8) > 0) {
+    if ((command instanceof PagingCommand.AdvancePage
+            || command instanceof WebhookCommand.CheckSilence)
+        && random.nextInt(8) > 0) {
       realMillis += 1_000L * PagingCommand.MIN_SECONDS;
     }
     byte[] result = append(LogEntry.Kind.COMMAND, command.encoded());

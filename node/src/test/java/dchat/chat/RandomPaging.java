@@ -71,6 +71,10 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
     if (a.view().moderation().hooks().isEmpty()) {
       story.add(all.example(AddHook.class));
     }
+    if (a.below(5) == 0) {
+      story.addAll(silence());
+      return story;
+    }
     story.add(a.flag() ? this::mention : () -> alert(NamedThread.State.FIRING));
     story.addAll(Collections.<Supplier<LogCommand>>nCopies(a.oneOf(0, 1, 3, 8), this::advance));
     story.add(this::end);
@@ -78,12 +82,29 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
     return story;
   }
 
+  /** A webhook falls silent and is heard again. Then it frees its group for other stories. */
+  private List<Supplier<LogCommand>> silence() {
+    Supplier<LogCommand> check = () -> new CheckSilence(hook().name());
+    return List.of(
+        () -> paging(GROUP),
+        check,
+        this::advance,
+        a.flag() ? this::end : check,
+        () -> new SignOfLife(hook().tokenHash()),
+        () -> paging(""));
+  }
+
+  private SetHookAlarm paging(String group) {
+    return new SetHookAlarm(
+        People.ADMINISTRATOR, hook().name(), new AlarmChange(Optional.of(group), Optional.of(10L)));
+  }
+
   private SetHookAlarm setAlarm() {
     return new SetHookAlarm(
         a.by(Role.MODERATOR),
         hook().name(),
         new AlarmChange(
-            a.oneOf(Optional.empty(), Optional.of(""), Optional.of(GROUP), Optional.of(group())),
+            a.oneOf(Optional.empty(), Optional.of(""), Optional.of(""), Optional.of(group())),
             a.oneOf(Optional.empty(), Optional.of(0L), Optional.of(10L), Optional.of(11L))));
   }
 

@@ -30,6 +30,17 @@ public final class PageQueries {
         WHERE g.root = p.root AND g.active = 1 AND m.account = :me)\
       """;
 
+  /** The second groups count from their round on, or if the page's message has called them. */
+  private static final String CALLS_ME =
+      """
+      EXISTS (SELECT 1 FROM chat_page_group g JOIN chat_paging s ON s.name = g.name
+        JOIN chat_group_member m ON m.name IN (s.name, s.second_group)
+        WHERE g.root = p.root AND g.active = 1 AND m.account = :me AND (m.name = s.name
+          OR p.rounds >= %d OR EXISTS (SELECT 1 FROM chat_activity a
+            WHERE a.message IN (p.message, p.last_round) AND a.account = :me AND a.cause = 'page')))\
+      """
+          .formatted(RoundRules.FIRST_ESCALATED_ROUND);
+
   private final ReadOnlyJdbi reading;
 
   /** Reads from the database of this history. */
@@ -63,13 +74,15 @@ public final class PageQueries {
    * A page that can be taken.
    *
    * @param mine whether the reader is in one of its groups or their second groups
+   * @param called whether it is also the reader's turn
    * @param message the newest that has called for it
    */
-  public record Open(long id, PageState state, int rounds, boolean mine, ChatEvent message) {}
+  public record Open(
+      long id, PageState state, int rounds, boolean mine, boolean called, ChatEvent message) {}
 
   /** Returns the open pages before an id that an account may read, newest first. */
   public Page<Open> open(long account, boolean onlyMine, long before, int limit) {
-    record Row(long id, PageState state, int rounds, boolean mine, long latest) {}
+    record Row(long id, PageState state, int rounds, boolean mine, long latest, boolean called) {}
     return reading.inTransaction(
         handle -> {
           Page<Row> rows =
@@ -80,6 +93,8 @@ public final class PageQueries {
                               + IS_MINE
                               + ", "
                               + StoredPage.LATEST
+                              + ", "
+                              + CALLS_ME
                               + READABLE
                               + " AND p.message < :before AND "
                               + StoredPage.IS_OPEN
@@ -95,7 +110,8 @@ public final class PageQueries {
                                   PageState.of(row.getString(2)),
                                   row.getInt(3),
                                   row.getBoolean(4),
-                                  row.getLong(5)))
+                                  row.getLong(5),
+                                  row.getBoolean(6)))
                       .list(),
                   limit);
           Map<Long, ChatEvent> messages =
@@ -115,6 +131,7 @@ public final class PageQueries {
                               row.state,
                               row.rounds,
                               row.mine,
+                              row.called,
                               messages.getOrDefault(row.latest, messages.get(row.id))))
                   .toList(),
               rows.more());

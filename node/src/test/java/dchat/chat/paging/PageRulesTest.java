@@ -379,6 +379,17 @@ class PageRulesTest {
   }
 
   @Test
+  void it_is_the_backups_turn_only_once_it_is_called() {
+    people.accepted(firing("web3"));
+    for (int round = 1; round <= 3; round++) {
+      after(5);
+      assertThat(queries.open(people.account("bob"), true, 999, 9).items())
+          .map(PageQueries.Open::called)
+          .containsExactly(round == 3);
+    }
+  }
+
+  @Test
   void a_check_mark_on_any_later_message_of_the_alert_takes_its_page() {
     people.accepted(firing("db1"));
     people.accepted(firing("db1"));
