@@ -2,6 +2,7 @@ package dchat.health;
 
 import dchat.chat.ChatView;
 import dchat.chat.account.PeopleQueries;
+import dchat.chat.command.Role;
 import dchat.chat.health.StoredMatter;
 import dchat.chat.paging.PageQueries;
 import dchat.chat.paging.PageQueries.Paging;
@@ -95,7 +96,8 @@ final class PagingCheck implements Check {
                 chat.room(one.getValue())
                     .filter(
                         room ->
-                            pages.calledAtOnce(one.getKey(), room, 0, chat.moderation()).isEmpty())
+                            pages.calledAtOnce(one.getKey(), room, 0, chat.moderation()).stream()
+                                .allMatch(id -> chat.moderation().role(id) == Role.BOT))
                     .isPresent())
         .map(Map.Entry::getKey)
         .distinct()
@@ -125,7 +127,8 @@ final class PagingCheck implements Check {
                     kind() + "/closed-room",
                     "A webhook that pages or expects requests can raise no alarm, because its room"
                         + " is archived or deleted.",
-                    "Restore the room, or remove the webhook. `dchat hook list` shows it.",
+                    "Restore the room, or remove the webhook. Its room's members find it with"
+                        + " `dchat hook list`.",
                     true));
   }
 

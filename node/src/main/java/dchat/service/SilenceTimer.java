@@ -27,6 +27,9 @@ public final class SilenceTimer implements Runnable {
    */
   static final Duration GRACE = Duration.ofMinutes(3);
 
+  /** The most time that senders get in all, if one outage follows another. */
+  static final Duration MAX_GRACE = Duration.ofMinutes(10);
+
   private static final int MAX_AT_ONCE = 20;
 
   /** What a node knows about the leader. */
@@ -43,6 +46,7 @@ public final class SilenceTimer implements Runnable {
   private volatile CompletableFuture<?> proposed = CompletableFuture.completedFuture(true);
   private volatile long upAtMillis;
   private volatile long backAtMillis;
+  private volatile long grantedMillis;
 
   SilenceTimer(
       Supplier<Leader> leader,
@@ -80,7 +84,12 @@ public final class SilenceTimer implements Runnable {
       return;
     }
     long now = clock.millis();
-    backAtMillis = now - upAtMillis > OUTAGE.toMillis() ? now : Math.min(backAtMillis, now);
+    if (now - upAtMillis > OUTAGE.toMillis()) {
+      backAtMillis = now;
+    } else {
+      backAtMillis = Math.min(backAtMillis, now);
+      grantedMillis = isInGrace(now) ? grantedMillis + Math.max(0, now - upAtMillis) : 0;
+    }
     upAtMillis = now;
     if (known == Leader.SELF && proposed.isDone()) {
       ChatView view = chat.get();
@@ -94,11 +103,16 @@ public final class SilenceTimer implements Runnable {
     }
   }
 
+  private boolean isInGrace(long now) {
+    return now - backAtMillis < GRACE.toMillis();
+  }
+
   private boolean isDue(Hook hook, ChatView view, long now) {
     Alarm alarm = hook.alarm();
     boolean isExcused =
         alarm.sinceMillis() < backAtMillis - OUTAGE.toMillis()
-            && now - backAtMillis < GRACE.toMillis();
+            && isInGrace(now)
+            && grantedMillis < MAX_GRACE.toMillis();
     return alarm.needsStartAt(now)
         || alarm.isOverdueAt(now)
             && !isExcused

@@ -46,6 +46,7 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
       """;
 
   private static final String GROUP = "oncall";
+  private static final String EXPECTED = "nightly";
 
   /** Any message of a thread with a page. */
   private record Paged(long page, long root, String id, Room room) {}
@@ -71,7 +72,7 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
     if (a.view().moderation().hooks().isEmpty()) {
       story.add(all.example(AddHook.class));
     }
-    if (a.below(5) == 0) {
+    if (a.below(4) == 0) {
       story.addAll(silence());
       return story;
     }
@@ -84,19 +85,27 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
 
   /** A webhook falls silent and is heard again. Then it frees its group for other stories. */
   private List<Supplier<LogCommand>> silence() {
-    Supplier<LogCommand> check = () -> new CheckSilence(hook().name());
+    Supplier<LogCommand> check = () -> new CheckSilence(EXPECTED);
     return List.of(
-        () -> paging(GROUP),
+        () ->
+            new AddHook(
+                People.ADMINISTRATOR,
+                a.newId(),
+                EXPECTED,
+                "general",
+                EXPECTED,
+                Optional.empty(),
+                Optional.of(paging(""))),
+        () -> new SetHookAlarm(People.ADMINISTRATOR, EXPECTED, paging(GROUP)),
         check,
         this::advance,
         a.flag() ? this::end : check,
-        () -> new SignOfLife(hook().tokenHash()),
-        () -> paging(""));
+        () -> new SignOfLife(EXPECTED),
+        () -> new SetHookAlarm(People.ADMINISTRATOR, EXPECTED, paging("")));
   }
 
-  private SetHookAlarm paging(String group) {
-    return new SetHookAlarm(
-        People.ADMINISTRATOR, hook().name(), new AlarmChange(Optional.of(group), Optional.of(10L)));
+  private static AlarmChange paging(String group) {
+    return new AlarmChange(Optional.of(group), Optional.of(10L));
   }
 
   private SetHookAlarm setAlarm() {

@@ -105,7 +105,7 @@ final class PageStarts {
   private void start(long root, List<Group> groups, Course course, Moment now) throws SQLException {
     Set<Long> called = onCall(groups, course.isEscalated(), now);
     tables.start(
-        root, now.index(), called.isEmpty() ? StoredPage.DUE_AT_ONCE : batch.clockMillis());
+        root, now.index(), rounds.isNobody(called) ? StoredPage.DUE_AT_ONCE : batch.clockMillis());
     tables.save(root, course);
     tables.addGroups(root, groups);
     new ReplyRules(batch).summaryChanged(root, now.index());

@@ -117,6 +117,13 @@ record StoredPage(
     return isEscalatedIn(rounds);
   }
 
+  /**
+   * Returns the account that its rounds leave out. What has joined it may be news to its sender.
+   */
+  long spared() {
+    return course.latest() == message ? sender : 0;
+  }
+
   boolean isEscalatedIn(int round) {
     return course.isEscalated() || round >= RoundRules.FIRST_ESCALATED_ROUND;
   }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param atMillis the entry's time
  * @param message as it is now
  * @param hasAudience whether the tables name anybody whom it may notify
- * @param page the id of the page that waits in the new message's thread, or 0
+ * @param page the id of the page for which the new message may ring, or 0
  */
 public record News(
     long index,

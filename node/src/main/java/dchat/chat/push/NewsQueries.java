@@ -34,7 +34,9 @@ public final class NewsQueries {
         m.thread_only, FALSE AS is_reminder,
         (SELECT p.message FROM chat_page p WHERE p.root = coalesce(m.thread, m.log_index)
           AND p.message <= m.log_index AND m.log_index = chat_event.log_index
-          AND p.state = 'waiting' AND p.resolved_at = 0) AS page,
+          AND p.resolved_at = 0 AND (p.state = 'waiting'
+            OR p.state = 'taken' AND p.message < m.log_index AND NOT EXISTS
+              (SELECT 1 FROM chat_mark WHERE name = 'round' AND target = m.log_index))) AS page,
         EXISTS (SELECT 1 FROM chat_mark WHERE name = 'round' AND target = m.log_index) AS is_round
       FROM chat_event
       JOIN chat_event m ON m.log_index = CASE chat_event.type WHEN 'chat' THEN chat_event.log_index
@@ -188,7 +190,10 @@ public final class NewsQueries {
     return news.hasAudience() ? readers(news, IN_AUDIENCE, Map.of()) : List.of();
   }
 
-  /** Returns the devices of those whom the news calls for a page that still waits. */
+  /**
+   * Returns the devices of those whom the news calls for a page that still waits. An alert that has
+   * joined a page rings even after the take, because the taker may not have seen it.
+   */
   public List<Device> calledBy(News news) {
     if (news.page() == 0) {
       return List.of();

@@ -34,7 +34,12 @@ public record Alarm(
   Alarm expecting(long millis, long clockMillis) {
     return millis == 0
         ? NONE.paging(pages)
-        : new Alarm(pages, millis, clockMillis, heardAtMillis, isSilent);
+        : new Alarm(
+            pages,
+            millis,
+            sinceMillis == REPORTED ? REPORTED : clockMillis,
+            heardAtMillis,
+            isSilent);
   }
 
   Alarm heardAt(long clockMillis) {

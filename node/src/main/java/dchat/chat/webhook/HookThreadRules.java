@@ -68,8 +68,11 @@ final class HookThreadRules {
     return state.isPresent() ? Alert.Kind.REPEAT : Alert.Kind.UNCERTAIN;
   }
 
+  /** Returns it only once, although each wrapper of the command asks. */
   Optional<Alert> alertAt(long index) {
-    return last.filter(posted -> posted.index() == index).map(Posted::alert);
+    Optional<Alert> alert = last.filter(posted -> posted.index() == index).map(Posted::alert);
+    last = Optional.empty();
+    return alert;
   }
 
   /** People may go on below a deleted root, but an alert needs one that says what is broken. */

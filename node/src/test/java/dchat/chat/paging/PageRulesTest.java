@@ -390,6 +390,42 @@ class PageRulesTest {
   }
 
   @Test
+  void news_still_rings_if_its_page_is_taken_before_the_push_leaves() {
+    long page = people.accepted(firing("web3"));
+    after(5);
+    long round = lastEvent().index();
+    long news = people.accepted(firing("web3", "db1"));
+    take("ann", page);
+    assertThat(Stream.of(page, round, news))
+        .map(index -> new NewsQueries(node.queries).at(index).orElseThrow().page())
+        .containsExactly(0L, 0L, page);
+  }
+
+  @Test
+  void an_alert_that_joins_a_page_calls_its_sender_and_outlives_its_message() {
+    take("ann", people.accepted(firing("web3")));
+    String root = lastEvent().id();
+    long page = people.accepted(reply(root, mention("ann", "m1", "oncall")));
+    people.accepted(firing("db1"));
+    people.accepted(new MessageCommand.DeleteMessage(people.session("ann"), "ops", "m1"));
+    assertThat(after(5)).containsExactly("waiting, calls ann");
+    assertThat(queries.open(people.account("ann"), true, 999, 9).items())
+        .singleElement()
+        .matches(it -> it.message().text().isPresent());
+    assertThat(take("ann", page)).isEqualTo("ok");
+  }
+
+  @Test
+  void a_bot_alone_is_nobody() {
+    people.accepted(new SetRole(ADMINISTRATOR, people.account("carl"), Role.BOT));
+    group("oncall", "carl");
+    group("backup");
+    people.accepted(firing("web3"));
+    assertThat(after(0)).containsExactly("waiting, calls carl");
+    assertThat(queries.unreached()).containsOnlyKeys("oncall");
+  }
+
+  @Test
   void a_check_mark_on_any_later_message_of_the_alert_takes_its_page() {
     people.accepted(firing("db1"));
     people.accepted(firing("db1"));

@@ -88,7 +88,7 @@ public final class PageEndpoints extends Endpoint {
     }
   }
 
-  private static ObjectNode json(PageHistory.Item item, VisiblePeople known) {
+  private ObjectNode json(PageHistory.Item item, VisiblePeople known) {
     PageHistory.Outcome page = item.outcome();
     ObjectNode json =
         Json.object()
@@ -101,7 +101,9 @@ public final class PageEndpoints extends Endpoint {
     if (page.takenAtMillis() > 0) {
       json.put("takenAt", Json.time(page.takenAtMillis()));
     }
-    page.takenBy().ifPresent(name -> json.put("takenBy", name));
+    page.takenBy()
+        .filter(name -> services.accounts().named(name).filter(known::includes).isPresent())
+        .ifPresent(name -> json.put("takenBy", name));
     if (page.resolvedAtMillis() > 0) {
       json.put("resolvedAt", Json.time(page.resolvedAtMillis()));
     }
