@@ -229,6 +229,13 @@ test('the question names the groups that the node lists, and a large audience to
   assert.equal(questionFor('@oncall', { notified: 1 }, ['oncall']).reason, '');
 });
 
+test('the question names those who will be called, or says that nobody will be', () => {
+  const ask = (...called) => questionFor('@oncall', { notified: 2, pages: ['oncall'], called }, []);
+  assert.equal(ask('ann', 'bob').reason, 'This pages @oncall until somebody takes it. It calls ann, bob.');
+  assert.match(ask(...'abcdefg').reason, /It calls a, b, c, d, e and 2 more\.$/);
+  assert.deepEqual(ask(), { reason: 'This pages @oncall, but nobody will be called.', takesEnter: false });
+});
+
 test('Enter confirms a large audience, but not a page', async () => {
   Object.assign(globalThis, { CSS: { supports: () => true }, matchMedia: () => ({ matches: false }) });
   const { Composer } = await import('./composer/composer.js');
