@@ -25,7 +25,9 @@ function effectOf({ method, path, body }) {
   return part === 'notifications' ? `level #${room} ${body.level}` : `${method} ${path}`;
 }
 
-function effectsOf(typed) {
+const GROUPS = [{ name: 'dba', members: [], paging: { every: 600, then: 'backup' } }];
+
+async function effectsOf(typed) {
   const rooms = [...JOINED, 'random'].map((name) => ({ name, topic: '' }));
   const unread = { cursor: 2, rooms: JOINED.map((room) => ({ room, joined: true })), dms: [], activity: 0 };
   let model = opened({ me: MEMBER, current: '#ops' }, snapshot({ rooms, unread }));
@@ -39,8 +41,10 @@ function effectsOf(typed) {
   const actions = actionsOf({ model: () => model, dispatch });
   const say = (text) => actions.send('#ops', text, 'ann');
   const change = async (call) => calls.push(call) && {};
+  const ask = async () => ({ ok: true, data: { groups: GROUPS } });
   const command = parse(typed);
-  const problem = 'text' in command ? say(command.text) : run(command, model, { ...actions, say, change });
+  const problem = 'text' in command ? say(command.text) : run(command, model, { ...actions, say, change, ask });
+  await new Promise(setImmediate);
   return [
     ...(problem ? ['refuse'] : []),
     ...(model.pane.chat === '#ops' ? [] : [`open ${model.pane.chat}`]),
@@ -54,5 +58,6 @@ globalThis.document = { querySelector: () => null, getElementById: () => null, a
 globalThis.matchMedia = () => ({ matches: false });
 
 for (const { typed, does, browser = does } of cases) {
-  test(`typing ${JSON.stringify(typed)} has its listed effects`, () => assert.deepEqual(effectsOf(typed), browser));
+  test(`typing ${JSON.stringify(typed)} has its listed effects`, async () =>
+    assert.deepEqual(await effectsOf(typed), browser));
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { PEOPLE } from './accounts/directory.js';
 import { ExpiryNote } from './accounts/expiry.js';
+import { effects } from './app/effects.js';
 import { update } from './app/update.js';
 import { questionFor } from './composer/audience.js';
 import { offerFor } from './composer/offers.js';
@@ -11,12 +12,14 @@ import { run } from './composer/slash.js';
 import { parse } from './composer/writing.js';
 import { isObsolete } from './notifications/shown.js';
 import { copyOf } from './offline/copy.js';
+import { requests } from './page/requests.js';
 import { takenWords } from './paging/commands.js';
 import { GROUPS, PAGES, openPages, pagingGroups } from './paging/pages.js';
-import { OnCallNote, PageBar } from './paging/views.js';
-import { MEMBER, after, line, opened, receive, snapshot, wordsIn } from './sample.js';
+import { OnCallNote, PageBar, PagesPanel, takeButton } from './paging/views.js';
+import { AT, MEMBER, after, line, opened, receive, snapshot, withLoader, wordsIn } from './sample.js';
 import { withChat } from './state/model.js';
-import { hasNew } from './threads/threads.js';
+import { withThread } from './state/panes.js';
+import { hasNew, isFollowing } from './threads/threads.js';
 
 const ONCALL = { name: 'oncall', members: ['ann'], paging: { every: 300, then: 'backup' } };
 const loaded = (path, data, applied) => ({ type: 'loaded', path, answer: { ok: true, data, applied } });
@@ -139,11 +142,38 @@ test('the list is requested for news, and never in a chat without paging', () =>
   const others = [['preferences', { index: 3 }], ['chat', line(4)], snapshot()];
   assert.equal(done('pages', member([]), ...others).length, 0);
   assert.equal(done('pages', member(), ...others).length, 2);
-  assert.equal(done('pages', member([]), ['chat', paging(5)]).length, 1);
-  const known = listing(member(), [entry(5, 'general', false)]);
+  assert.equal(done('pages', member([]), ['chat', paging(5, called)]).length, 1);
+  const known = listing(member(), []);
   assert.equal(done('pages', known, reply(6, 'waiting', { round: true })).length, 0);
   assert.equal(done('pages', known, reply(6, 'waiting', { round: true, ...called })).length, 1);
   assert.deepEqual(update(known, loaded(GROUPS, { groups: [{ ...ONCALL, members: [] }] }))[1], [{ do: 'pages' }]);
+});
+
+test('a page that doesn’t call the reader is looked up only for a second group, or for the open panel', () => {
+  const others = { ...ONCALL, members: ['bob'] };
+  const reads = (model) => done('pages', model, ['chat', paging(5)]).length;
+  assert.equal(reads(member([others])), 0);
+  assert.equal(reads({ ...member([others]), panel: 'pages' }), 1);
+  assert.equal(reads(member([others, { name: 'backup', members: ['ann'] }])), 1);
+});
+
+test('a storm of 2,000 pages in 100 seconds causes few requests', async ({ mock }) => {
+  globalThis.navigator ??= {};
+  mock.timers.enable({ apis: ['setTimeout', 'Date'] });
+  for (const mine of [true, false]) {
+    let [model, sent] = [member(), 0];
+    const pages = [];
+    const nodes = { ask: async (_, path) => ++sent && answer(pages, path) };
+    const dispatch = (message) => (model = after(model, message));
+    const perform = effects(withLoader({ nodes, model: () => model, dispatch }));
+    for (const page of many(2000, 10, mine)) {
+      pages.push(page);
+      done('pages', model, ['chat', { ...page.message, ...(mine && called) }]).forEach(perform);
+      mock.timers.tick(50);
+      await new Promise(setImmediate);
+    }
+    assert.ok(sent > 0 && sent <= 50, `${sent} requests`);
+  }
 });
 
 test('the bar shows only the pages of the reader’s groups', () => {
@@ -153,46 +183,157 @@ test('the bar shows only the pages of the reader’s groups', () => {
   assert.match(bar(entry(5, 'ops', true), entry(6, 'ops', true)), /2 pages/);
 });
 
-/** Returns the ids that a command in #general takes, or the panel that it opens. */
-const taken = (typed, ...pages) => takenIn(listing(member(), pages), typed);
-
-async function takenIn(model, typed, read = () => {}) {
-  let result;
-  const change = async ({ body }) => (result = body.pages);
-  run(parse(typed), model, { model: () => model, read, change, set: ({ panel }) => (result = panel) });
-  await new Promise(setImmediate);
-  return result;
+/** Lists these pages as a node does. Older nodes know neither the filter nor the history. */
+function answer(pages, path, isOld) {
+  const { pathname, searchParams: asked } = new URL(path, 'http://node');
+  const isHistory = pathname.endsWith('history');
+  if (isOld && (isHistory || asked.has('mine'))) return { status: isHistory ? 404 : 400, data: { detail: 'No.' } };
+  const found = pages
+    .filter(({ state, mine }) => (isHistory || state === 'waiting') && (mine || !asked.has('mine')))
+    .filter(({ id }) => id < (asked.get('before') ?? Infinity))
+    .sort((a, b) => b.id - a.id);
+  const limit = Number(asked.get('limit') ?? 100);
+  return { status: 200, data: { pages: found.slice(0, limit), more: found.length > limit } };
 }
 
-for (const { name, here, elsewhere, does } of JSON.parse(readFileSync(`${process.env.EXAMPLES}/take.json`, 'utf8'))) {
+/** Types a command in #general. Returns the ids that it takes, the paths that it reads, and the model afterwards. */
+async function typing(typed, pages, { model = member(), isOld = false, onTake = () => {} } = {}) {
+  const [taken, reads] = [[], []];
+  async function ask(method, path, { body }) {
+    if (method === 'GET') return reads.push(path) && answer(pages, path, isOld);
+    assert.ok(body.pages.length <= 500);
+    taken.push(...body.pages);
+    const refusal = onTake();
+    return (
+      refusal ?? { status: 200, data: { pages: body.pages.map((id) => ({ id, state: 'taken', takenBy: 'ann' })) } }
+    );
+  }
+  const dispatch = (message) => (model = after(model, message));
+  const world = withLoader({ nodes: { ask }, model: () => model, dispatch });
+  const set = (change) => dispatch({ type: 'set', change });
+  const refusal = run(parse(typed), model, { ...requests(world), model: () => model, set });
+  await new Promise(setImmediate);
+  return { taken, reads, model, said: refusal || model.notice };
+}
+
+/** @param {string} whose as in take.json */
+function pageFor(id, room, whose) {
+  const [, takenBy] = whose.match(/^taken by (.*)/) ?? [];
+  const page = takenBy ? { id, state: 'taken', takenBy } : { id, state: 'waiting' };
+  const times = { startedAt: AT, ...(takenBy && { takenAt: AT }) };
+  return { ...page, ...times, mine: whose !== 'other', message: paging(id, { room, page }) };
+}
+
+function inThread(root) {
+  const model = after(member(), { type: 'open', chat: '#general', thread: root.id });
+  return withThread(model, { root });
+}
+
+const { cases } = JSON.parse(readFileSync(`${process.env.EXAMPLES}/take.json`, 'utf8'));
+for (const { name, thread, here, elsewhere, does } of cases) {
   test(`/take with ${name}`, async () => {
     const pages = [
-      ...here.map((whose, at) => entry(5 + at, 'general', whose === 'mine')),
-      ...elsewhere.map((whose, at) => entry(7 + at, 'ops', whose === 'mine')),
+      ...(thread && thread !== 'none' ? [pageFor(5, 'general', thread)] : []),
+      ...here.map((whose, at) => pageFor(10 + at, 'general', whose)),
+      ...elsewhere.map((whose, at) => pageFor(20 + at, 'ops', whose)),
     ];
-    assert.deepEqual(await taken('/take', ...pages), { 'take here': [5], 'take elsewhere': [7], ask: 'pages' }[does]);
+    const model = thread && inThread(thread === 'none' ? line(5) : pages[0].message);
+    const { taken, said, model: next } = await typing('/take', pages, { model });
+    const ids = {
+      'take thread': [5],
+      'take here': [10 + here.indexOf('mine')],
+      'take elsewhere': [20 + elsewhere.indexOf('mine')],
+    };
+    assert.deepEqual(taken, ids[does] ?? []);
+    assert.equal(next.panel === 'pages', does === 'ask');
+    const words = { ask: /\/take all/, 'name rob': /\brob has/, nothing: /^No page is waiting for you\.$/ };
+    assert.match(said, words[does] ?? /^You have taken the page/);
   });
 }
 
-test('/take all leaves the pages of other teams', async () => {
-  const [here, own, other] = [entry(5, 'general', false), entry(6, 'ops', true), entry(7, 'ops', false)];
-  assert.deepEqual(await taken('/take all', here, own, other, entry(8, 'general', true)), [6, 8]);
+test('/take names the taker only of the page that ended last', async () => {
+  const [earlier, later] = ['2026-11-20T13:00:00Z', '2026-11-20T14:00:00Z'];
+  const robs = (takenAt) => ({ ...pageFor(5, 'ops', 'taken by rob'), takenAt });
+  const own = { ...pageFor(6, 'ops', 'taken by ann'), takenAt: '2026-11-20T13:30:00Z' };
+  const resolved = { ...pageFor(7, 'ops', 'mine'), state: 'resolved', resolvedAt: later };
+  const namesRob = async (...pages) => /rob/.test((await typing('/take', pages)).said);
+  assert.equal(await namesRob(robs(later), own), true);
+  assert.equal(await namesRob(robs(earlier), own), false);
+  assert.equal(await namesRob(robs(earlier), resolved), false);
+  assert.equal(await namesRob({ ...robs(later), mine: false }), false);
 });
 
-test('/take on a highlighted message or beside an open thread never takes another page', async () => {
-  const [model] = receive(listing(member(), [entry(5, 'general', true)]), ['chat', line(6)]);
-  const highlighted = { ...model, pane: { ...model.pane, jump: { id: 'm6' }, top: 0, bottom: 9 } };
-  assert.equal(await takenIn(highlighted, '/take'), undefined);
-  assert.equal(await takenIn(after(model, { type: 'open', chat: '#general', thread: 'm6' }), '/take'), undefined);
-  assert.deepEqual(await takenIn(highlighted, '/take all'), [5]);
+test('/take leaves another group’s page that is only highlighted', async () => {
+  const [shown] = receive(member(), ['chat', paging(5)]);
+  const model = { ...shown, pane: { ...shown.pane, jump: { id: 'm5' }, top: 0, bottom: 9 } };
+  assert.deepEqual((await typing('/take', [entry(5, 'general', false)], { model })).taken, []);
 });
 
-test('/take beside a page that is already taken confirms nothing, and a new call ends a confirmation', async () => {
-  const [model] = receive(member(), ['chat', paging(5)], reply(6, 'taken'));
-  assert.equal(await takenIn(after(model, { type: 'open', chat: '#general', thread: 'm5' }), '/take'), undefined);
+const many = (count, from, mine) => Array.from({ length: count }, (_, at) => entry(from + at, 'ops', mine));
+
+test('hundreds of other groups’ pages hide none of the reader’s', async () => {
+  const pages = [entry(5, 'general', true), ...many(520, 10, false)];
+  for (const typed of ['/take', '/take all']) {
+    const { taken, model } = await typing(typed, pages);
+    assert.deepEqual(taken, [5]);
+    assert.match(wordsIn(PageBar({ model, actions: {} })), /#general.*disk full/);
+    assert.match(wordsIn(PagesPanel({ model, actions: {} })), /^For your groups #general/);
+  }
+});
+
+test('/take all takes 2,000 pages, but none that starts meanwhile', async () => {
+  const pages = many(2000, 10, true);
+  const onTake = () => void pages.push(entry(10 + pages.length, 'ops', true));
+  const { taken, said } = await typing('/take all', pages, { onTake });
+  assert.deepEqual([new Set(taken).size, Math.max(...taken), said], [2000, 2009, 'You have taken 2000 pages.']);
+});
+
+test('in a storm, the bar doesn’t understate it, and the panel stays short', async () => {
+  const { model } = await typing('/take', many(2000, 10, true));
+  assert.match(wordsIn(PageBar({ model, actions: {} })), /^500\+ pages/);
+  assert.equal(wordsIn(PagesPanel({ model, actions: {} })).match(/on it/g).length, 50);
+});
+
+test('a node that can’t filter still lists the reader’s pages', async () => {
+  const pages = [entry(5, 'general', false), entry(6, 'ops', true)];
+  for (const typed of ['/take', '/take all'])
+    assert.deepEqual((await typing(typed, pages, { isOld: true })).taken, [6]);
+  assert.equal((await typing('/take', [], { isOld: true })).said, 'No page is waiting for you.');
+});
+
+test('a refusal to take shows the node’s reason', async () => {
+  const onTake = () => ({ status: 403, data: { detail: 'You are muted.' } });
+  const { model, said } = await typing('/take', [entry(5, 'general', true)], { onTake });
+  assert.deepEqual([model.problem, said], ['You are muted.', '']);
+});
+
+test('a limited account gets the button only for its own pages', () => {
+  const model = after(member(), loaded(PEOPLE, { people: [{ name: 'ann', limited: true }], paging: true }));
+  const button = (model) => wordsIn(takeButton({ model, actions: {} }, { id: 5, state: 'waiting' }));
+  assert.equal(button(model), '');
+  assert.match(button(listing(model, [entry(5, 'general', true)])), /on it/);
+  assert.match(button(member()), /on it/);
+});
+
+test('a new call ends a confirmation', () => {
   const noticeAfter = (notice) =>
-    receive({ ...model, notice, takenNotice: 'Yours.' }, ['chat', paging(7, called)])[0].notice;
+    receive({ ...member(), notice, takenNotice: 'Yours.' }, ['chat', paging(7, called)])[0].notice;
   assert.deepEqual(['Yours.', 'Link copied.'].map(noticeAfter), ['', 'Link copied.']);
+});
+
+test('a later alert of a waiting page becomes the text of the bar and of the rounds', () => {
+  const news = reply(6, 'waiting', { user: 'alerts', member: false, text: 'db down', ...called });
+  const known = listing(member(), [entry(5, 'ops', true)]);
+  assert.equal(done('pages', known, news).length, 1);
+  const model = listing(known, [{ ...entry(5, 'ops', true), message: news[1] }]);
+  assert.match(wordsIn(PageBar({ model, actions: {} })), /db down/);
+  assert.equal(done('notify', model, reply(7, 'waiting', { round: true, ...called }))[0].text, 'db down');
+});
+
+test('a round and a webhook’s call make nobody follow the thread, but a person’s call does', () => {
+  const follows = (more) => isFollowing(receive(member(), reply(6, 'waiting', { ...called, ...more }))[0], paging(5));
+  const calls = [{ round: true }, { user: 'alerts', member: false }, { user: 'bob' }];
+  assert.deepEqual(calls.map(follows), [false, false, true]);
 });
 
 test('pages are read if the groups arrive before the people', () => {
@@ -201,11 +342,10 @@ test('pages are read if the groups arrive before the people', () => {
 });
 
 test('/take asks a node unless the chat is known to have no paging', async () => {
-  const reads = [];
   const start = opened({ me: MEMBER });
-  for (const model of [start, after(start, people(true)), after(start, people())])
-    await takenIn(model, '/take', ({ path }) => reads.push(path));
-  assert.deepEqual(reads, [PAGES, PAGES]);
+  const reads = async (model) => (await typing('/take', [], { model })).reads.includes(PAGES);
+  const models = [start, after(start, people(true)), after(start, people())];
+  assert.deepEqual(await Promise.all(models.map(reads)), [true, true, false]);
 });
 
 test('the answer names who was faster', () => {

@@ -5,27 +5,28 @@
  * @import { Actions } from '../app/actions.js'
  * @import { Command } from '../composer/slash.js'
  * @import { Model } from '../state/model.js'
- * @import { Page } from './pages.js'
+ * @import { Group, Listed, Page } from './pages.js'
  */
 
 import { PEOPLE, isName, shownName } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { secondsFrom } from '../reminders/times.js';
 import { count } from '../rooms/questions.js';
-import { chatIn } from '../state/lines.js';
-import { openThread, targetOf } from '../state/panes.js';
-import { isTakeable, openPages, pageOf, pagingGroups, reloadPages } from './pages.js';
+import { openThread } from '../state/panes.js';
+import { PAGES, isTakeable, ownPages, pageOf, pagingGroups, reloadPages } from './pages.js';
 
 export const DEFAULT_INTERVAL = 300;
 const MIN_INTERVAL = 10;
 const MAX_INTERVAL = 86_400;
-const PAGING = /^(\S+)(?:( off)|(?: then[ =]@?(\S+))?(?: every[ =](.+?))?(?: then[ =]@?(\S+))?)$/i;
+const PAGING = /^@?(\S+)(?:( off)|(?: then[ =](\S+))?(?: every[ =](.+?))?(?: then[ =](\S+))?)$/i;
 
+const MAX_TAKEN_AT_ONCE = 500;
 const NO_PAGE = 'No page is waiting for you.';
 export const PASSES = 'Pages pass notification levels, pauses and quiet hours.';
 
 /** @param {number} seconds */
 export function intervalWords(seconds) {
+  if (seconds % 86_400 === 0) return count(seconds / 86_400, 'day');
   if (seconds % 3600 === 0) return count(seconds / 3600, 'hour');
   return seconds % 60 === 0 ? count(seconds / 60, 'minute') : count(seconds, 'second');
 }
@@ -43,24 +44,48 @@ export function takenWords(model, asked, pages) {
 
 /** @param {Model} model @param {Actions} actions @param {Page[]} pages */
 export async function take(model, actions, pages) {
-  const { ok, data } = await actions.change(api.takePages(pages.map(({ id }) => id)), api.pages());
-  if (!ok) return;
-  const notice = takenWords(model, pages.length, data.pages);
+  const taken = [];
+  for (let from = 0; from < pages.length; from += MAX_TAKEN_AT_ONCE) {
+    const ids = pages.slice(from, from + MAX_TAKEN_AT_ONCE).map(({ id }) => id);
+    const { ok, data } = await actions.change(api.takePages(ids), api.pages());
+    if (!ok) return;
+    taken.push(...data.pages);
+  }
+  const notice = takenWords(model, pages.length, taken);
   actions.set({ notice, takenNotice: notice });
+}
+
+/** Takes the listed pages and all older ones. Nobody has seen a newer one, so it must ring. @param {Model} model @param {Actions} actions */
+export async function takeAll(model, actions) {
+  /** @type {Listed[]} */ const pages = ownPages(model);
+  let list = model.data[PAGES];
+  while (list?.more) {
+    list = (await actions.ask(api.pages(list.pages.at(-1).id))).data;
+    pages.push(...(list?.pages ?? []));
+  }
+  await take(model, actions, pages);
+}
+
+/** Returns the answer to somebody without a waiting page. It names who has taken their last one. @param {Actions} actions */
+async function lateWords(actions) {
+  const { data } = await actions.ask(api.pageHistory());
+  /** @type {{mine: boolean, startedAt: string, takenAt?: string, resolvedAt?: string, takenBy?: string}[]} */
+  const pages = data?.pages ?? [];
+  const endOf = (/** @type {typeof pages[0]} */ page) => Date.parse(page.takenAt ?? page.resolvedAt ?? page.startedAt);
+  const taker = pages.filter(({ mine }) => mine).sort((a, b) => endOf(b) - endOf(a))[0]?.takenBy;
+  const model = actions.model();
+  return taker && taker !== model.me?.name ? `${NO_PAGE} ${shownName(model, taker)} has taken the last one.` : NO_PAGE;
 }
 
 /** The list may lack pages in rooms that the reader hasn't joined, so it is read first. @param {Actions} actions @param {boolean} all */
 async function takeListed(actions, all) {
-  const { chat } = actions.model().pane;
   await actions.read(api.pages());
   const model = actions.model();
-  // Other teams' pages count only in the open room, and don't win over the reader's own elsewhere.
-  const here = openPages(model).filter(({ message }) => !all && chatIn(model, message) === chat);
-  const pages = here.some(({ mine }) => mine)
-    ? here
-    : openPages(model).filter((page) => page.mine || here.includes(page));
-  if (!pages.length) actions.set({ notice: model.data[api.pages().path]?.problem ?? NO_PAGE });
-  else if (all || pages.length === 1) take(model, actions, pages);
+  const pages = ownPages(model);
+  const { problem, outdated } = model.data[PAGES] ?? {};
+  if (!pages.length) actions.set({ notice: problem ?? outdated ?? (await lateWords(actions)) });
+  else if (all) takeAll(model, actions);
+  else if (pages.length === 1) take(model, actions, pages);
   else actions.set({ panel: 'pages', notice: 'Several pages are waiting. Choose one, or type /take all.' });
 }
 
@@ -68,30 +93,41 @@ async function takeListed(actions, all) {
 export function takeCommand(typed, model, actions) {
   if (!model.me?.token) return 'Taking a page needs an account.';
   if (!/^(all)?$/i.test(typed)) return 'Write /take, or /take all.';
-  const last = targetOf(model, false);
-  const highlighted = !actions.thread && last?.id === model.pane.jump?.id ? last : undefined;
-  if (!typed && (highlighted || openThread(model))) {
-    const chosen = highlighted ?? openThread(model)?.root;
-    const page = chosen ? pageOf(model, chosen) : undefined;
-    const place = highlighted ? 'The highlighted message' : 'The open thread';
-    if (page && isTakeable(page)) return void take(model, actions, [page]);
-    return `${place} has no open page. /pages lists the open ones.`;
-  }
+  const thread = typed ? null : openThread(model);
+  // Its page is still unknown, and may not be the one that the list would give.
+  if (thread && !thread.root && !thread.gone) return 'The open thread hasn’t loaded yet.';
+  const page = thread?.root ? pageOf(model, thread.root) : undefined;
+  if (page && isTakeable(page)) return void take(model, actions, [page]);
+  if (page && page.takenBy !== model.me.name) return takenWords(model, 1, [page]);
   const mayHavePages = !model.data[PEOPLE]?.people || pagingGroups(model).length || reloadPages(model).length;
   return mayHavePages ? void takeListed(actions, Boolean(typed)) : NO_PAGE;
 }
 
 /** Runs what follows `/group paging`. Returns why it can't be done. @param {string} typed @param {Actions} actions */
 export function groupPaging(typed, actions) {
-  const words = typed.split(/\s+/).map((word) => word.replace(/^(@|--)/, ''));
+  const words = typed.split(/\s+/).map((word) => word.replace(/^--/, ''));
   const [, name = '', off, first, interval, then = first] = words.join(' ').match(PAGING) ?? [];
-  if (!isName(name)) return 'Write /group paging NAME [every 5m] [then GROUP], or /group paging NAME off.';
-  const every = interval ? secondsFrom(interval) : DEFAULT_INTERVAL;
-  if (!(every >= MIN_INTERVAL && every <= MAX_INTERVAL)) return 'Choose an interval between 10s and 24h, such as 5m.';
+  if (!isName(name)) return 'Write /group paging NAME [every 5m] [then GROUP|none], or /group paging NAME off.';
+  const every = interval ? secondsFrom(interval) : undefined;
+  if (every !== undefined && !(every >= MIN_INTERVAL && every <= MAX_INTERVAL))
+    return 'Choose an interval between 10s and 24h, such as 5m.';
+  if (off) changeGroup(actions, api.endPaging(name), `Paging is off for @${name}.`);
+  else setPaging(actions, name, { every, then });
+  return '';
+}
+
+/** @param {Actions} actions @param {import('../api/calls.js').Call} call @param {string} notice */
+const changeGroup = (actions, call, notice) =>
+  actions.change(call, api.groups()).then(({ ok }) => ok && actions.set({ notice }));
+
+/** A request replaces both settings, so the present ones are read first. @param {Actions} actions @param {string} name @param {{every?: number, then?: string}} typed */
+async function setPaging(actions, name, typed) {
+  const { ok, data, reason } = await actions.ask(api.groups());
+  if (!ok) return actions.set({ problem: reason });
+  const { paging } = data.groups.find((/** @type {Group} */ group) => group.name === name.toLowerCase()) ?? {};
+  const every = typed.every ?? paging?.every ?? DEFAULT_INTERVAL;
+  const then = typed.then?.toLowerCase() === 'none' ? undefined : (typed.then?.replace(/^@/, '') ?? paging?.then);
   const second = then ? `, and calls @${then} too from the third round` : '';
   const repeats = `A mention of @${name} repeats every ${intervalWords(every)} until somebody takes it${second}.`;
-  const notice = off ? `Paging is off for @${name}.` : `${repeats} ${PASSES}`;
-  const call = off ? api.endPaging(name) : api.setPaging(name, { every, then });
-  actions.change(call, api.groups()).then(({ ok }) => ok && actions.set({ notice }));
-  return '';
+  return changeGroup(actions, api.setPaging(name, { every, then }), `${repeats} ${PASSES}`);
 }

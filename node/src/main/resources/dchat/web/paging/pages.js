@@ -16,6 +16,12 @@ import { chatIn, summaryOf } from '../state/lines.js';
 export const GROUPS = api.groups().path;
 export const PAGES = api.pages().path;
 
+/** Many alerts may fire at once, so requests wait. A long list waits longer, by some milliseconds for each page. */
+const PAUSE = 300;
+const PAUSE_PER_PAGE = 10;
+/** For pages that don't call the reader. */
+const CALM_PAUSE = 2500;
+
 /** The list of people says whether any group pages. @param {Model} model */
 export const hasPaging = (model) => Boolean(model.me?.token && model.data[PEOPLE]?.paging);
 
@@ -44,7 +50,7 @@ export const isTakeable = (page) => page?.state === 'waiting' || page?.state ===
 export const pageOf = (model, line) => summaryOf(model, line.root ?? line).page;
 
 /** @param {Model} model @returns {Listed[]} */
-const listed = (model) => model.data[PAGES]?.pages ?? [];
+const listed = (model, path = PAGES) => model.data[path]?.pages ?? [];
 
 /** Returns whether events have left a page open. @param {Model} model @param {{id: number, message: Line}} entry */
 function isStillOpen(model, { id, message }) {
@@ -53,8 +59,17 @@ function isStillOpen(model, { id, message }) {
   return page?.id === id && isTakeable(page) && !chat?.gone && !chat?.archived;
 }
 
-/** Returns the node's list without the pages that have ended since. @param {Model} model */
-export const openPages = (model) => listed(model).filter((entry) => isStillOpen(model, entry));
+/** Returns a node's list without the pages that have ended since. @param {Model} model */
+export const openPages = (model, path = PAGES) => listed(model, path).filter((entry) => isStillOpen(model, entry));
+
+/** COMPAT(0.11.0): its nodes list other groups' pages too. @param {Model} model */
+export const ownPages = (model) => openPages(model).filter(({ mine }) => mine);
+
+/** Returns the lists to read after a change. Only the panel shows other groups' pages. @param {Model} model */
+export const pageReads = (model, calm = false) => [
+  { call: api.pages(), pause: (calm ? CALM_PAUSE : PAUSE) + PAUSE_PER_PAGE * listed(model).length },
+  ...(model.panel === 'pages' ? [{ call: api.allPages(), pause: CALM_PAUSE }] : []),
+];
 
 /**
  * Returns whether a page is known to have ended. A push may be ahead of the list.
@@ -78,12 +93,17 @@ export const reloadPages = (model) => (hasPaging(model) || listed(model).length 
 export const withoutTakenNotice = (model, line) =>
   line.paged && model.notice === model.takenNotice ? { ...model, notice: '' } : model;
 
-/** Reads the list again if a new message has a page that it lacks. @param {Model} model @param {Line} line @returns {Command[]} */
+/** Reads the lists again if a new message may have changed them. @param {Model} model @param {Line} line @returns {Command[]} */
 export function pagesAfter(model, line) {
   const page = pageOf(model, line);
+  if (!model.me?.token || !isTakeable(page)) return [];
   const known = listed(model).find(({ id }) => id === page?.id);
-  const isNews = known?.state !== page?.state || (line.paged && !known?.mine);
-  return model.me?.token && isTakeable(page) && isNews ? [{ do: 'pages', own: line.paged }] : [];
+  const isNews = known?.state !== page?.state;
+  // A call that isn't a round becomes the page's text.
+  if (line.paged && (isNews || !known?.mine || !line.round)) return [{ do: 'pages', own: true }];
+  // A page is listed for its second group before it calls them.
+  const isWanted = model.panel === 'pages' || (!line.round && callingGroups(model).length > 0);
+  return isNews && isWanted ? [{ do: 'pages', calm: true }] : [];
 }
 
 /** Returns what a notification shows for a message that calls the reader, or null. @param {Model} model @param {Line} line */

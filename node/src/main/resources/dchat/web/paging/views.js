@@ -10,6 +10,7 @@
 
 import { shownName } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
+import { isLimited } from '../accounts/limited.js';
 import { api } from '../api/calls.js';
 import { dayWords, momentOf, oneLine, timeOf } from '../messages/text.js';
 import { Remote } from '../page/forms.js';
@@ -17,8 +18,11 @@ import { h } from '../preact.js';
 import { chatIn } from '../state/lines.js';
 import { roleOf } from '../state/model.js';
 import { openThread } from '../state/panes.js';
-import { take } from './commands.js';
-import { callingGroups, isTakeable, openPages, pageOf } from './pages.js';
+import { take, takeAll } from './commands.js';
+import { PAGES, callingGroups, isTakeable, openPages, ownPages, pageOf } from './pages.js';
+
+/** Rows in each part of the panel. It is drawn again for every event. */
+const MAX_ROWS = 50;
 
 /** @param {Model} model @param {Page} [page] */
 export function pageTag(model, page) {
@@ -32,6 +36,7 @@ export function pageTag(model, page) {
 /** @param {Props} props @param {Page} [page] */
 export function takeButton({ model, actions }, page) {
   if (!page || !isTakeable(page) || !model.me?.token || roleOf(model) === 'bot') return null;
+  if (isLimited(model) && !ownPages(model).some(({ id }) => id === page.id)) return null;
   // In a list, the next page moves under the second half of a double click.
   const onClick = (/** @type {MouseEvent} */ { detail }) => detail <= 1 && take(model, actions, [page]);
   return h('button', { key: page.id, class: 'take', onClick }, 'I’m on it');
@@ -46,13 +51,16 @@ export function ThreadPage({ model, actions, root }) {
 /** @param {Actions} actions @param {Line} message */
 const show = (actions, message) => actions.jump(message, message.thread ?? message.id);
 
+/** @param {Model} model @param {Listed[]} own */
+const amount = (model, own) => `${own.length}${model.data[PAGES].more ? '+' : ''}`;
+
 /** Can't be dismissed: it goes when somebody takes the pages. @param {Props} props */
 export function PageBar({ model, actions }) {
-  const pages = openPages(model).filter(({ mine }) => mine);
+  const pages = ownPages(model);
   if (!pages.length) return null;
   if (pages.length > 1) {
     const list = h('button', { class: 'take', onClick: () => actions.set({ panel: 'pages', admin: null }) }, 'Show');
-    return h('p', { class: 'page-bar' }, h('b', null, `${pages.length} pages are waiting`), list);
+    return h('p', { class: 'page-bar' }, h('b', null, `${amount(model, pages)} pages are waiting`), list);
   }
   const [page] = pages;
   const { message } = page;
@@ -92,25 +100,33 @@ function row({ model, actions }, page) {
 /** @param {Props} props */
 export function PagesPanel({ model, actions }) {
   if (!model.me?.token) return h('div', { class: 'faint' }, 'Sign in to see pages.');
-  const own = openPages(model).filter(({ mine }) => mine);
-  const others = openPages(model).filter(({ mine }) => !mine);
-  const list = (/** @type {Listed[]} */ pages) =>
+  const list = (/** @type {Listed[]} */ pages, /** @type {boolean} */ more) => [
     h(
       'ol',
       null,
-      pages.map((page) => row({ model, actions }, page)),
-    );
-  const takeAll = h('button', { class: 'take', onClick: () => take(model, actions, own) }, `Take all ${own.length}`);
-  const sections = (/** @type {{more: boolean}} */ { more }) => [
-    h('h3', null, 'For your groups', own.length > 1 && takeAll),
-    own.length ? list(own) : h('p', { class: 'faint' }, 'No page is waiting for you.'),
-    others.length > 0 && [h('h3', null, 'For other groups'), list(others)],
-    more && h('p', { class: 'faint' }, 'Older pages appear when these are taken.'),
+      pages.slice(0, MAX_ROWS).map((page) => row({ model, actions }, page)),
+    ),
+    (more || pages.length > MAX_ROWS) && h('p', { class: 'faint' }, 'Older pages appear when these are taken.'),
   ];
+  function forOwn(/** @type {{more: boolean}} */ { more }) {
+    const own = ownPages(model);
+    const all =
+      own.length > 1 &&
+      h('button', { class: 'take', onClick: () => takeAll(model, actions) }, `Take all ${amount(model, own)}`);
+    return [
+      h('h3', null, 'For your groups', all),
+      own.length ? list(own, more) : h('p', { class: 'faint' }, 'No page is waiting for you.'),
+    ];
+  }
+  function forOthers(/** @type {{more: boolean}} */ { more }) {
+    const others = openPages(model, api.allPages().path).filter(({ mine }) => !mine);
+    return others.length > 0 && [h('h3', null, 'For other groups'), list(others, more)];
+  }
   return h(
     'div',
     { class: 'activity-list page-list' },
-    h(Remote, { model, actions, call: api.pages(), show: sections }),
+    h(Remote, { model, actions, call: api.pages(), show: forOwn }),
+    h(Remote, { model, actions, call: api.allPages(), show: forOthers }),
   );
 }
 

@@ -11,7 +11,12 @@ const MAX_BEHIND = 3000;
 
 /** Each outcome has `since`, the index from which journal.js replays events. @param {Parameters<typeof sessionClient>[0]} world */
 export function pageReader(world) {
-  const get = sessionClient(world);
+  const ask = sessionClient(world);
+  /** COMPAT(0.11.0): its nodes refuse the filter of the list of pages. @type {typeof ask} */
+  async function get(call, options) {
+    const answer = await ask(call, options);
+    return answer.status === 400 && call.fallback ? ask(call.fallback, options) : answer;
+  }
   return async (/** @type {import('../api/calls.js').Call} */ call, before = 0) => {
     const { cursor, journal } = world.model();
     // The stream doesn't repeat what a node lacks that is behind. Loaded messages may be ahead of the stream.
