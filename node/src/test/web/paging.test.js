@@ -315,6 +315,12 @@ test('a limited account gets the button only for its own pages', () => {
   assert.match(button(member()), /on it/);
 });
 
+test('"no page is waiting" goes when one calls', async () => {
+  const { model, said } = await typing('/take', []);
+  assert.match(said, /^No page/);
+  assert.equal(receive(model, ['chat', paging(7, called)])[0].notice, '');
+});
+
 test('a new call ends a confirmation', () => {
   const noticeAfter = (notice) =>
     receive({ ...member(), notice, takenNotice: 'Yours.' }, ['chat', paging(7, called)])[0].notice;
@@ -330,10 +336,17 @@ test('a later alert of a waiting page becomes the text of the bar and of the rou
   assert.equal(done('notify', model, reply(7, 'waiting', { round: true, ...called }))[0].text, 'db down');
 });
 
-test('a round and a webhook’s call make nobody follow the thread, but a person’s call does', () => {
-  const follows = (more) => isFollowing(receive(member(), reply(6, 'waiting', { ...called, ...more }))[0], paging(5));
-  const calls = [{ round: true }, { user: 'alerts', member: false }, { user: 'bob' }];
-  assert.deepEqual(calls.map(follows), [false, false, true]);
+test('a call, a round and an all-clear make nobody follow the thread, but a mention does', () => {
+  function follows(more, state) {
+    const event = reply(6, 'waiting', { cause: 'group', ...more });
+    event[1].root.state = state;
+    return isFollowing(receive(member(), event)[0], paging(5));
+  }
+  assert.deepEqual(
+    [follows(called), follows({ round: true, ...called }), follows({}, 'resolved')],
+    [false, false, false],
+  );
+  assert.deepEqual([follows({}), follows({ cause: 'mention' }, 'firing')], [true, true]);
 });
 
 test('pages are read if the groups arrive before the people', () => {

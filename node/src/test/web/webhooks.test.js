@@ -33,7 +33,7 @@ test('a new webhook gets its group and interval, and shows how to send a sign of
 });
 
 test('a plain webhook is added without the fields that older nodes refuse', async () => {
-  const { bodies, secret } = await added({ pages: '', expect: ' ' });
+  const { bodies, secret } = await added({ pages: '', expect: '' });
   assert.deepEqual(bodies, [{ name: 'nightly', room: 'ops', token: 'k' }]);
   assert.equal(secret.values.length, 2);
 });
@@ -43,11 +43,11 @@ test('a change sends only what has changed, so that the interval doesn’t resta
     [{ pages: 'dba', expect: '25 hours' }, [{ pages: 'dba' }]],
     [{ pages: 'oncall', expect: '8d' }, [{ expect: 691_200 }]],
     [{ pages: '', expect: '' }, [{ pages: null, expect: null }]],
-    [{ pages: 'oncall', expect: '25h' }, []],
+    [{ pages: 'oncall', expect: '25 hours' }, []],
     [{ expect: '90s' }, [{ expect: 90 }]],
   ];
   for (const [given, bodies] of cases) assert.deepEqual((await changed(given)).bodies, bodies);
-  const odd = await changed({ pages: '', expect: '100001 seconds' }, { ...NIGHTLY, expect: 100_001 });
+  const odd = await changed({ pages: '', expect: '100,001 seconds' }, { ...NIGHTLY, expect: 100_001 });
   assert.deepEqual(odd.bodies, [{ pages: null }]);
 });
 
@@ -55,7 +55,7 @@ test('an interval that can’t be read is refused, and turns nothing off', async
   for (const expect of ['25', 'daily', '1.5h', '-5m', '10000000000000s']) {
     const { bodies, problem } = await changed({ pages: 'oncall', expect });
     assert.deepEqual(bodies, [], expect);
-    assert.match(problem, /such as 10m/);
+    assert.match(problem, /such as 25h/);
   }
 });
 
@@ -64,6 +64,6 @@ test('the list says whom a webhook pages, when it was last heard, and whether it
     const model = { ...opened({ me: MEMBER }), now: Date.parse(AT), data: { [api.hooks().path]: { hooks: [hook] } } };
     return wordsIn(Webhooks({ model, actions: {}, revision: 0 }));
   }
-  assert.match(listed(NIGHTLY), /nightly Posts in #ops\. Pages @oncall\..* every 25 hours; none has arrived yet\./);
+  assert.match(listed(NIGHTLY), /nightly Posts in #ops\. Pages @oncall\..* every 25 hours, never heard\./);
   assert.match(listed({ ...NIGHTLY, lastHeard: AT, silent: true }), /nightly silent .*last heard today/);
 });

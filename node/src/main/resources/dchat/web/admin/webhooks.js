@@ -28,7 +28,7 @@ export const NAME_FIELD = { name: 'name', pattern: NAME, title: NAME_HINT, autoc
 /** No event reports a sign of life, so the list is read again this often. */
 const REFRESH_MILLIS = 10_000;
 
-const signOfLife = (url = 'URL') => `curl -fsS -X POST ${url}`;
+const signOfLife = (/** @type {string} */ url) => `curl -fsS -X POST ${url}`;
 
 /** @param {Alerting & {name: string, url?: string, secret: string}} hook @returns {Secret} */
 const secretOf = ({ name, url, secret, pages, expect }) =>
@@ -39,10 +39,10 @@ const secretOf = ({ name, url, secret, pages, expect }) =>
         values: [
           { label: 'URL', value: url },
           {
-            label: pages ? `To try it, which pages @${pages}` : 'To try it',
+            label: pages ? `To try it (pages @${pages})` : 'To try it',
             value: `curl -d 'Hello from a script' ${url}`,
           },
-          ...(expect ? [{ label: 'To send a sign of life', value: signOfLife(url) }] : []),
+          ...(expect ? [{ label: 'A sign of life', value: signOfLife(url) }] : []),
         ],
       }
     : {
@@ -58,30 +58,25 @@ function revealed({ actions }, outcome, alerting) {
 }
 
 /** @param {Alerting} hook */
-const typedInterval = ({ expect }) => (expect ? intervalWords(expect).replaceAll(',', '') : '');
+const typedInterval = ({ expect }) => (expect ? intervalWords(expect) : '');
 
 /** @param {Props} props @param {Alerting} hook */
 function alertingFields(props, hook) {
   function groupChoice(/** @type {{groups: Group[]}} */ { groups }) {
-    const choices = groups.filter(({ paging }) => paging).map(({ name }) => [name, `@${name}`]);
-    return choices.length
-      ? choice('Its messages page', 'pages', [['', 'nobody'], ...choices], hook.pages)
-      : note('To let its messages page somebody, first turn on paging under Groups.');
+    const choices = groups
+      .filter(({ name, paging }) => paging || name === hook.pages)
+      .map(({ name }) => [name, `@${name}`]);
+    return choices[0] && choice('Its messages page', 'pages', [['', 'nobody'], ...choices], hook.pages);
   }
   return [
     loaded(props, api.groups(), groupChoice),
-    field('Expect a sign of life every (optional)', {
+    field('Expect a sign of life every', {
       name: 'expect',
       required: false,
       value: typedInterval(hook),
-      placeholder: 'such as 10m, 25h or 8d',
-      autocomplete: 'off',
-      autocapitalize: 'off',
+      placeholder: 'optional, such as 25h',
     }),
-    note(
-      'If none arrives in time, the room gets an alert. A sign of life is Alertmanager’s Watchdog, or an empty request: ',
-      h('code', { translate: false }, signOfLife()),
-    ),
+    note('If none arrives, the room gets an alert. Send one with ', h('code', { translate: false }, signOfLife('URL'))),
   ];
 }
 
@@ -91,10 +86,9 @@ function alertingFields(props, hook) {
  * @param {Alerting} hook @param {{pages?: string, expect?: string}} given @param {(changes: object) => Promise<Outcome>} save
  */
 async function withAlerting(hook, { pages = hook.pages, expect = '' }, save) {
-  const seconds = expect.trim() ? secondsFrom(expect) : null;
-  const isChanged = expect !== typedInterval(hook) && seconds !== (hook.expect ?? null);
-  if (isChanged && Number.isNaN(seconds))
-    return localOutcome(400, { detail: 'Write the interval with a unit, such as 10m, 25h or 8d.' });
+  const seconds = expect ? secondsFrom(expect) : null;
+  const isChanged = expect !== typedInterval(hook);
+  if (isChanged && Number.isNaN(seconds)) return localOutcome(400, { detail: 'Choose an interval such as 25h.' });
   return save({
     ...((pages || undefined) !== hook.pages && { pages: pages || null }),
     ...(isChanged && { expect: seconds }),
@@ -103,10 +97,10 @@ async function withAlerting(hook, { pages = hook.pages, expect = '' }, save) {
 
 /** @param {Hook} hook @param {number} now */
 function alertingWords({ pages, expect, lastHeard }, now) {
-  const heard = lastHeard ? `last heard ${dayAndTime(lastHeard, now)}` : 'none has arrived yet';
+  const heard = lastHeard ? `last heard ${dayAndTime(lastHeard, now)}` : 'never heard';
   return (
     (pages ? ` Pages @${pages}.` : '') +
-    (expect ? ` Expects a sign of life every ${intervalWords(expect)}; ${heard}.` : '')
+    (expect ? ` Expects a sign of life every ${intervalWords(expect)}, ${heard}.` : '')
   );
 }
 

@@ -42,6 +42,9 @@ export function takenWords(model, asked, pages) {
   return `${page.takenBy ? shownName(model, page.takenBy) : 'Somebody'} has already taken this page.`;
 }
 
+/** Shows a notice that the next call removes. @param {Actions} actions @param {string} notice */
+const answer = (actions, notice) => actions.set({ notice, takenNotice: notice });
+
 /** @param {Model} model @param {Actions} actions @param {Page[]} pages */
 export async function take(model, actions, pages) {
   const taken = [];
@@ -51,8 +54,7 @@ export async function take(model, actions, pages) {
     if (!ok) return;
     taken.push(...data.pages);
   }
-  const notice = takenWords(model, pages.length, taken);
-  actions.set({ notice, takenNotice: notice });
+  answer(actions, takenWords(model, pages.length, taken));
 }
 
 /** Takes the listed pages and all older ones. Nobody has seen a newer one, so it must ring. @param {Model} model @param {Actions} actions */
@@ -63,7 +65,7 @@ export async function takeAll(model, actions) {
     list = (await actions.ask(api.pages(list.pages.at(-1).id))).data;
     pages.push(...(list?.pages ?? []));
   }
-  await take(model, actions, pages);
+  take(model, actions, pages);
 }
 
 /** Returns the answer to somebody without a waiting page. It names who has taken their last one. @param {Actions} actions */
@@ -83,7 +85,7 @@ async function takeListed(actions, all) {
   const model = actions.model();
   const pages = ownPages(model);
   const { problem, outdated } = model.data[PAGES] ?? {};
-  if (!pages.length) actions.set({ notice: problem ?? outdated ?? (await lateWords(actions)) });
+  if (!pages.length) answer(actions, problem ?? outdated ?? (await lateWords(actions)));
   else if (all) takeAll(model, actions);
   else if (pages.length === 1) take(model, actions, pages);
   else actions.set({ panel: 'pages', notice: 'Several pages are waiting. Choose one, or type /take all.' });
@@ -93,10 +95,8 @@ async function takeListed(actions, all) {
 export function takeCommand(typed, model, actions) {
   if (!model.me?.token) return 'Taking a page needs an account.';
   if (!/^(all)?$/i.test(typed)) return 'Write /take, or /take all.';
-  const thread = typed ? null : openThread(model);
-  // Its page is still unknown, and may not be the one that the list would give.
-  if (thread && !thread.root && !thread.gone) return 'The open thread hasn’t loaded yet.';
-  const page = thread?.root ? pageOf(model, thread.root) : undefined;
+  const root = !typed && openThread(model)?.root;
+  const page = root && pageOf(model, root);
   if (page && isTakeable(page)) return void take(model, actions, [page]);
   if (page && page.takenBy !== model.me.name) return takenWords(model, 1, [page]);
   const mayHavePages = !model.data[PEOPLE]?.people || pagingGroups(model).length || reloadPages(model).length;

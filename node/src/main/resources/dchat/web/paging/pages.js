@@ -100,7 +100,7 @@ export function pagesAfter(model, line) {
   const known = listed(model).find(({ id }) => id === page?.id);
   const isNews = known?.state !== page?.state;
   // A call that isn't a round becomes the page's text.
-  if (line.paged && (isNews || !known?.mine || !line.round)) return [{ do: 'pages', own: true }];
+  if (line.paged && (isNews || !line.round)) return [{ do: 'pages', own: true }];
   // A page is listed for its second group before it calls them.
   const isWanted = model.panel === 'pages' || (!line.round && callingGroups(model).length > 0);
   return isNews && isWanted ? [{ do: 'pages', calm: true }] : [];
