@@ -25,7 +25,7 @@ final class AlarmFields {
     if (seconds
         .filter(s -> s < AlarmChange.MIN_SECONDS || s > AlarmChange.MAX_SECONDS)
         .isPresent()) {
-      throw JsonFields.wrongType(EXPECT, "between 10 seconds and 400 days (34560000)");
+      throw JsonFields.wrongType(EXPECT, "between 10 seconds and 400 days");
     }
     if (fields.has(other) && (fields.has(PAGES) || fields.has(EXPECT))) {
       throw JsonFields.wrongType(

@@ -99,7 +99,8 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
         () -> new SetHookAlarm(People.ADMINISTRATOR, EXPECTED, paging(GROUP)),
         check,
         this::advance,
-        a.flag() ? this::end : check,
+        a.flag() ? this::end : this::take,
+        check,
         () -> new SignOfLife(EXPECTED),
         () -> new SetHookAlarm(People.ADMINISTRATOR, EXPECTED, paging("")));
   }

@@ -9,6 +9,7 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.PagingCommand;
 import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand;
@@ -257,6 +258,8 @@ public final class Rejections {
         switch (command) {
           case AccountCommand.ApproveDevice approve ->
               "A bot signs in with its token, not with a code.";
+          case PagingCommand.TakePages take ->
+              "A bot can't take a page, and a limited account only if it is on call.";
           case AccountCommand.AcceptInvitation accept ->
               "You already have a full account. To join a private room, ask one of its members.";
           case AccountCommand.RenewBot renew ->

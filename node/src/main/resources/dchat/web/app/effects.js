@@ -14,6 +14,7 @@ import { missingStart } from '../reading/screen.js';
 import { conversationOf } from '../state/conversation.js';
 import { isOpen, openThread } from '../state/panes.js';
 import { PAGE, inLines, pageReader } from '../state/pages.js';
+import { pageReads } from '../paging/pages.js';
 import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
 import { api } from '../api/calls.js';
@@ -27,9 +28,6 @@ const LONGEST_SPREAD = 10_000;
 
 /** An import changes many names. */
 const NAMES_PAUSE = 5000;
-
-/** Many alerts may fire at once. */
-const PAGES_PAUSE = 300;
 
 /**
  * @param {{
@@ -173,7 +171,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
     },
 
     groups: () => refresh(api.groups()),
-    pages: ({ own }) => refresh(api.pages(), PAGES_PAUSE + (own ? 0 : spread())),
+    pages: ({ own, calm }) => pageReads(model(), calm).forEach(({ call, pause }) => refresh(call, pause + (own ? 0 : spread()))),
 
     deliver: () => outbox.deliver(),
 

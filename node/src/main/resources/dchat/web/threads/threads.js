@@ -129,7 +129,9 @@ export function withReply([before, earlier], key, line) {
   const { index, root, cause = '' } = line;
   if (!root) return [before, earlier];
   const isNews = counts(before, line);
-  const follows = line.member && line.user === before.me?.name ? before.personal : startsFollowing(cause);
+  // A program's call, a round and an all-clear make nobody follow. The next reply corrects a wrong guess.
+  const onlyCalls = cause === 'group' && (line.paged || root.state);
+  const follows = line.member && line.user === before.me?.name ? before.personal : startsFollowing(cause) && !onlyCalls;
   const noted = withKnown(withSummary(before, root), root.index, {
     // Nodes don't count a page's rounds and notices for followers either.
     ...(isNews && !line.round && !line.pageNotice && { newest: index }),

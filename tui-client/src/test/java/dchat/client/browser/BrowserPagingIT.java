@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Alertmanager pages Omar, who has closed the chat. The leader dies as the first round is due. */
+/** Omar is on call in a browser, and Olivia sets paging up in hers. */
 @Tag("extended")
 @Tag("scenarios")
 class BrowserPagingIT {
@@ -50,14 +50,15 @@ class BrowserPagingIT {
   static void prepare() {
     Optional<String> missing = WebBrowser.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));
-    assumeTrue(Alertmanager.program().isPresent(), "Alertmanager is not installed");
     PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT.toMillis());
     System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
   }
 
+  /** Alertmanager pages Omar, who has closed the chat. */
   @Test
   void a_round_comes_once_although_the_leader_dies_and_none_comes_after_the_answer()
       throws Exception {
+    assumeTrue(Alertmanager.program().isPresent(), "Alertmanager is not installed");
     try (var service = new FakePushService();
         var started = new Company(folder, options(service))) {
       push = service;
@@ -70,6 +71,18 @@ class BrowserPagingIT {
         play(alertmanager, browser);
         assertThat(browser.errors()).isEmpty();
       }
+    }
+  }
+
+  @Test
+  void paging_is_set_up_and_answered_with_clicks() throws Exception {
+    try (var started = new Company(folder);
+        var browser = new WebBrowser()) {
+      company = started;
+      company.start();
+      company.setUpPaging();
+      new PagingWithClicks(company, browser).play();
+      assertThat(browser.errors()).isEmpty();
     }
   }
 

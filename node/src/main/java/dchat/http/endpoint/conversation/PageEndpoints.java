@@ -6,7 +6,6 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Page;
-import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Origin;
 import dchat.chat.command.PagingCommand;
 import dchat.chat.conversation.VisiblePeople;
@@ -19,8 +18,6 @@ import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
-import dchat.http.message.Problem;
-import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
 import java.time.OffsetDateTime;
@@ -117,14 +114,6 @@ public final class PageEndpoints extends Endpoint {
         request,
         new PagingCommand.TakePages(Origin.member(member.session(), request.addressName()), ids),
         done -> Json.response(new Taken(done.index(), queries.statuses(member.id(), ids))),
-        reason -> refusal(reason).response());
-  }
-
-  private static Problem refusal(Reason reason) {
-    return reason == Reason.NOT_ALLOWED
-        ? Problem.of(
-            ProblemType.NOT_ALLOWED,
-            "A bot can't take a page, and a limited account only if it is on call.")
-        : Rejections.of(reason, "this room");
+        reason -> Rejections.of(reason, "this room").response());
   }
 }
