@@ -96,31 +96,15 @@ public final class HookDeliveries extends Endpoint {
     }
     String room = room(hook, message);
     String whole = message.textFor(room);
-    String text = message.textFor(room, settings.maxTextLength());
     Optional<String> keyHeader = keyHeader(request);
     Optional<String> key = keyHeader.flatMap(request::header);
-    ThreadFields inUrl = ThreadFields.inUrl(url);
-    ThreadFields fields = message.thread().or(inUrl);
-    Optional<NamedThread> thread = fields.named();
-    String host = Tokens.hash(host(request));
-    var post =
-        new PostByHook(
-            hook.tokenHash(),
-            key.map(given -> messageId(hook, given)).orElseGet(Request::newId),
-            user(message),
-            text,
-            Delivery.of(content(body, inUrl, key), subject(thread)),
-            Optional.of(
-                message.thread().alerts().isPresent() && thread.isPresent()
-                    ? Arrival.ofAlerts(host, subject(thread))
-                    : new Arrival(host, subject(thread))),
-            Optional.empty(),
-            thread,
-            Optional.of(fields.beyond(omittedGroups(whole, text))));
+    var sent = new Received(body, ThreadFields.inUrl(url), key, host(request));
+    PostByHook post =
+        command(hook, sent, message, room, settings.maxTextLength(), services.groups());
     // Before the file, so that a sender that is too fast stores nothing.
     proposals.count(request, post);
     CompletionStage<Optional<String>> file =
-        text.equals(whole)
+        post.text().equals(whole)
             ? CompletableFuture.completedFuture(Optional.empty())
             : files.store(hook, whole);
     return file.thenCompose(
@@ -131,6 +115,36 @@ public final class HookDeliveries extends Endpoint {
                 key.isPresent(),
                 this::posted,
                 reason -> rejection(reason, keyHeader).response()));
+  }
+
+  /** What matters about a request besides its message. */
+  record Received(byte[] body, ThreadFields inUrl, Optional<String> key, String host) {}
+
+  /** Returns the command for a message, without its file. */
+  static PostByHook command(
+      Hook hook,
+      Received sent,
+      ProgramMessage message,
+      String room,
+      int maxLength,
+      Set<String> groups) {
+    String text = message.textFor(room, maxLength);
+    ThreadFields fields = message.thread().or(sent.inUrl());
+    Optional<NamedThread> thread = fields.named();
+    String host = Tokens.hash(sent.host());
+    return new PostByHook(
+        hook.tokenHash(),
+        sent.key().map(given -> messageId(hook, given)).orElseGet(Request::newId),
+        user(message),
+        text,
+        Delivery.of(content(sent.body(), sent.inUrl(), sent.key()), subject(thread)),
+        Optional.of(
+            message.thread().alerts().isPresent() && thread.isPresent()
+                ? Arrival.ofAlerts(host, subject(thread))
+                : new Arrival(host, subject(thread))),
+        Optional.empty(),
+        thread,
+        Optional.of(fields.beyond(omittedGroups(message.textFor(room), text, groups))));
   }
 
   private CompletionStage<HttpResponse> signOfLife(Request request, Hook hook) {
@@ -147,11 +161,10 @@ public final class HookDeliveries extends Endpoint {
   /**
    * Returns the groups that only the omitted part of a text mentions. If they page, that counts.
    */
-  private List<String> omittedGroups(String whole, String text) {
+  private static List<String> omittedGroups(String whole, String text, Set<String> groups) {
     if (text.equals(whole)) {
       return List.of();
     }
-    Set<String> groups = services.groups();
     List<String> shown = MentionSyntax.marked(text, groups::contains);
     return MentionSyntax.marked(whole, groups::contains).stream()
         .filter(group -> !shown.contains(group))

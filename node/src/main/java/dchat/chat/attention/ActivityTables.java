@@ -88,10 +88,11 @@ public record ActivityTables(Statements sql) {
 
   /** Marks the rounds of a thread as read for everybody. */
   public void readRounds(long root) throws SQLException {
+    // CROSS JOIN keeps SQLite from beginning with the rounds of all threads.
     sql.update(
         "UPDATE chat_activity SET is_read = 1 WHERE message IN (SELECT e.log_index FROM chat_event"
-            + " e JOIN chat_mark k ON k.name = 'round' AND k.target = e.log_index WHERE e.thread ="
-            + " ?)",
+            + " e CROSS JOIN chat_mark k WHERE k.name = 'round' AND k.target = e.log_index AND"
+            + " e.thread = ?)",
         root);
   }
 

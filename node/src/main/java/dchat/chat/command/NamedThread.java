@@ -54,6 +54,12 @@ public record NamedThread(
         key, message, state, alerts.stream().limit(MAX_ALERTS_BEFORE).toList(), alsoInRoom);
   }
 
+  /** Returns this thread with the state {@code firing}, if it has none. */
+  public NamedThread firingUnlessStated() {
+    return new NamedThread(
+        key, message, Optional.of(state.orElse(State.FIRING)), alerts, alsoInRoom);
+  }
+
   /** Returns whether the message reports that an alert is firing. */
   public boolean fires() {
     return state.equals(Optional.of(State.FIRING));

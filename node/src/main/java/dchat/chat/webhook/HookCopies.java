@@ -4,7 +4,9 @@ import dchat.chat.Moment;
 import dchat.chat.command.WebhookCommand.PostByHook.Arrival;
 import dchat.storage.Statements;
 import java.sql.SQLException;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -36,7 +38,8 @@ record HookCopies(Statements sql) {
   }
 
   /** Returns the log index of the message that another URL got first. */
-  Optional<Long> original(Hook hook, String content, Arrival arrival, long atMillis)
+  Optional<Long> original(
+      Hook hook, String content, Arrival arrival, long atMillis, boolean countsRepeats)
       throws SQLException {
     List<Request> recent =
         sql.list(
@@ -60,9 +63,22 @@ record HookCopies(Statements sql) {
     return recent.stream()
         .filter(request -> request.wasPosted() && request.content().equals(content))
         .map(Request::message)
-        .filter(message -> message > reached)
+        .filter(
+            message ->
+                message > reached
+                    || countsRepeats && message == reached && lags(arrival, message, recent))
         .findFirst()
         .filter(message -> !wasSkipped(message, recent));
+  }
+
+  /** Returns whether another URL has had more repeats of an alert, which weren't posted. */
+  private static boolean lags(Arrival arrival, long message, List<Request> recent) {
+    Map<String, Long> counts =
+        recent.stream()
+            .filter(request -> request.message() == message)
+            .collect(Collectors.groupingBy(Request::host, Collectors.counting()));
+    return arrival.group().startsWith(Arrival.ALERTS)
+        && counts.get(arrival.host()) < Collections.max(counts.values());
   }
 
   /** Returns whether a URL got a later message without this one, as when URLs take turns. */

@@ -43,7 +43,8 @@ final class HookThreadRules {
     Place place = Place.of(room);
     boolean isNew = true;
     if (thread.isPresent()) {
-      NamedThread named = thread.get();
+      // A sender cuts off only a group in which something fires, or has just been firing.
+      NamedThread named = beyond.truncated() > 0 ? thread.get().firingUnlessStated() : thread.get();
       Optional<Message> root = root(hook, place, named);
       isNew =
           root.isPresent()

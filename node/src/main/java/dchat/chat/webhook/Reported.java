@@ -31,7 +31,7 @@ record Reported(boolean isFiring, List<String> alerts, int truncated) {
 
   Reported after(NamedThread message, int leftOut) {
     if (message.state().isEmpty()) {
-      return leftOut > 0 && isFiring ? new Reported(true, alerts, leftOut) : this;
+      return this;
     }
     Stream<String> known = Stream.concat(message.alerts().stream(), alerts.stream());
     return message.fires()

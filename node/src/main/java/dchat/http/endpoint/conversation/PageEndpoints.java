@@ -20,6 +20,7 @@ import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
+import dchat.service.Outcome;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -110,9 +111,22 @@ public final class PageEndpoints extends Endpoint {
   private HttpResponse take(Request request, Caller member) {
     List<Long> ids =
         await(request.fields("pages")).numbers("pages", PagingCommand.MAX_TAKEN_AT_ONCE);
+    var take =
+        new PagingCommand.TakePages(Origin.member(member.session(), request.addressName()), ids);
+    List<PagingCommand.TakePages> parts = take.earlierParts();
+    if (!parts.isEmpty()) {
+      // Together they count as one.
+      proposals.count(request, take);
+    }
+    for (PagingCommand.TakePages part : parts) {
+      // The whole command reports what has gone wrong.
+      if (!(await(services.consensus().submitAnywhere(part)) instanceof Outcome.Applied)) {
+        break;
+      }
+    }
     return proposals.submitAndQuery(
         request,
-        new PagingCommand.TakePages(Origin.member(member.session(), request.addressName()), ids),
+        take,
         done -> Json.response(new Taken(done.index(), queries.statuses(member.id(), ids))),
         reason -> Rejections.of(reason, "this room").response());
   }
