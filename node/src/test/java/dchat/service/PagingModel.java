@@ -1,7 +1,10 @@
 package dchat.service;
 
+import static dchat.service.PagingRun.HOUR;
+import static dchat.service.PagingRun.MINUTE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.service.PagingRun.Entry;
 import dchat.sim.Situations;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,45 +17,29 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Knows from the manual when a page may post a round, when it must, and whom that calls. It sees
- * what people do and what appears in the room, and uses no code or table of the node.
+ * Knows from the manual when a page may post a round, when it must, and whom that calls. It doesn't
+ * know what starts a page, and learns that from the list of open pages.
  */
 final class PagingModel {
   static final String FIRST = "oncall";
   static final String SECOND = "backup";
-  private static final long MINUTE = 60_000;
-  private static final int MAX_ROUNDS = 6;
   private static final int MAX_CALLS = 3;
 
-  private enum State {
-    WAITING,
-    TAKEN,
-    UNANSWERED
-  }
-
-  private static final class Page {
-    private final long id;
-    private final long sender;
-    private State state = State.WAITING;
+  /** The latest page of a thread. */
+  static final class Page {
+    long id;
+    private long sender;
+    private boolean isOpen = true;
+    private boolean isGivenUp;
+    private boolean isTaken;
+    private boolean isEscalated;
     private int rounds;
+    private int lastRound = 6;
     private long changedAt;
     private long lastIndex;
-    private long resumedAt;
-    private Optional<Long> resolvedAt = Optional.empty();
-
-    Page(long id, long sender, long at) {
-      this.id = id;
-      this.sender = sender;
-      changedAt = at;
-      lastIndex = id;
-    }
-
-    boolean isOpen() {
-      return state != State.TAKEN && resolvedAt.isEmpty();
-    }
 
     boolean waits() {
-      return state == State.WAITING && resolvedAt.isEmpty();
+      return isOpen && !isGivenUp;
     }
   }
 
@@ -65,9 +52,7 @@ final class PagingModel {
   private final Situations situations;
   private final Map<Long, Page> byThread = new TreeMap<>();
   private final List<Call> calls = new ArrayList<>();
-  private boolean isOn = true;
   private long now;
-  private long index;
 
   /** Times before this index can't be compared with later ones. */
   private long wentBackAt;
@@ -78,113 +63,81 @@ final class PagingModel {
   }
 
   /** Call this first for each entry. */
-  void reach(long entry, long at) {
-    index = entry;
-    wentBackAt = at < now ? entry : wentBackAt;
-    if (at < now - MINUTE) {
+  void reach(Entry entry) {
+    wentBackAt = entry.at() < now ? entry.index() : wentBackAt;
+    if (entry.at() < now - MINUTE) {
       for (Page page : byThread.values()) {
-        situations.countIf(page.waits() && page.changedAt > at, "the time goes back past a round");
-        page.changedAt = Math.min(page.changedAt, at);
-        page.resumedAt = Math.min(page.resumedAt, at);
-        page.resolvedAt = page.resolvedAt.map(resolved -> Math.min(resolved, at));
+        situations.countIf(
+            page.waits() && page.changedAt > entry.at(), "the time goes back past a round");
+        page.changedAt = Math.min(page.changedAt, entry.at());
       }
     }
-    now = at;
+    now = entry.at();
+  }
+
+  Optional<Page> page(long thread) {
+    return Optional.ofNullable(byThread.get(thread));
+  }
+
+  boolean waits(long thread) {
+    return page(thread).filter(Page::waits).isPresent();
+  }
+
+  boolean isTakenWithinAnHour(long thread) {
+    return page(thread).filter(page -> page.isTaken && now - page.changedAt < HOUR).isPresent();
   }
 
   /** Returns the ids of the pages that can be taken, by thread. */
   Map<Long, Long> open() {
     Map<Long, Long> open = new TreeMap<>();
-    byThread.forEach(
-        (thread, page) -> {
-          if (page.isOpen()) {
-            open.put(thread, page.id);
-          }
-        });
+    byThread.forEach((thread, page) -> open.put(thread, page.isOpen ? page.id : 0));
+    open.values().removeIf(id -> id == 0);
     return open;
   }
 
-  // --- what people and alerts do
-
-  /** Returns whom a person's mention calls. */
-  Set<Long> mention(long thread, long sender) {
-    if (!isOn) {
-      return Set.of();
+  /** Checks a message that has called somebody. It begins a page unless one waits. */
+  void called(Entry message, long sender) {
+    if (!waits(message.thread())) {
+      var page = new Page();
+      page.id = message.index();
+      page.lastIndex = message.index();
+      page.sender = sender;
+      page.changedAt = now;
+      page.isEscalated = page(message.thread()).filter(earlier -> earlier.isOpen).isPresent();
+      situations.countIf(page.isEscalated, "a page follows one that was given up");
+      byThread.put(message.thread(), page);
     }
-    if (page(thread).filter(Page::waits).isEmpty()) {
-      situations.countIf(page(thread).isPresent(), "a person pages again");
-      byThread.put(thread, new Page(index, sender, now));
-    }
-    return onCall(0, sender);
+    Page page = byThread.get(message.thread());
+    page.lastRound = Math.max(page.lastRound, page.rounds + 4);
+    assertThat(message.called()).as("those whom a message calls").isEqualTo(onCall(page, sender));
   }
 
-  /** Returns whom a firing alert calls. */
-  Set<Long> fire(long thread) {
-    Optional<Page> earlier = page(thread).filter(this::continues);
-    if (earlier.isPresent()) {
-      String how = earlier.get().resolvedAt.isPresent() ? "flaps" : "repeats";
-      situations.count("an alert " + how + " while " + earlier.get().state);
-      earlier.get().resolvedAt.ifPresent(any -> earlier.get().resumedAt = now);
-      earlier.get().resolvedAt = Optional.empty();
-      return Set.of();
-    }
-    situations.countIf(page(thread).isPresent(), "an alert pages again");
+  void taken(long thread) {
+    Page page = byThread.get(thread);
+    situations.countIf(isDue(page, now), "an answer overtakes a round");
+    situations.countIf(page.isGivenUp, "a page is taken after it was given up");
+    page.isOpen = false;
+    page.isTaken = true;
+    page.changedAt = now;
+  }
+
+  /** Records that a thread's page is over, and that nobody is working on it. */
+  void ended(long thread, String cause) {
+    situations.countIf(waits(thread), cause + " ends a page");
+    page(thread).ifPresent(page -> page.isOpen = false);
     byThread.remove(thread);
-    return mention(thread, 0);
   }
 
-  private boolean continues(Page page) {
-    return page.resolvedAt.map(at -> now - at < 30 * MINUTE).orElse(true)
-        && (page.state == State.WAITING || now - page.changedAt < 60 * MINUTE);
-  }
-
-  void resolve(long thread) {
-    page(thread).ifPresent(page -> page.resolvedAt = page.resolvedAt.or(() -> Optional.of(now)));
-  }
-
-  /** An answer to an earlier page of the thread must not take the present one. */
-  void take(long thread, Optional<Long> id, long taker) {
-    page(thread)
-        .filter(page -> page.isOpen() && id.orElse(page.id) == page.id && readers.contains(taker))
-        .ifPresent(
-            page -> {
-              situations.countIf(isDue(page, now), "an answer overtakes a round");
-              situations.count("a page is taken while " + page.state);
-              page.state = State.TAKEN;
-              page.changedAt = now;
-            });
-  }
-
-  void delete(long message) {
-    stop("a deletion", page -> page.id == message && page.state != State.TAKEN);
-  }
-
-  void archive() {
-    stop("archiving", Page::isOpen);
-  }
-
-  void turn(boolean on) {
-    isOn = on;
-    stop("turning it off", any -> !on);
-  }
-
-  private void stop(String cause, Predicate<Page> which) {
-    situations.countIf(
-        byThread.values().stream().anyMatch(which.and(Page::waits)), cause + " stops a page");
-    byThread.values().removeIf(which);
-  }
-
-  // --- what the node does
-
-  /** Checks a round that has appeared. */
-  void round(long thread, Set<Long> called) {
-    Page page = due(thread);
-    assertThat(++page.rounds).as("the number of rounds").isLessThanOrEqualTo(MAX_ROUNDS);
+  void round(Entry round) {
+    Page page = due(round.thread());
+    assertThat(++page.rounds).as("the number of rounds").isLessThanOrEqualTo(page.lastRound);
     situations.countIf(now - page.changedAt > 10 * interval, "a round after an outage");
-    Set<Long> onCall = onCall(page.rounds, page.sender);
-    assertThat(called).as("a round calls only those on call").isSubsetOf(onCall);
+    situations.countIf(page.rounds > 6, "news adds a round");
+    page.isEscalated |= page.rounds >= 3;
+    Set<Long> onCall = onCall(page, page.sender);
+    assertThat(round.called()).as("a round calls only those on call").isSubsetOf(onCall);
     for (long account : onCall) {
-      if (called.contains(account)) {
+      if (round.called().contains(account)) {
         assertThat(callsOf(account, it -> it.index() >= wentBackAt && it.at() > now - interval))
             .as("earlier calls within an interval")
             .isLessThan(MAX_CALLS);
@@ -195,20 +148,18 @@ final class PagingModel {
             .isGreaterThanOrEqualTo(MAX_CALLS);
       }
     }
-    called.forEach(account -> calls.add(new Call(account, page, index, now)));
+    round.called().forEach(account -> calls.add(new Call(account, page, round.index(), now)));
     page.changedAt = now;
-    page.lastIndex = index;
+    page.lastIndex = round.index();
   }
 
   /** Checks the notice that nobody has answered. */
   void giveUp(long thread) {
     Page page = due(thread);
-    assertThat(page.rounds).as("the rounds before giving up").isEqualTo(MAX_ROUNDS);
-    page.state = State.UNANSWERED;
-    page.changedAt = now;
+    assertThat(page.rounds).as("the rounds before giving up").isEqualTo(page.lastRound);
+    page.isGivenUp = true;
   }
 
-  /** Fails if a round that was due by this time is missing. */
   void requireRoundsUpTo(long time) {
     assertThat(byThread.keySet())
         .filteredOn(thread -> isDue(byThread.get(thread), time))
@@ -217,29 +168,28 @@ final class PagingModel {
   }
 
   private Page due(long thread) {
-    Optional<Page> page = page(thread).filter(Page::waits);
-    assertThat(page).as("a round needs a waiting page").isPresent();
-    assertThat(now - page.get().changedAt)
+    assertThat(waits(thread)).as("a round needs a waiting page").isTrue();
+    Page page = byThread.get(thread);
+    assertThat(now - page.changedAt)
         .as("the time since the last round")
         .isGreaterThanOrEqualTo(interval);
-    return page.get();
+    return page;
   }
 
   private boolean isDue(Page page, long time) {
-    return page.waits() && Math.max(page.changedAt + interval, page.resumedAt) <= time;
+    return page.waits() && page.changedAt + interval <= time;
   }
 
   private long callsOf(long account, Predicate<Call> fits) {
     return calls.stream()
-        .filter(fits.and(call -> call.account() == account))
-        .filter(call -> call.page().waits() && byThread.containsValue(call.page()))
+        .filter(fits.and(it -> it.account() == account && it.page().waits()))
         .count();
   }
 
-  private Set<Long> onCall(int round, long sender) {
+  private Set<Long> onCall(Page page, long sender) {
     Set<Long> all = reachable(FIRST, sender);
     situations.countIf(all.isEmpty(), "the first group is empty");
-    if (all.isEmpty() || round >= 3) {
+    if (all.isEmpty() || page.isEscalated) {
       all.addAll(reachable(SECOND, sender));
     }
     return all;
@@ -249,9 +199,5 @@ final class PagingModel {
     Set<Long> members = new TreeSet<>(groups.get(group));
     members.removeIf(member -> member == sender || !readers.contains(member));
     return members;
-  }
-
-  private Optional<Page> page(long thread) {
-    return Optional.ofNullable(byThread.get(thread));
   }
 }

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * While a majority runs, each round of a page is posted exactly once, and none after the answer.
+ * Each outage is either shown to somebody who then takes it, or calls them. While a majority runs,
+ * each round of a page is posted exactly once, and none after the answer.
  */
 @Tag("gate")
 @Tag("search")
@@ -18,10 +19,13 @@ class PagingPromiseTest {
       """
       a proposal is lost; a proposal is late; a proposal is repeated; a deposed leader proposes
       the leader dies with a proposal; a round after an outage; the time goes back past a round
-      an answer overtakes a round; a page is taken while UNANSWERED; a person pages again
-      an alert repeats while WAITING; an alert repeats while TAKEN; an alert flaps while WAITING
-      an alert pages again; a round spares somebody; the first group is empty
-      a deletion stops a page; archiving stops a page; turning it off stops a page
+      an answer overtakes a round; a page is taken after it was given up; a person pages again
+      a page follows one that was given up; news adds a round; a round spares somebody
+      the first group is empty; an outage follows a take; a shortened text calls; a copy arrives
+      a repeat while waiting; a repeat after a take; a repeat an hour after a take
+      a waiting page's alerts are all cut off; an outage is silent, because it was cut off
+      a silent outage pages later; the all-clear ends a page
+      a deletion ends a page; archiving ends a page; turning it off ends a page
       """;
 
   @Test
@@ -32,23 +36,6 @@ class PagingPromiseTest {
   }
 
   static Situations search(Path folder, long first, long seeds) {
-    var situations = new Situations();
-    for (long seed = first; seed < first + seeds; seed++) {
-      try (var run = new PagingRun(seed, folder.resolve("seed" + seed), situations)) {
-        play(run, seed);
-      }
-    }
-    return situations;
-  }
-
-  private static void play(PagingRun run, long seed) {
-    try {
-      run.play();
-    } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError(
-          "-Ddchat.paging.first=%d -Ddchat.paging.seeds=1: %s%nThe log, newest first:%n%s"
-              .formatted(seed, e.getMessage(), run.history()),
-          e);
-    }
+    return PagingRun.search(folder, first, seeds, 300, PagingUsers::new);
   }
 }

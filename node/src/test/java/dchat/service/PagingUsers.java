@@ -5,249 +5,378 @@ import static dchat.service.PagingModel.FIRST;
 import static dchat.service.PagingModel.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.attention.Cause;
-import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.InThread;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.Mentioning;
-import dchat.chat.command.Mentions;
 import dchat.chat.command.MessageCommand.DeleteMessage;
 import dchat.chat.command.MessageCommand.React;
-import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.NamedThread;
 import dchat.chat.command.Origin;
 import dchat.chat.command.PagingCommand;
 import dchat.chat.command.PeopleCommand.SetGroup;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.ThreadRef;
-import dchat.chat.command.WebhookCommand.AddHook;
-import dchat.chat.command.WebhookCommand.PostByHook;
-import dchat.chat.event.ChatEvent;
-import dchat.chat.thread.Threading;
-import java.time.Duration;
+import dchat.chat.command.WebhookCommand;
+import dchat.chat.paging.PageQueries;
+import dchat.service.AlertGroup.Mention;
+import dchat.service.AlertGroup.Notification;
+import dchat.service.AlertGroup.Outage;
+import dchat.service.PagingRun.Entry;
+import dchat.webhook.HookRequests;
+import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Five people and a webhook, who act at random in a private room. One person is an outsider. */
-final class PagingUsers {
+/**
+ * Five people and Alertmanager, who act at random in a private room. One person is an outsider, and
+ * one is always in the second group and never pages, so that each page has somebody to call.
+ */
+final class PagingUsers implements PagingRun.Cast {
   private static final String ROOM = "ops";
-  private static final String HOOK = "the hash of a token";
-  private static final long SESSION = Duration.ofDays(900).toMillis();
-  private static final Mentions MENTION =
-      new Mentions(List.of(FIRST), List.of(), List.of(FIRST), List.of(), false);
+  private static final String HOOK = "alerts";
 
-  /**
-   * A command, with its meaning for the model.
-   *
-   * @param effect gets the new message, if the command has posted one
-   */
-  record Action(LogCommand command, Consumer<Optional<ChatEvent>> effect) {
-    Action(LogCommand command, Runnable effect) {
-      this(command, posted -> effect.run());
+  /** Low, so that thirty alerts push the mention out of the text. */
+  private static final int MAX_TEXT_LENGTH = 1_000;
+
+  private record Source(AlertGroup alerts, OutagePromise promise) {}
+
+  /** A notification on its way to each URL. */
+  private static final class Sending {
+    private final Source source;
+    private final Notification notification;
+    private boolean hasArrived;
+
+    Sending(Source source, Notification notification) {
+      this.source = source;
+      this.notification = notification;
     }
   }
 
-  private final Random random;
+  /** Somebody has read a page's thread, and is about to answer. */
+  private record Look(long thread, long page, Set<Outage> seen) {}
+
+  private final PagingRun run;
   private final PagingModel model;
   private final int intervalSeconds;
+  private final int secondsPerLook;
+  private final boolean hookPages;
   private final List<SessionRef> people = new ArrayList<>();
-  private final Map<Long, String> messageIds = new TreeMap<>();
-  private int ids;
+  private final List<Source> sources = new ArrayList<>();
+  private final List<Deque<Sending>> urls = new ArrayList<>();
+  private final Deque<Look> looks = new ArrayDeque<>();
+  private final Map<Long, String> messageIds = new HashMap<>();
+  private final Map<Long, Long> newestMessages = new HashMap<>();
+  private final List<Long> threadsOfPeople = new ArrayList<>();
 
-  PagingUsers(Random random, PagingModel model, int intervalSeconds) {
-    this.random = random;
-    this.model = model;
-    this.intervalSeconds = intervalSeconds;
+  PagingUsers(PagingRun run) {
+    this.run = run;
+    intervalSeconds = 10 + run.random.nextInt(6);
+    secondsPerLook = run.oneOf(List.of(3, 10, 200));
+    hookPages = run.oneIn(3);
+    model = new PagingModel(1_000L * intervalSeconds, run.situations);
+    for (String name : List.of("web", "db", "mail")) {
+      Mention mention =
+          hookPages
+              ? Mention.NOWHERE
+              : run.oneOf(List.of(Mention.IN_SUMMARY, Mention.IN_COMMON_ANNOTATION));
+      sources.add(
+          new Source(new AlertGroup(run, name, mention), new OutagePromise(model, run.situations)));
+    }
+    IntStream.rangeClosed(0, run.random.nextInt(2)).forEach(any -> urls.add(new ArrayDeque<>()));
   }
 
-  /**
-   * @param commit returns the command's index
-   */
-  void setUp(ToLongFunction<LogCommand> commit) {
-    commit.applyAsLong(new FoundPolicy(Map.of()));
+  @Override
+  public void setUp() {
     while (people.size() < 5) {
-      long account =
-          commit.applyAsLong(new AccountCommand.Register(id(), "user" + people.size(), "phc"));
-      var logIn =
-          new AccountCommand.LogIn(
-              id(), account, account, id(), false, SESSION, SESSION, Optional.empty());
-      people.add(
-          new SessionRef(account, commit.applyAsLong(new AccountCommand.SignIn(logIn, "", ""))));
+      people.add(run.register("user" + people.size()));
     }
-    commit.applyAsLong(new RoomCommand.AddPrivateRoom(owner(), ROOM));
+    run.commit(new RoomCommand.AddPrivateRoom(owner(), ROOM));
     for (SessionRef member : people.subList(0, 4)) {
-      commit.applyAsLong(new RoomCommand.AddToRoom(owner(), ROOM, member.account()));
+      run.commit(new RoomCommand.AddToRoom(owner(), ROOM, member.account()));
       model.readers.add(member.account());
     }
-    commit.applyAsLong(new AddHook(owner(), id(), "alerts", ROOM, HOOK));
-    for (Action action : List.of(shift(FIRST), shift(SECOND), turn(true))) {
-      commit.applyAsLong(action.command());
-      action.effect().accept(Optional.empty());
+    shift(FIRST);
+    shift(SECOND);
+    turnOn();
+    run.commit(new WebhookCommand.AddHook(owner(), run.id(), HOOK, ROOM, "the hash of a token"));
+    if (hookPages) {
+      var change = new WebhookCommand.AlarmChange(Optional.of(FIRST), Optional.empty());
+      run.commit(new WebhookCommand.SetHookAlarm(owner(), HOOK, change));
     }
   }
 
-  /** Returns commands that follow each other in the log. */
-  List<Action> next() {
+  @Override
+  public Runnable timer(PagingRun.Node node) {
+    return new DueTimer(
+        node::leads,
+        () -> node.replica.chat.lastAppliedIndex(),
+        node.replica.queries,
+        node,
+        node::submit);
+  }
+
+  @Override
+  public void act() {
+    sendAlerts();
     List<Long> threads = List.copyOf(model.open().keySet());
-    return switch (random.nextInt(threads.isEmpty() ? 12 : 24)) {
-      case 0 -> List.of(mention(Optional.empty()));
-      case 1 -> Stream.generate(() -> mention(Optional.empty())).limit(random.nextInt(6)).toList();
-      case 2, 3 ->
-          List.of(mention(messageIds.values().stream().skip(random.nextInt(6)).findFirst()));
-      case 4, 5, 6, 7, 8 -> List.of(alert(NamedThread.State.FIRING));
-      case 9, 10 -> List.of(alert(NamedThread.State.RESOLVED));
-      case 11 -> List.of(shift(oneOf(List.of(FIRST, SECOND))));
-      case 12 -> List.of(delete(model.open().get(oneOf(threads))));
-      case 13 ->
-          random.nextBoolean()
-              ? List.of(turn(false), mention(Optional.empty()), turn(true))
-              : List.of(archive(true), archive(false));
-      case 14, 15 -> List.of(react(oneOf(threads), oneOf(List.of("✅", "👍"))));
-      case 16, 17, 18 -> List.of(take(oneOf(threads)));
-      default -> List.of();
-    };
+    if (!threads.isEmpty() && run.oneIn(secondsPerLook)) {
+      long thread = run.oneOf(threads);
+      Set<Outage> seen = promise(thread).map(OutagePromise::shown).findAny().orElse(Set.of());
+      looks.add(new Look(thread, model.open().get(thread), seen));
+    }
+    if (!looks.isEmpty() && run.oneIn(3)) {
+      answer(looks.remove());
+    }
+    switch (run.random.nextInt(300)) {
+      case 0, 1, 2 -> mention(Optional.empty());
+      case 3 -> IntStream.range(0, 4).forEach(any -> mention(Optional.empty()));
+      case 4, 5, 6 ->
+          mention(
+              threadsOfPeople.stream()
+                  .skip(run.random.nextInt(3))
+                  .findFirst()
+                  .map(messageIds::get));
+      case 7, 8, 9 -> shift(run.oneOf(List.of(FIRST, SECOND)));
+      case 10, 11 ->
+          threads.stream().filter(threadsOfPeople::contains).limit(1).forEach(this::delete);
+      case 12 -> archiveAndRestore();
+      case 13 -> turnOffAndOn();
+      default -> {}
+    }
   }
 
-  Action take(long thread) {
-    SessionRef taker = oneOf(people);
-    long page = model.open().get(thread);
-    return new Action(
-        new PagingCommand.TakePages(Origin.member(taker, ""), List.of(page)),
-        () -> model.take(thread, Optional.of(page), taker.account()));
+  // --- Alertmanager
+
+  /** Each URL gets all notifications in order, and either may be behind. */
+  private void sendAlerts() {
+    for (Source source : sources) {
+      source
+          .alerts()
+          .next()
+          .map(notification -> new Sending(source, notification))
+          .ifPresent(sending -> urls.forEach(url -> url.add(sending)));
+    }
+    for (int url = 0; url < urls.size(); url++) {
+      boolean isAwake = urls.size() == 1 || run.oneIn(url == 0 ? 3 : 12);
+      while (isAwake && !urls.get(url).isEmpty()) {
+        deliver(urls.get(url).remove(), "node" + url);
+      }
+    }
   }
 
-  private Action react(long thread, String emoji) {
-    SessionRef by = oneOf(people);
-    return new Action(
-        new React(by, new Conversation.InRoom(ROOM), messageIds.get(thread), emoji, true),
-        () -> {
-          if ("✅".equals(emoji)) {
-            model.take(thread, Optional.empty(), by.account());
-          }
-        });
+  /** A copy is recognized only for five minutes after its message, so none is sent later. */
+  private void deliver(Sending sending, String host) {
+    Notification sent = sending.notification;
+    run.note(
+        "%s gets %s: %d firing, %d of them listed, %d cut off"
+            .formatted(
+                host,
+                sending.hasArrived ? "a copy" : "a notification",
+                sent.firing().size(),
+                sent.listed().size(),
+                sent.truncated()));
+    Entry entry =
+        commit(
+            HookRequests.command(run.chat().chat.view(), HOOK, sent.json(), host, MAX_TEXT_LENGTH));
+    if (sending.hasArrived) {
+      run.situations.count("a copy arrives");
+      assertThat(entry.text()).as("what a copy posts").isEmpty();
+    } else {
+      sending.source.promise().arrived(sent, entry);
+      if (entry.at() - sending.source.promise().postedAt() > 4 * PagingRun.MINUTE) {
+        urls.forEach(url -> url.remove(sending));
+      }
+    }
+    sending.hasArrived = true;
+    check("while its alerts fire");
   }
 
-  private Action mention(Optional<String> root) {
-    SessionRef by = oneOf(people.subList(0, 4));
-    String name = "user" + people.indexOf(by);
-    LogCommand post = new AsMember(by, new ChatCommand.Chat(id(), name, "@oncall", ROOM));
-    return mentioning(
-        root.<LogCommand>map(id -> new InThread(new ThreadRef(id, false), post.encoded()))
-            .orElse(post),
-        thread -> model.mention(thread, by.account()));
+  @Override
+  public void leapt(long millis) {
+    urls.forEach(url -> url.removeIf(sending -> sending.hasArrived));
   }
 
-  private Action alert(NamedThread.State state) {
-    var named =
-        new NamedThread(
-            "alert" + random.nextInt(3), Optional.empty(), Optional.of(state), List.of(), false);
-    var post =
-        new PostByHook(
-            HOOK,
-            id(),
-            Optional.empty(),
-            "@oncall",
-            PostByHook.Delivery.of(id()),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(named));
-    return mentioning(
-        post,
-        thread -> {
-          if (named.fires()) {
-            return model.fire(thread);
-          }
-          model.resolve(thread);
-          return Set.of();
-        });
+  // --- people
+
+  /** An answer to an earlier page of the thread must not take the present one. */
+  private void answer(Look look) {
+    SessionRef by = run.oneOf(people);
+    boolean isOpen = Long.valueOf(look.page()).equals(model.open().get(look.thread()));
+    boolean reacts = isOpen && run.oneIn(3);
+    String emoji = reacts && run.oneIn(4) ? "👍" : "✅";
+    Entry entry =
+        commit(
+            reacts
+                ? new React(
+                    by,
+                    new Conversation.InRoom(ROOM),
+                    messageIds.get(
+                        threadsOfPeople.contains(look.thread())
+                            ? look.page()
+                            : newestMessages.get(look.thread())),
+                    emoji,
+                    true)
+                : new PagingCommand.TakePages(Origin.member(by, ""), List.of(look.page())));
+    if (isOpen && "✅".equals(emoji) && model.readers.contains(by.account())) {
+      assertThat(entry.took()).as("whether an answer counts").isTrue();
+      model.taken(look.thread());
+      promise(look.thread()).forEach(promise -> promise.taken(look.seen()));
+    }
+    check("after an answer");
   }
 
-  private Action mentioning(LogCommand post, Function<Long, Set<Long>> expectedCalls) {
-    return new Action(
-        new Mentioning(MENTION, post.encoded()),
-        posted -> {
-          ChatEvent message = posted.orElseThrow();
-          messageIds.put(message.index(), message.id());
-          assertThat(calledBy(message))
-              .as("those whom a message calls")
-              .isEqualTo(expectedCalls.apply(threadOf(message)));
-        });
+  private void mention(Optional<String> root) {
+    int person = run.random.nextInt(3);
+    SessionRef by = people.get(person);
+    LogCommand post =
+        new AsMember(by, new ChatCommand.Chat(run.id(), "user" + person, "@" + FIRST, ROOM));
+    Entry entry =
+        commit(
+            root.<LogCommand>map(id -> new InThread(new ThreadRef(id, false), post.encoded()))
+                .orElse(post));
+    if (root.isEmpty()) {
+      threadsOfPeople.add(entry.thread());
+    }
+    run.situations.countIf(root.isPresent(), "a person pages again");
+    model.called(entry, by.account());
+    check("after a mention");
   }
 
-  private Action delete(long message) {
-    return new Action(
-        new DeleteMessage(people.getFirst(), ROOM, messageIds.get(message)),
-        () -> model.delete(message));
+  private void delete(long thread) {
+    commit(new DeleteMessage(people.getFirst(), ROOM, messageIds.remove(model.open().get(thread))));
+    model.ended(thread, "a deletion");
+    check("after a deletion");
   }
 
-  private Action shift(String group) {
+  private void shift(String group) {
     List<Long> members =
-        people.stream().filter(any -> random.nextInt(5) < 2).map(SessionRef::account).toList();
-    return new Action(
-        new SetGroup(ADMINISTRATOR, group, members),
-        () -> model.groups.put(group, Set.copyOf(members)));
+        people.stream()
+            .filter(one -> run.oneIn(3) || group.equals(SECOND) && one.equals(people.get(3)))
+            .map(SessionRef::account)
+            .toList();
+    commit(new SetGroup(ADMINISTRATOR, group, members));
+    model.groups.put(group, Set.copyOf(members));
   }
 
-  private Action turn(boolean on) {
-    return new Action(
-        on
-            ? new PagingCommand.SetPaging(
-                ADMINISTRATOR, FIRST, intervalSeconds, Optional.of(SECOND))
-            : new PagingCommand.StopPaging(ADMINISTRATOR, FIRST),
-        () -> model.turn(on));
+  private void turnOn() {
+    commit(new PagingCommand.SetPaging(ADMINISTRATOR, FIRST, intervalSeconds, Optional.of(SECOND)));
   }
 
-  private Action archive(boolean archived) {
-    return new Action(
-        new RoomCommand.ChangeRoom(
-            owner(),
-            ROOM,
-            Optional.empty(),
-            OptionalInt.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.of(archived)),
-        model::archive);
+  /** That also forgets who has taken what. It is refused while the webhook pages. */
+  private void turnOffAndOn() {
+    if (commit(new PagingCommand.StopPaging(ADMINISTRATOR, FIRST)).took()) {
+      stopAll("turning it off");
+      sources.forEach(source -> model.ended(source.promise().thread(), "turning it off"));
+      turnOn();
+    }
   }
 
-  static long threadOf(ChatEvent message) {
-    return message.details().threading() instanceof Threading.Within reply
-        ? reply.root()
-        : message.index();
+  private void archiveAndRestore() {
+    for (boolean archived : List.of(true, false)) {
+      commit(
+          new RoomCommand.ChangeRoom(
+              owner(),
+              ROOM,
+              Optional.empty(),
+              OptionalInt.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.of(archived)));
+      stopAll("archiving");
+    }
   }
 
-  static Set<Long> calledBy(ChatEvent message) {
-    Map<Long, Cause> reached = message.details().mentioned().reached();
-    return reached.keySet().stream()
-        .filter(account -> reached.get(account) == Cause.PAGE)
-        .collect(Collectors.toSet());
+  private void stopAll(String cause) {
+    for (long thread : model.open().keySet()) {
+      model.ended(thread, cause);
+      promise(thread).forEach(OutagePromise::stopped);
+    }
+    check("after " + cause);
+  }
+
+  // --- what they see
+
+  @Override
+  public void proposed(Entry entry, boolean isStale) {
+    model.reach(entry);
+    if (entry.posted().filter(it -> it.details().marks().contains("round")).isPresent()) {
+      model.round(entry);
+      if (!entry.called().isEmpty()) {
+        promise(entry.thread()).forEach(OutagePromise::called);
+      }
+    } else if (entry.posted().isPresent()) {
+      assertThat(entry.posted().get().details().mentioned().reached())
+          .as("those whom a notice reaches")
+          .isEmpty();
+      if (entry.text().startsWith("Nobody")) {
+        model.giveUp(entry.thread());
+      }
+    }
+    sources.forEach(source -> source.promise().check());
+  }
+
+  @Override
+  public void requireUpTo(long time) {
+    model.requireRoundsUpTo(time);
+  }
+
+  @Override
+  public void finish() {
+    check("in the end");
+    try {
+      assertThat(run.chat().rows("chat_follower"))
+          .filteredOn(row -> !threadsOfPeople.contains(Long.valueOf(row.split("\\|")[0])))
+          .as("those who follow a program's thread")
+          .isEmpty();
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** A page is open from a call until somebody ends it, or its sender says that nothing fires. */
+  private void check(String when) {
+    sources.forEach(source -> source.promise().check());
+    Map<Long, Long> open =
+        new PageQueries(run.chat().queries)
+            .open(people.getFirst().account(), false, Long.MAX_VALUE, 1_000).items().stream()
+                .collect(
+                    Collectors.toMap(
+                        page -> PagingRun.threadOf(page.message()), PageQueries.Open::id));
+    assertThat(new TreeMap<>(open)).as("the open pages %s", when).isEqualTo(model.open());
+  }
+
+  private Entry commit(LogCommand command) {
+    Entry entry = run.commit(command);
+    model.reach(entry);
+    entry
+        .posted()
+        .ifPresent(
+            message -> {
+              messageIds.put(entry.index(), message.id());
+              newestMessages.put(entry.thread(), entry.index());
+            });
+    return entry;
+  }
+
+  private Stream<OutagePromise> promise(long thread) {
+    return sources.stream().map(Source::promise).filter(promise -> promise.thread() == thread);
   }
 
   private Origin owner() {
     return Origin.member(people.getFirst(), "");
-  }
-
-  private String id() {
-    return "id" + ++ids;
-  }
-
-  private <T> T oneOf(List<T> choices) {
-    return choices.get(random.nextInt(choices.size()));
   }
 }
