@@ -1,18 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pushes } from './notifications/push.js';
+import { closeNotifications, isObsolete, track } from './notifications/shown.js';
 import { MEMBER, opened } from './sample.js';
 
 const provide = (name, value) => Object.defineProperty(globalThis, name, { value, configurable: true });
 const settled = () => new Promise(setImmediate);
 
-/** A page with notifications turned on. `subscriber` returns what its worker can read. */
+/** A page with notifications turned on. */
 async function device() {
-  const [storage, disk, calls] = [new Map(), new Map(), []];
+  const [storage, disk, calls, told, problems] = [new Map(), new Map(), [], [], []];
   const pushManager = { getSubscription: async () => null, subscribe: async () => ({ toJSON: () => ({}) }) };
   const serviceWorker = Object.assign(new EventTarget(), {
     getRegistration: async () => ({ pushManager }),
-    ready: { pushManager },
+    ready: Promise.resolve({ pushManager, active: { postMessage: (message) => told.push(message) } }),
   });
   provide('window', globalThis);
   provide('PushManager', {});
@@ -31,36 +32,37 @@ async function device() {
   });
   const model = opened({ me: MEMBER });
   const nodes = { ask: async (method) => calls.push(method) && { status: 200, data: { on: false, key: 'key' } } };
-  const push = pushes({ nodes, model: () => model, dispatch() {} });
-  await push.notifyMe();
-  return { push, model, calls, serviceWorker, subscriber: () => disk.get('shown/subscriber')?.clone().json() };
+  const dispatch = ({ change }) => change && problems.push(change.problem);
+  await pushes({ nodes, model: () => model, dispatch }).notifyMe();
+  calls.length = 0;
+  async function hear(data) {
+    data.shown?.forEach((one) => track(one));
+    serviceWorker.dispatchEvent(new MessageEvent('message', { data }));
+    closeNotifications((one) => isObsolete({ ...model, started: true, visible: true }, one));
+    await settled();
+  }
+  return { disk, calls, told, problems, pushManager, hear };
 }
 
-test('the worker can subscribe again in the latest session', async () => {
-  const { push, model, subscriber } = await device();
-  assert.deepEqual(await subscriber(), { token: MEMBER.token, key: 'key' });
-  push.follow(model, { ...model, me: { ...MEMBER, token: 'next' } });
-  await settled();
-  assert.equal((await subscriber()).token, 'next');
+const LAPSED = { tag: 'lapsed', lapsed: true };
+
+test('the cache gets no copy of the session’s token', async () => {
+  assert.equal((await device()).disk.size, 0);
 });
 
-test('the worker loses the token when its user signs out or turns notifications off', async () => {
-  for (const end of [
-    ({ push }) => push.notifyNoMore(),
-    ({ push, model }) => push.follow(model, { ...model, me: null }),
-  ]) {
-    const it = await device();
-    await end(it);
-    await settled();
-    assert.equal(await it.subscriber(), undefined);
+test('a page replaces a lost subscription, and then closes the notification about it', async () => {
+  const { calls, told, hear } = await device();
+  await hear({ shown: [] });
+  await hear({ shown: [LAPSED] });
+  assert.deepEqual([calls, told], [['GET', 'PUT'], [{ close: LAPSED }]]);
+});
+
+test('if that fails, the notification stays and the page says why, also after a tap', async () => {
+  for (const data of [{ shown: [LAPSED] }, { lapsed: true }]) {
+    const { told, problems, pushManager, hear } = await device();
+    pushManager.subscribe = () => Promise.reject(new Error('not now'));
+    await hear(data);
+    assert.deepEqual(told, []);
+    assert.match(problems.join(), /push service of this browser doesn’t answer/);
   }
-});
-
-test('an open page subscribes again if the worker has failed to', async () => {
-  const { calls, serviceWorker } = await device();
-  calls.length = 0;
-  for (const one of [{ tag: '@ann' }, { tag: 'lapsed', lapsed: true }])
-    serviceWorker.dispatchEvent(new MessageEvent('message', { data: { shown: [one] } }));
-  await settled();
-  assert.deepEqual(calls, ['GET', 'PUT']);
 });

@@ -43,14 +43,12 @@ function browser({ safari = false } = {}) {
   const clients = { matchAll: async () => pages, openWindow: async (url) => opened.push(url) };
   const badges = [];
   const navigator = { setAppBadge: async (count) => badges.push(count) };
-  const network = { requests: [], answer: async () => ({ ok: true }) };
-  const fetch = (url, request) => network.requests.push({ url, ...request }) && network.answer();
   return {
-    network, clock, badges, navigator, shown, heard, pages, opened, caches, clients, registration,
+    clock, badges, navigator, shown, heard, pages, opened, caches, clients, registration,
     /** Starts a worker. Returns how to send it an event, and waits until it is done. */
     start() {
       const listeners = {};
-      runInNewContext(SOURCE, { addEventListener: (type, listener) => (listeners[type] = listener), caches, registration, clients, navigator, fetch, crypto, AbortSignal, Response, URL, Notification, Date: class extends Date { static now = clock.now; } });
+      runInNewContext(SOURCE, { addEventListener: (type, listener) => (listeners[type] = listener), caches, registration, clients, navigator, Response, URL, Notification, Date: class extends Date { static now = clock.now; } });
       return async (type, event) => {
         const work = [];
         listeners[type]({ waitUntil: (promise) => work.push(promise), ...event });
@@ -336,42 +334,25 @@ for (const safari of [false, true]) {
   });
 }
 
-/** A browser that has lost its subscription. Firefox passes neither the old nor a new one to the event. */
-async function lapsed(subscriber = { token: 'secret', key: 'chat key' }) {
+test('after a restore, an old notification does not mask a message with a smaller index', async () => {
+  const phone = browser();
+  await phone.start()('push', pushed('before', { index: 900 }));
+  phone.clock.time += 11 * 60_000;
+  await phone.start()('push', pushed('after', { index: 8 }));
+  assert.deepEqual(bodies(phone), ['text of after']);
+});
+
+test('a lost subscription asks for a visit, and both an open page and the one that a tap opens learn of it', async () => {
   const laptop = browser();
-  if (subscriber) await (await laptop.caches.open('shown')).put('/subscriber', Response.json(subscriber));
-  laptop.registration.pushManager = {
-    subscribe: async ({ applicationServerKey }) => ({ toJSON: () => ({ endpoint: `new for ${applicationServerKey}`, keys: { p256dh: 'k', auth: 's' } }) }),
-  };
-  return laptop;
-}
-
-test('a lost subscription is replaced while the chat is closed', async () => {
-  const laptop = await lapsed();
+  const told = [];
+  const page = { url: 'https://chat.example/', postMessage: (message) => told.push(message) };
+  laptop.pages.push(page);
   await laptop.start()('pushsubscriptionchange', {});
-  const [{ url, method, headers, body }] = laptop.network.requests;
-  assert.deepEqual([method, url, headers.Authorization], ['PUT', '/v1/session/push', 'Bearer secret']);
-  assert.deepEqual(JSON.parse(body), { address: 'new for chat key', key: 'k', secret: 's' });
-  assert.deepEqual(laptop.heard, []);
-});
+  assert.match(laptop.heard.join(), /^Open DChat/);
+  assert.equal(told.pop().shown[0].lapsed, true);
 
-test('if a lost subscription cannot be replaced, a notification asks to open the chat', async () => {
-  const fail = () => Promise.reject(new Error('not now'));
-  for (const cause of [
-    (laptop) => (laptop.network.answer = fail),
-    (laptop) => (laptop.network.answer = async () => ({ ok: false })),
-    (laptop) => (laptop.registration.pushManager.subscribe = fail),
-  ]) {
-    const laptop = await lapsed();
-    cause(laptop);
-    await laptop.start()('pushsubscriptionchange', {});
-    assert.match(laptop.heard.join(), /^Open DChat/);
-    assert.equal((await listed(laptop.start())).shown[0].lapsed, true);
-  }
-});
-
-test('a browser whose user has signed out or turned notifications off does not subscribe again', async () => {
-  const laptop = await lapsed(null);
-  await laptop.start()('pushsubscriptionchange', {});
-  assert.deepEqual([laptop.network.requests, laptop.heard], [[], []]);
+  laptop.pages.pop();
+  await laptop.start()('notificationclick', { notification: laptop.shown.get('lapsed') });
+  await laptop.start()('message', { data: { list: true }, source: page });
+  assert.equal(told[0].lapsed, true);
 });

@@ -5,8 +5,6 @@ const FILES = '{{files}}'.split(' ');
 const ICON = FILES.find((file) => file.endsWith('/icon.png'));
 /** A node that takes longer to answer is treated as down. */
 const PATIENCE = 1000;
-/** Firefox stops a worker after 30 seconds. */
-const RESUBSCRIBE_TIMEOUT = 15_000;
 
 addEventListener('install', (event) => {
   event.waitUntil((async () => {
@@ -73,22 +71,12 @@ addEventListener('message', (event) => {
 // Every push must show a notification. Safari ends the subscription after three that don't.
 addEventListener('push', (event) => event.waitUntil(receive(event.data)));
 
-addEventListener('pushsubscriptionchange', (event) => event.waitUntil(resubscribe()));
+addEventListener('pushsubscriptionchange', (event) => event.waitUntil(inTurn(showLapse)));
 
-/** Replaces a subscription that the push service has dropped. Browsers may omit the event's subscriptions, so it ignores them. */
-async function resubscribe() {
-  const subscriber = await (await (await caches.open(SHOWN)).match('/subscriber'))?.json();
-  if (!subscriber) return;
-  try {
-    const subscription = await registration.pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: subscriber.key });
-    const { endpoint, keys } = subscription.toJSON();
-    const body = JSON.stringify({ address: endpoint, key: keys.p256dh, secret: keys.auth });
-    const headers = { Authorization: `Bearer ${subscriber.token}`, 'Idempotency-Key': crypto.randomUUID(), Prefer: 'dchat-not-leader=forward' };
-    if ((await fetch('/v1/session/push', { method: 'PUT', headers, body, redirect: 'error', signal: AbortSignal.timeout(RESUBSCRIBE_TIMEOUT) })).ok) return;
-  } catch {
-    // A page can try the other nodes.
-  }
-  await inTurn(() => registration.showNotification('Open DChat to keep getting notifications', { body: 'This device gets none until then.', tag: 'lapsed', icon: ICON, data: { lapsed: true }, requireInteraction: true }));
+/** The push service has dropped the subscription. Only a page has the token to replace it. */
+async function showLapse() {
+  await registration.showNotification('Open DChat to keep getting notifications', { body: 'This device gets none until then.', tag: 'lapsed', icon: ICON, data: { lapsed: true }, requireInteraction: true });
+  for (const page of await chats()) page.postMessage({ shown: [{ tag: 'lapsed', lapsed: true }] });
 }
 
 async function receive(data) {
@@ -172,11 +160,11 @@ async function show({ chat, user, reminder, text, id, index, thread, cause, edit
   const place = chat.startsWith('#') || chat.includes(',') ? ` in ${chat}` : '';
   // Neither a repetition nor a late push may replace a newer message, so they show the present notification again.
   const earlier = await newestFirst({ tag }).catch(() => []);
-  const shown = earlier.find((one) => !fresh || (!tab && positionOf(one) > (edit ?? index)));
+  const shown = earlier.find((one) => !fresh || (!tab && positionOf(one) > (edit ?? index) && Date.now() - one.data.shownAt < OVERTAKEN));
   const { title, body, data } = shown ?? {
     title: (paged ? `Page from ${user}` : reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
     body: bodyOf(text) ?? (paged ? 'Open the chat to take it.' : reminder ? 'A saved message' : 'New message'),
-    data: { chat, line: { id, index }, thread, reminder, edit, revisedAt, hasText: text !== undefined, ...(paged && { page: paged, thread: thread ?? id }) },
+    data: { chat, line: { id, index }, thread, reminder, edit, revisedAt, shownAt: Date.now(), hasText: text !== undefined, ...(paged && { page: paged, thread: thread ?? id }) },
   };
   if (!REPLACES) for (const one of earlier) one.close();
   await registration.showNotification(title, { body, tag, icon: ICON, data, requireInteraction: Boolean(paged), ...(fresh ? { renotify: true } : { silent: true }) });
@@ -188,6 +176,8 @@ async function show({ chat, user, reminder, text, id, index, thread, cause, edit
 const REPLACES = 'renotify' in (globalThis.Notification?.prototype ?? {});
 /** How long a page may take to start after a tap. */
 const TAP_TIMEOUT = 30_000;
+/** Nodes retry a push for this long. Later, a smaller index means that the chat was restored. */
+const OVERTAKEN = 600_000;
 
 const indexOf = ({ data }) => data?.line?.index ?? 0;
 /** An edit that adds a mention is newer than its message. */
@@ -227,10 +217,10 @@ async function revise({ tag, line, text, revisedAt }) {
 }
 
 addEventListener('notificationclick', (event) => {
-  const { chat, line, thread, expiry } = event.notification.data;
+  const { chat, line, thread, expiry, lapsed } = event.notification.data;
   event.notification.close();
   // iOS may ignore the URL, or list a window that can't receive messages yet.
-  const tap = new Response(JSON.stringify({ open: chat, line, thread, at: Date.now() }));
+  const tap = new Response(JSON.stringify({ open: chat, line, thread, lapsed, at: Date.now() }));
   event.waitUntil(inTurn(async () => (await caches.open(SHOWN)).put('/tap', tap)));
   event.waitUntil((async () => {
     const [open] = await chats();

@@ -1,7 +1,8 @@
 // @ts-check
 /** Notifications for this device while the chat is closed: subscribes the browser, and lets the nodes know. */
 
-import { SLOW, STILL_WAITING, keepForWorker, renew } from './subscription.js';
+import { ONLY_OPEN, SLOW, STILL_WAITING, renew } from './subscription.js';
+import { closeNotifications } from './shown.js';
 import { newId } from '../composer/outbox.js';
 import { keep, recall } from '../storage/storage.js';
 import { send } from '../api/client.js';
@@ -32,15 +33,17 @@ export const isSilent = () => Boolean(chosen().off);
 export function pushes({ nodes, model, dispatch }) {
   /** Whoever uses this browser next must not get the notifications. */
   async function leave() {
-    await keepForWorker(null);
     const registration = await navigator.serviceWorker?.getRegistration();
     const subscription = await registration?.pushManager?.getSubscription();
     await subscription?.unsubscribe();
   }
 
-  // The worker lists its notifications whenever the page appears.
-  navigator.serviceWorker?.addEventListener('message', ({ data }) => {
-    if (data.shown?.some((/** @type {{lapsed?: boolean}} */ one) => one.lapsed)) renew(nodes, model(), chosen()).catch(() => {});
+  // The worker reports a lost subscription at once, after a tap, and whenever the page appears.
+  navigator.serviceWorker?.addEventListener('message', async ({ data }) => {
+    if (![data, ...(data.shown ?? [])].some((one) => one.lapsed)) return;
+    const problem = await renew(nodes, model(), chosen()).catch(() => ONLY_OPEN);
+    if (problem) dispatch({ type: 'set', change: { problem: `This device has lost its push subscription. ${problem}` } });
+    else closeNotifications((one) => Boolean(one.lapsed));
   });
 
   return {
@@ -65,7 +68,7 @@ export function pushes({ nodes, model, dispatch }) {
         const choice = me?.token ? { who: me.name } : null;
         const slow = setTimeout(() => dispatch({ type: 'set', change: { problem: STILL_WAITING } }), SLOW);
         // The dialog shows what is kept, so nothing is kept before the nodes have answered.
-        const problem = await renew(nodes, model(), choice ?? {}).catch(() => 'This browser can only notify you while the chat is open.');
+        const problem = await renew(nodes, model(), choice ?? {}).catch(() => ONLY_OPEN);
         clearTimeout(slow);
         if (model().problem === STILL_WAITING) dispatch({ type: 'set', change: { problem: '' } });
         if (problem || !choice) keep('push', choice);

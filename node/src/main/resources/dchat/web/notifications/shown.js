@@ -4,7 +4,7 @@
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Model } from '../state/model.js'
- * @typedef {{tag: string, chat?: Key, line?: {id: string, index: number}, thread?: string, reminder?: number, page?: number, revisedAt?: number}} Shown
+ * @typedef {{tag: string, chat?: Key, line?: {id: string, index: number}, thread?: string, reminder?: number, page?: number, revisedAt?: number, lapsed?: boolean}} Shown
  */
 
 import { isOver } from '../paging/pages.js';
@@ -58,9 +58,9 @@ export function reviseNotifications(model) {
 }
 
 /** Returns whether a notification has served its purpose. A push may be ahead of what this page knows. @param {Model} model @param {Shown} one */
-export function isObsolete(model, { chat: key, line, thread, reminder, page }) {
+export function isObsolete(model, { chat: key, line, thread, reminder, page, lapsed }) {
   if (!model.me) return true;
-  if (!model.started) return false;
+  if (!model.started || lapsed) return false;
   if (!key || !line) return model.visible;
   if (page) return isOver(model, page, line.index);
   // Nodes count unread reminders together with threads.

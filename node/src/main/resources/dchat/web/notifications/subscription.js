@@ -7,6 +7,7 @@ import { newId } from '../composer/outbox.js';
 import { keep } from '../storage/storage.js';
 
 const BLOCKED = 'A VPN or firewall may block it.';
+export const ONLY_OPEN = 'This browser can only notify you while the chat is open.';
 export const STILL_WAITING = `This browser is still waiting for its push service. ${BLOCKED}`;
 
 /** A browser that can't reach its push service may wait for minutes. */
@@ -21,9 +22,7 @@ export const SLOW = 8000;
  */
 export async function renew(nodes, { me }, { who, sent }) {
   if (!me?.token || who !== me.name) return '';
-  if (!('PushManager' in window) || !(await navigator.serviceWorker?.getRegistration())) {
-    return 'This browser can only notify you while the chat is open.';
-  }
+  if (!('PushManager' in window) || !(await navigator.serviceWorker?.getRegistration())) return ONLY_OPEN;
   const state = await send(nodes, api.push(), { token: me.token });
   if (!state.ok) return state.reason;
   const subscription = state.data.key && (await subscribed(state.data.key));
@@ -34,7 +33,6 @@ export async function renew(nodes, { me }, { who, sent }) {
     const advice = 'brave' in navigator ? 'Allow push messaging in Brave’s privacy settings.' : BLOCKED;
     return `The push service of this browser doesn’t answer. ${advice}`;
   }
-  await keepForWorker({ token: me.token, key: state.data.key });
   const { endpoint, keys } = subscription.toJSON();
   const body = { address: endpoint, key: keys?.p256dh, secret: keys?.auth };
   if (state.data.on && sent === JSON.stringify(body)) return '';
@@ -42,22 +40,6 @@ export async function renew(nodes, { me }, { who, sent }) {
   if (!answer.ok) return answer.reason;
   keep('push', { who, sent: JSON.stringify(body) });
   return '';
-}
-
-/**
- * Keeps what the worker needs to replace a lost subscription, because workers can't read localStorage.
- *
- * @param {{token: string, key: string} | null} subscriber null forgets it
- */
-export async function keepForWorker(subscriber) {
-  try {
-    const store = await caches.open('shown');
-    await (subscriber
-      ? store.put('/subscriber', new Response(JSON.stringify(subscriber)))
-      : store.delete('/subscriber'));
-  } catch {
-    // The next visit subscribes again.
-  }
 }
 
 /** Subscribes this browser. A chat that was set up again has other keys. @param {string} key @returns {Promise<PushSubscription | null>} */
