@@ -42,6 +42,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -222,15 +223,15 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
   }
 
   /** Adds the metrics of parts that start later than consensus. */
-  void bindPaging(PushOutcomes pushes, RoundCount rounds) {
+  void bindPaging(PushOutcomes pushes, Supplier<Number> failing, RoundCount rounds) {
     for (PushOutcomes.Kind kind : PushOutcomes.Kind.values()) {
       FunctionCounter.builder("dchat.push.attempts", pushes, all -> all.total(kind))
           .description("Attempts to pass a notification to a push service")
           .tag("outcome", name(kind))
           .register(registry);
     }
-    Gauge.builder("dchat.push.services.failing", pushes, all -> all.report().failing().size())
-        .description("Push services that accept nothing from this leader; 0 elsewhere")
+    Gauge.builder("dchat.push.services.failing", failing)
+        .description("Push services that accept nothing from the leader")
         .register(registry);
     FunctionCounter.builder("dchat.page.rounds", rounds, RoundCount::total)
         .description("Rounds of pages that nobody had taken")

@@ -82,9 +82,9 @@ public final class PushCheckEndpoint extends Endpoint {
   private ObjectNode send(Device device, SenderKeys keys) {
     RaftStatus status = consensus.status();
     String id = Request.newId();
-    var push = new Push(Json.bytes(Json.object().put("test", id)), KEPT, "test", false);
-    String sender = contact.address(PushSender.clientUrl(status));
     long now = services.clock().millis();
+    var push = new Push(Json.bytes(Json.object().put("test", id)), KEPT, "test", now, false);
+    String sender = contact.address(PushSender.clientUrl(status));
     ObjectNode body =
         switch (await(client.send(device, push, keys, sender, now))) {
           case Result.Taken taken -> Json.object().put("outcome", "accepted");

@@ -5,6 +5,7 @@ import dchat.http.api.AllowedTargets;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.TargetClient;
 import dchat.service.PushOutcomes;
+import dchat.service.PushOutcomes.Attempt;
 import dchat.service.PushOutcomes.Kind;
 import dchat.storage.RootCause;
 import java.net.URI;
@@ -47,7 +48,7 @@ final class PushClient {
    * @param kept how long the service may keep it for a device that is offline
    * @param topic a later notification with the same topic may replace this one at the service
    */
-  record Push(byte[] content, Duration kept, String topic, boolean isPage) {}
+  record Push(byte[] content, Duration kept, String topic, long postedMillis, boolean isPage) {}
 
   /** What became of a notification. */
   sealed interface Result {
@@ -147,9 +148,9 @@ final class PushClient {
         : request;
   }
 
-  /** Returns the name of a device's service for the health, unless the settings have dropped it. */
-  Optional<String> entryOf(Device device) {
-    return allowed.entryOf(URI.create(device.address()));
+  /** Returns false for a service that the settings have dropped, which the health ignores. */
+  boolean isAllowed(Device device) {
+    return allowed.refusal(URI.create(device.address())).isEmpty();
   }
 
   private void record(Device device, Push push, Result result) {
@@ -160,13 +161,14 @@ final class PushClient {
           case Result.Refused refused -> refused.isAnswer() ? Kind.REFUSED : Kind.FAILED;
           case Result.Later later -> Kind.FAILED;
         });
-    Optional<String> service = entryOf(device);
+    String service = serviceOf(device);
+    var attempt = new Attempt(device.account(), push.postedMillis(), push.isPage());
     if (result instanceof Result.Taken) {
-      service.ifPresent(outcomes::accepted);
+      outcomes.accepted(service);
     } else if (result instanceof Result.Failure failure
-        && service.isPresent()
-        && outcomes.failed(service.get(), device.account(), failure.status(), push.isPage())) {
-      LOG.warn("a request to the push service {} has failed: {}", service.get(), failure.why());
+        && isAllowed(device)
+        && outcomes.failed(service, attempt, failure.status(), result instanceof Result.Refused)) {
+      LOG.warn("a request to the push service {} has failed: {}", service, failure.why());
     }
   }
 

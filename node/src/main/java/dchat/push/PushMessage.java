@@ -26,7 +26,7 @@ record PushMessage(News news, String chat, Optional<Cause> cause, Optional<News.
   Push push(boolean withText) {
     // A phone that comes online shouldn't ring for pages that are long over.
     Duration kept = news.isRound() ? PushSender.TOO_OLD : PushClient.KEPT;
-    return new Push(json(withText), kept, topic(), page.isPresent());
+    return new Push(json(withText), kept, topic(), news.atMillis(), page.isPresent());
   }
 
   /** Follows the worker's tags. A round expires early, so it must not replace its page. */

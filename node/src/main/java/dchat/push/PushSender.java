@@ -197,7 +197,8 @@ public final class PushSender {
   private Set<String> servicesInUse() {
     return history.all().stream()
         .filter(device -> services.policy().sendsPush() && services.sessionOf(device).isPresent())
-        .flatMap(device -> client.entryOf(device).stream())
+        .filter(client::isAllowed)
+        .map(PushClient::serviceOf)
         .collect(Collectors.toSet());
   }
 

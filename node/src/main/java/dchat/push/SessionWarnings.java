@@ -100,7 +100,7 @@ final class SessionWarnings {
     client
         .send(
             device,
-            new Push(content, Duration.ofMillis(limit.atMillis() - now), "session", false),
+            new Push(content, Duration.ofMillis(limit.atMillis() - now), "session", now, false),
             new SenderKeys(sender.publicKey(), sender.privateKey()),
             contact.address(PushSender.clientUrl(services.consensus().status())),
             now)

@@ -4,22 +4,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Counts this node's pushes, and finds the services that accept none. Services have the names of
- * their entries in the settings, so a member's URL adds neither names nor text. Thread-safe.
- */
+/** Counts this node's pushes, and finds the services that accept none. Thread-safe. */
 public final class PushOutcomes {
   private static final Duration TOLERATED = Duration.ofMinutes(2);
-
-  /** One message goes to several devices. If one of them gets it, the service works. */
-  private static final Duration TOGETHER = Duration.ofSeconds(10);
-
-  /** A member can subscribe with a URL that always fails, and would cause one warning a night. */
-  private static final Duration ONE_WARNING_PER = Duration.ofDays(7);
 
   /** What became of one attempt. */
   public enum Kind {
@@ -42,13 +34,20 @@ public final class PushOutcomes {
     public static final Report NONE = new Report(false, Set.of(), Set.of(), Map.of());
   }
 
-  private record Subscriber(String service, long account) {}
+  /** The push of a message to one of an account's devices. */
+  public record Attempt(long account, long postedMillis, boolean isPage) {}
 
-  /** Failures without a success in between. */
-  private record Streak(Subscriber first, long since, long last, int status, boolean hasPage) {
-    /** A refused page isn't retried, and may be the night's only push. */
-    boolean hasLasted(long now) {
-      return (hasPage ? now : last) - since >= TOLERATED.toMillis();
+  /**
+   * Failures without a success in between.
+   *
+   * @param isSerious whether they affect a page or a second account. Any member can subscribe with
+   *     a URL that always fails
+   * @param hasLostPage whether a page won't be retried. It may be the night's only push
+   */
+  private record Streak(
+      long account, long since, long last, int status, boolean isSerious, boolean hasLostPage) {
+    boolean isOutage(long now) {
+      return isSerious && (hasLostPage ? now : last) - since >= TOLERATED.toMillis();
     }
   }
 
@@ -56,7 +55,6 @@ public final class PushOutcomes {
   private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
   private final Map<String, Long> acceptedAt = new HashMap<>();
   private final Map<String, Streak> streaks = new HashMap<>();
-  private final Map<Subscriber, Long> warnedAt = new HashMap<>();
   private Set<String> inUse = Set.of();
   private boolean isKnown;
 
@@ -75,7 +73,7 @@ public final class PushOutcomes {
   /** Records that a service has accepted a push. */
   public synchronized void accepted(String service) {
     acceptedAt.put(service, clock.millis());
-    endStreak(service);
+    streaks.remove(service);
   }
 
   /**
@@ -83,42 +81,24 @@ public final class PushOutcomes {
    *
    * @param status 0 for no response
    */
-  public synchronized boolean failed(String service, long account, int status, boolean isPage) {
+  public synchronized boolean failed(String service, Attempt push, int status, boolean isFinal) {
+    // One message goes to several devices. If any push got through since, the service works.
+    if (acceptedAt.getOrDefault(service, Long.MIN_VALUE) >= push.postedMillis) {
+      return false;
+    }
     long now = clock.millis();
-    var subscriber = new Subscriber(service, account);
-    Streak known = streaks.get(service);
-    if (known != null) {
-      streaks.put(
-          service, new Streak(known.first, known.since, now, status, known.hasPage || isPage));
-      return false;
-    }
-    if (isRecent(acceptedAt.get(service), TOGETHER)
-        || !isPage && isRecent(warnedAt.get(subscriber), ONE_WARNING_PER)) {
-      return false;
-    }
-    acceptedAt.remove(service);
-    streaks.put(service, new Streak(subscriber, now, now, status, isPage));
-    return true;
-  }
-
-  private boolean isRecent(Long millis, Duration within) {
-    return millis != null && Math.abs(clock.millis() - millis) < within.toMillis();
-  }
-
-  private void endStreak(String service) {
-    Streak ended = streaks.remove(service);
-    if (ended != null && ended.hasLasted(clock.millis())) {
-      warnedAt.put(ended.first, clock.millis());
-    }
+    Streak old = streaks.getOrDefault(service, new Streak(push.account, now, now, 0, false, false));
+    boolean isSerious = old.isSerious || push.isPage || push.account != old.account;
+    boolean hasLostPage = old.hasLostPage || push.isPage && isFinal;
+    var next = new Streak(old.account, old.since, now, status, isSerious, hasLostPage);
+    return streaks.put(service, next) == null;
   }
 
   /** Records which services have a device that gets pushes. */
   public synchronized void setInUse(Set<String> services) {
     isKnown = true;
     inUse = Set.copyOf(services);
-    Set.copyOf(streaks.keySet()).stream()
-        .filter(service -> !inUse.contains(service))
-        .forEach(this::endStreak);
+    streaks.keySet().retainAll(inUse);
   }
 
   /** Forgets the state of the services, which will be outdated when this node leads again. */
@@ -130,11 +110,11 @@ public final class PushOutcomes {
 
   public synchronized Report report() {
     Map<String, Integer> failing = new TreeMap<>();
-    streaks.values().stream()
-        .filter(streak -> streak.hasLasted(clock.millis()))
-        .forEach(streak -> failing.put(streak.first.service, streak.status));
-    return isKnown
-        ? new Report(true, inUse, Set.copyOf(acceptedAt.keySet()), failing)
-        : Report.NONE;
+    streaks.entrySet().stream()
+        .filter(streak -> streak.getValue().isOutage(clock.millis()))
+        .forEach(streak -> failing.put(streak.getKey(), streak.getValue().status));
+    Set<String> working = new HashSet<>(acceptedAt.keySet());
+    working.removeAll(streaks.keySet());
+    return isKnown ? new Report(true, inUse, working, failing) : Report.NONE;
   }
 }

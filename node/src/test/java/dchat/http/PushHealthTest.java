@@ -51,6 +51,9 @@ class PushHealthTest extends HttpTest {
                     .contains("push service " + service.origin().replace("http://", ""))
                     .doesNotContain("secret-url", "evil"));
 
+    node.watch.refresh();
+    assertThat(node.watch.failingPushServices()).isOne();
+
     node.logMillis = node.nowMillis;
     ask("olga", "PUT /v1/dms/ann/messages/m2", "{\"text\":\"and now?\"}");
     watchUntil("the owner gets the all-clear", () -> messages().contains("accepts notifications"));

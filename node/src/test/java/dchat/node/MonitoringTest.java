@@ -199,7 +199,7 @@ class MonitoringTest {
             false,
             Optional.empty());
     try (NodeMetrics metrics = new NodeMetrics("chat", leading)) {
-      metrics.bindPaging(new PushOutcomes(InstantSource.system()), new RoundCount());
+      metrics.bindPaging(new PushOutcomes(InstantSource.system()), () -> 0, new RoundCount());
       metrics.accept(leading);
       metrics.route("POST", "/chat").answered(200, 1);
       HttpMeter.Moment moment =

@@ -109,12 +109,14 @@ class PushProcessTest {
     HttpRequest metrics = HttpRequest.newBuilder(leader.uri("/metrics")).build();
     assertThat(cluster.http().send(metrics, BodyHandlers.ofString()).body())
         .containsPattern("dchat_page_rounds_total.* 6.0")
-        .containsPattern("dchat_push_attempts_total.*refused.* 7.0")
-        .containsPattern("dchat_push_services_failing.* 1.0");
+        .containsPattern("dchat_push_attempts_total.*refused.* 7.0");
 
     leader.kill();
     ask(other, olga, "PUT", "/v1/rooms/general/messages/p2", "{\"text\":\"a new leader\"}");
     assertThat(ask(other, olga, "GET", "/v1/cluster/health", "").toString()).contains("HTTP 403");
+    HttpRequest survivor = HttpRequest.newBuilder(other.uri("/metrics")).build();
+    assertThat(cluster.http().send(survivor, BodyHandlers.ofString()).body())
+        .containsPattern("dchat_push_services_failing.* 1.0");
     SERVICE.answer("pager");
     ask(other, olga, "PUT", "/v1/dms/carl/messages/p3", "{\"text\":\"and now?\"}");
     Await.until(

@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.push.News;
 import dchat.chat.push.PushHistory.Device;
-import dchat.http.HttpFixture;
 import dchat.push.PushClient.Push;
-import java.net.URI;
 import java.security.interfaces.ECPublicKey;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +20,7 @@ class PushRequestTest {
     byte[] bytes = new byte[16];
     bytes[0] = (byte) secret;
     var device = new Device(1, 1, "https://" + host + "/a", key, Curve.text(bytes));
-    var push = new Push(new byte[1], PushClient.KEPT, name, false);
+    var push = new Push(new byte[1], PushClient.KEPT, name, 0, false);
     return PushClient.request(device, push, "").getHeader("Topic").map(HttpHeader::value);
   }
 
@@ -60,13 +57,5 @@ class PushRequestTest {
     var news = new News(index, 0, where, message, true, isReminder, page, isRound);
     var paged = Optional.of(message).filter(any -> page > 0);
     return new PushMessage(news, "#ops", Optional.empty(), paged).push(true).topic();
-  }
-
-  @Test
-  void a_member_cannot_choose_the_name_of_a_service() {
-    var allowed = HttpFixture.settings().pushServices();
-    assertThat(Stream.of("call-me.push.apple.com", "fcm.googleapis.com", "example.org"))
-        .map(host -> allowed.entryOf(URI.create("https://" + host + "/a")).orElse("none"))
-        .containsExactly("push.apple.com", "fcm.googleapis.com", "none");
   }
 }

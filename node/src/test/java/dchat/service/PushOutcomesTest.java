@@ -2,6 +2,7 @@ package dchat.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.service.PushOutcomes.Attempt;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -28,22 +29,31 @@ class PushOutcomesTest {
     return pushes.report().failing();
   }
 
-  private boolean warnsOfMessagesTo(long account) {
-    for (int attempt = 0; attempt < 3; attempt++) {
+  private void refusePage(long account) {
+    pushes.failed(SERVICE, attempt(account, now, true), 403, true);
+  }
+
+  private static Attempt attempt(long account, Instant posted, boolean isPage) {
+    return new Attempt(account, posted.toEpochMilli(), isPage);
+  }
+
+  /** Fails each retry of one message for three minutes. */
+  private boolean warnsOfRetries(Instant posted, boolean isPage, long... accounts) {
+    for (int retry = 0; retry < 3; retry++) {
       failingAfter(1);
-      pushes.failed(SERVICE, account, 403, false);
+      for (long account : accounts) {
+        pushes.failed(SERVICE, attempt(account, posted, isPage), 503, false);
+      }
     }
     return !failingAfter(0).isEmpty();
   }
 
   @Test
-  void one_failed_message_is_no_outage_but_one_failed_page_is() {
-    pushes.failed(SERVICE, ANN, 0, false);
-    assertThat(failingAfter(600)).isEmpty();
+  void one_refused_page_is_an_outage() {
     pushes.accepted(SERVICE);
     failingAfter(1);
 
-    pushes.failed(SERVICE, ANN, 403, true);
+    refusePage(ANN);
     assertThat(failingAfter(1)).isEmpty();
     assertThat(failingAfter(1)).containsExactly(Map.entry(SERVICE, 403));
     assertThat(failingAfter(10_000)).hasSize(1);
@@ -51,51 +61,53 @@ class PushOutcomesTest {
   }
 
   @Test
+  void a_page_that_times_out_is_an_outage_only_if_its_retries_fail_too() {
+    pushes.failed(SERVICE, attempt(ANN, now, true), 0, false);
+    assertThat(failingAfter(600)).isEmpty();
+    assertThat(warnsOfRetries(now, true, ANN)).isTrue();
+  }
+
+  @Test
   void a_page_that_reaches_one_of_two_devices_is_no_outage_in_either_order() {
-    pushes.failed(SERVICE, BOB, 403, true);
+    refusePage(BOB);
     pushes.accepted(SERVICE);
     assertThat(failingAfter(5)).isEmpty();
     pushes.accepted(SERVICE);
-    pushes.failed(SERVICE, BOB, 403, true);
+    refusePage(BOB);
     assertThat(failingAfter(5)).isEmpty();
   }
 
   @Test
+  void the_retries_of_a_page_that_another_device_got_are_no_outage() {
+    pushes.accepted(SERVICE);
+    assertThat(warnsOfRetries(now, true, BOB)).isFalse();
+  }
+
+  @Test
   void another_service_does_not_hide_the_failure() {
-    pushes.failed(SERVICE, ANN, 503, true);
+    refusePage(ANN);
     pushes.accepted("other.example.org");
     assertThat(failingAfter(2)).containsOnlyKeys(SERVICE);
   }
 
   @Test
-  void an_account_starts_one_warning_a_week_which_silences_neither_others_nor_pages() {
-    assertThat(warnsOfMessagesTo(BOB)).isTrue();
-    pushes.accepted(SERVICE);
-    assertThat(warnsOfMessagesTo(BOB)).isFalse();
-
-    assertThat(warnsOfMessagesTo(ANN)).isTrue();
-    pushes.accepted(SERVICE);
-    failingAfter(1);
-    pushes.failed(SERVICE, ANN, 403, true);
-    assertThat(failingAfter(2)).hasSize(1);
-    pushes.accepted(SERVICE);
-
-    failingAfter(7 * 24 * 60);
-    assertThat(warnsOfMessagesTo(BOB)).isTrue();
+  void ordinary_messages_to_one_account_cause_no_warning() {
+    assertThat(warnsOfRetries(now, false, BOB)).isFalse();
   }
 
   @Test
-  void subscribing_again_starts_no_second_warning() {
-    assertThat(warnsOfMessagesTo(BOB)).isTrue();
-    pushes.setInUse(Set.of());
-    pushes.setInUse(Set.of(SERVICE));
-    assertThat(warnsOfMessagesTo(BOB)).isFalse();
+  void each_outage_that_affects_two_accounts_is_reported() {
+    for (int outage = 0; outage < 4; outage++) {
+      assertThat(warnsOfRetries(now, false, ANN, BOB)).isTrue();
+      pushes.accepted(SERVICE);
+      assertThat(failingAfter(60)).isEmpty();
+    }
   }
 
   @Test
   void a_node_that_leads_again_knows_nothing_of_its_last_term() {
     pushes.accepted("other.example.org");
-    assertThat(warnsOfMessagesTo(ANN)).isTrue();
+    assertThat(warnsOfRetries(now, true, ANN)).isTrue();
     pushes.forget();
     assertThat(pushes.report().isKnown()).isFalse();
     lead();

@@ -6,7 +6,6 @@ import dchat.http.message.ProblemType;
 import dchat.net.Subnet;
 import java.net.InetAddress;
 import java.net.URI;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,10 +62,6 @@ public final class AllowedTargets {
   private record Entry(String scheme, String host, int port) {
     boolean isExplicit() {
       return !host.startsWith("*");
-    }
-
-    String name() {
-      return host.replace("*.", "") + (port == defaultPort(scheme) ? "" : ":" + port);
     }
 
     boolean includes(URI url) {
@@ -130,14 +125,6 @@ public final class AllowedTargets {
     return names(url) || isPublic(address)
         ? Optional.empty()
         : Optional.of(refused(url, "is in a private network, and no entry names it"));
-  }
-
-  /** Returns the host of the narrowest entry that allows a URL. Only administrators choose it. */
-  public Optional<String> entryOf(URI url) {
-    return entries.stream()
-        .filter(entry -> entry.includes(url))
-        .map(Entry::name)
-        .max(Comparator.comparingInt(String::length));
   }
 
   /** Returns whether an entry has exactly this URL's host, which may then have any address. */
