@@ -2,6 +2,7 @@ package dchat.client.text;
 
 import dchat.client.api.threads.PageCalls;
 import dchat.client.api.threads.PageStatus;
+import dchat.client.api.threads.ThreadSummary;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Describes pages, in the same words in the terminal client and on the command line. */
 public final class PageText {
-  public static final String NONE_MINE = "none of your pages is open";
+  public static final String NONE_MINE = "no page is calling you";
 
   private PageText() {}
 
@@ -61,6 +62,17 @@ public final class PageText {
   public static Optional<String> faster(PageCalls.Past page) {
     return page.takenAt()
         .map(at -> "; " + taker(page.takenBy()) + " took the last one on " + Formats.time(at));
+  }
+
+  /** Says why a thread has no page to take. */
+  public static String over(ThreadSummary thread) {
+    if (thread.state().equals(Optional.of(ThreadSummary.State.RESOLVED))) {
+      return "this alert is resolved";
+    }
+    return thread
+        .page()
+        .map(page -> taker(page.takenBy()) + " has already taken this page")
+        .orElse("this thread has no open page");
   }
 
   private static String taker(Optional<String> name) {

@@ -14,9 +14,10 @@ import java.util.Optional;
 public final class PageCalls {
   /** The waiting and unanswered pages that a person can read; see {@link PageLists}. */
   public record Open(List<Item> pages, boolean more) {
-    /** Returns those that call the reader, now or in a later round. */
-    public List<Item> mine() {
-      return pages.stream().filter(Item::mine).toList();
+    /** Returns those for which it is the reader's turn. */
+    public List<Item> calling() {
+      // COMPAT(0.11.0): its nodes don't say whether a second group was called.
+      return pages.stream().filter(page -> page.called.orElse(page.mine)).toList();
     }
   }
 
@@ -25,6 +26,7 @@ public final class PageCalls {
       long id,
       @JsonSetter(nulls = Nulls.FAIL) PageState state,
       boolean mine,
+      Optional<Boolean> called,
       @JsonSetter(nulls = Nulls.FAIL) Message message) {}
 
   /** Pages in any state, newest first. */

@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  */
 public record PageLists(Function<Call<Reply>, Outcome<Reply>> send) {
   /** The most pages that a node lists or takes at once. */
-  public static final int MAX = 500;
+  private static final int MAX = 500;
 
   /** Reads the reader's open pages, as a {@link PageCalls.Open}. */
-  public Outcome<Reply> mine(int limit) {
-    Outcome<Reply> own = get("/v1/pages?mine=true&limit=" + limit);
+  public Outcome<Reply> mine() {
+    Outcome<Reply> own = get("/v1/pages?mine=true&limit=" + MAX);
     // COMPAT(0.11.0): its nodes can't filter.
     return own.isRejected("invalid-parameter")
         ? newest().map(all -> list(pages(all, true), hasMore(all)))
@@ -32,7 +32,7 @@ public record PageLists(Function<Call<Reply>, Outcome<Reply>> send) {
     return newest()
         .flatMap(
             all ->
-                (hasMore(all) ? mine(MAX) : new Outcome.Done<>(all))
+                (hasMore(all) ? mine() : new Outcome.Done<>(all))
                     .map(
                         own ->
                             list(

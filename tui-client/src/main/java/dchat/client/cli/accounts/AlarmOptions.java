@@ -7,23 +7,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options that make an incoming webhook page a group, and notice silence. */
 final class AlarmOptions {
-  private static final Duration SHORTEST = Duration.ofSeconds(10);
-  private static final Duration LONGEST = Duration.ofDays(400);
-
   /** Leaves out the URL, because scripts often log standard error. */
   private static final String EXPECTS =
       "%s raises an alarm unless it gets an empty request at least every %s. Send one to its URL:"
           + " curl -fsS -X POST URL";
-
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
 
   @Option(
       names = "--pages",
@@ -43,10 +34,6 @@ final class AlarmOptions {
   }
 
   Alarms read() {
-    if (expect.filter(it -> it.compareTo(SHORTEST) < 0 || it.compareTo(LONGEST) > 0).isPresent()) {
-      throw new ParameterException(
-          spec.commandLine(), "--expect needs an interval from 10s to 400d");
-    }
     return new Alarms(pages.map(group -> group.replaceFirst("^@", "")), expect);
   }
 

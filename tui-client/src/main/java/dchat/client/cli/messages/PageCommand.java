@@ -88,7 +88,7 @@ public final class PageCommand implements Runnable {
     @Parameters(paramLabel = "ID", description = "Ids from 'dchat page list'.")
     private List<Long> ids = List.of();
 
-    @Option(names = "--all", description = "Take all of your pages. Those of other groups stay.")
+    @Option(names = "--all", description = "Take all pages that are calling you. The others stay.")
     private boolean all;
 
     @Override
@@ -100,16 +100,16 @@ public final class PageCommand implements Runnable {
       if (!all) {
         return take(ids);
       }
-      Outcome<Reply> own = new PageLists(api::send).mine(PageLists.MAX);
+      Outcome<Reply> own = new PageLists(api::send).mine();
       return Answers.print(
           spec, own.flatMap(list -> list.as(PageCalls.Open.class)), this::takeMine);
     }
 
     private int takeMine(PageCalls.Open open) {
       api.remark(PageText.more(open));
-      return open.mine().isEmpty()
+      return open.calling().isEmpty()
           ? Answers.fail(spec, PageText.NONE_MINE, ExitCode.REJECTED)
-          : take(open.mine().stream().map(PageCalls.Item::id).toList());
+          : take(open.calling().stream().map(PageCalls.Item::id).toList());
     }
 
     private int take(List<Long> wanted) {

@@ -178,12 +178,10 @@ public sealed interface Request<T> {
   }
 
   /** Reads the reader's newest open pages. */
-  record OwnPages(int limit) implements Request<Open> {
+  record OwnPages() implements Request<Open> {
     @Override
     public Outcome<Open> send(ClusterClient client) {
-      return new PageLists(client.library().current()::send)
-          .mine(limit)
-          .flatMap(r -> r.as(Open.class));
+      return new PageLists(client.library().current()::send).mine().flatMap(r -> r.as(Open.class));
     }
   }
 

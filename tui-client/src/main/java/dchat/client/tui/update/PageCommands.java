@@ -1,10 +1,11 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.threads.PageCalls;
 import dchat.client.api.threads.PageCalls.Item;
 import dchat.client.api.threads.PageCalls.Open;
-import dchat.client.api.threads.PageLists;
 import dchat.client.api.threads.PageStatus;
+import dchat.client.api.threads.ThreadSummary;
 import dchat.client.text.PageText;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
@@ -12,46 +13,29 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
-import dchat.client.unicode.Grapheme;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** {@code /pages} and {@code /take}. Taking a page stops its rounds, so it never guesses. */
 final class PageCommands {
-  private static final Request<Open> OWN = new Request.OwnPages(PageLists.MAX);
-
-  /** More pages of other groups, or longer lines, would push the reader's own off the screen. */
-  private static final int MAX_OTHERS = 5;
-
-  private static final int MAX_OTHERS_COLUMNS = 80;
+  private static final Request<Open> OWN = new Request.OwnPages();
 
   private PageCommands() {}
 
+  /** The reader's pages come last, where any number of others can't push them off the screen. */
   static Step list(Model model, String argument) {
     return Actions.send(
-        model, new Request.OpenPages(), (m, open) -> Step.of(Actions.show(m, lines(open))));
-  }
-
-  private static List<String> lines(Open open) {
-    List<String> all = PageText.list(open);
-    int own = open.mine().size();
-    if (own == 0) {
-      return all;
-    }
-    int end = Math.min(open.pages().size(), own + MAX_OTHERS);
-    List<String> lines = new ArrayList<>(all.subList(0, own));
-    all.subList(own, end).forEach(line -> lines.add(Grapheme.fit(line, MAX_OTHERS_COLUMNS)));
-    if (end < all.size()) {
-      lines.add("more pages are open; 'dchat page list' shows them");
-    }
-    return lines;
+        model,
+        new Request.OpenPages(),
+        (m, open) -> Step.of(Actions.show(m, PageText.list(open).reversed())));
   }
 
   static Step take(Model model, String argument, Picker picker) {
     if ("all".equalsIgnoreCase(argument)) {
       return Actions.send(
-          model, OWN, (m, open) -> takeListed(Actions.show(m, PageText.more(open)), open.mine()));
+          model,
+          OWN,
+          (m, open) -> takeListed(Actions.show(m, PageText.more(open)), open.calling()));
     }
     if (!argument.isEmpty()) {
       return argument.matches("\\d{1,18}")
@@ -68,19 +52,40 @@ final class PageCommands {
       return Step.of(
           model.error("the highlighted message has no page; /pages lists the open ones"));
     }
-    // The reader may still be working in the thread of an earlier page.
-    return page.filter(one -> !inThread || one.takenBy().filter(model.reader()::is).isEmpty())
-        .map(one -> send(model, List.of(one.id())))
-        .orElseGet(() -> Actions.send(model, OWN, PageCommands::takeOnly));
+    if (page.filter(one -> !inThread || !one.isTaken()).isPresent()) {
+      return send(model, List.of(page.get().id()));
+    }
+    if (inThread && isAboutPages(chosen.get().summary(), model.chat().shown().lines())) {
+      String why = PageText.over(chosen.get().summary());
+      return Actions.send(
+          model, OWN, (m, open) -> refuse(m, open, why, "; use /take ID for another"));
+    }
+    return Actions.send(
+        model,
+        OWN,
+        (m, open) ->
+            open.calling().size() > 1
+                ? refuse(
+                    m,
+                    open,
+                    "several pages are calling you",
+                    ", so none was taken; use /take ID or /take all")
+                : takeListed(listed(m, open), open.calling()));
   }
 
-  private static Step takeOnly(Model model, Open open) {
-    Model shown = Actions.show(model, open.mine().stream().map(PageText::line).toList());
-    return open.mine().size() > 1
-        ? Step.of(
-            shown.error(
-                "several of your pages are open, so none was taken; use /take ID or /take all"))
-        : takeListed(shown, open.mine());
+  /** In such a thread, the reader means its page, and may not have seen the others. */
+  private static boolean isAboutPages(ThreadSummary thread, List<Line> lines) {
+    return thread.page().isPresent()
+        || thread.state().isPresent()
+        || lines.stream().anyMatch(line -> line.details().is(MessageDetails.PAGE_NOTICE));
+  }
+
+  private static Step refuse(Model model, Open open, String why, String advice) {
+    return Step.of(listed(model, open).error(open.calling().isEmpty() ? why : why + advice));
+  }
+
+  private static Model listed(Model model, Open open) {
+    return Actions.show(model, open.calling().stream().map(PageText::line).toList());
   }
 
   private static Step takeListed(Model model, List<Item> pages) {

@@ -1,6 +1,8 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.threads.PageCalls.Item;
 import dchat.client.api.threads.PageCalls.Open;
 import dchat.client.tui.model.Attention.Paged;
 import dchat.client.tui.model.Attention.Refresh;
@@ -11,14 +13,15 @@ import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
-/** Tracks whether one of the reader's pages is open. Any number of events cause one request. */
+/** Tracks whether a page is calling the reader. Any number of events cause one request. */
 final class PageWatch {
   /** The pause between an answer and the next request. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /** A second group that wasn't called yet gets no event when a page ends in an unjoined room. */
+  /** Nodes announce a page's end to those whom it has called, but not to its own sender. */
   private static final Duration POLL = Duration.ofSeconds(30);
 
   private PageWatch() {}
@@ -34,22 +37,18 @@ final class PageWatch {
         : model;
   }
 
-  /** Handles an event that may announce the end of a page. */
+  /** Handles a change of the preferences, which also announces the end of a page. */
   static Model staleIfPaged(Model model) {
     return paged(model).isOpen() ? stale(model) : model;
   }
 
   static Model onEvent(Model model, ChatEvent event) {
-    return event
-        .details()
-        .threading()
-        .page()
-        .map(page -> stale(event.pagesReader() ? set(model, page.id(), true) : model))
-        // The reply that resolves an alert has no page.
-        .orElseGet(() -> event.root().isPresent() ? staleIfPaged(model) : model);
+    return event.pagesReader()
+        ? stale(set(model, event.details().threading().page().orElseThrow().id(), true))
+        : model;
   }
 
-  /** Asks for the reader's newest page if that is due. */
+  /** Asks for the reader's pages if that is due. */
   static Step update(Model model) {
     Paged paged = paged(model);
     Refresh now = paged.refresh();
@@ -62,23 +61,24 @@ final class PageWatch {
     return Step.of(
         refresh(model, false, true, now.notBefore()),
         new Cmd.Query<>(
-            new Request.OwnPages(1),
-            (m, outcome) ->
-                Step.of(
-                    onAnswer(m, paged.last(), outcome.answer().filter(a -> m.me().equals(me))))));
+            new Request.OwnPages(),
+            (m, outcome) -> Step.of(onAnswer(m, paged.last(), outcome, m.me().equals(me)))));
   }
 
-  private static Model onAnswer(Model model, long lastWhenAsked, Optional<Open> answer) {
-    boolean isStale = answer.isEmpty() || paged(model).refresh().stale();
+  private static Model onAnswer(
+      Model model, long lastWhenAsked, Outcome<Open> outcome, boolean isSameReader) {
+    Optional<List<Item>> answer = outcome.answer().filter(any -> isSameReader).map(Open::calling);
+    boolean isRefused = isSameReader && outcome instanceof Outcome.Rejected;
+    boolean isStale = answer.isEmpty() && !isRefused || paged(model).refresh().stale();
     Model next = refresh(model, isStale, false, model.now().plus(PAUSE));
     long last = paged(model).last();
     // The answer may be older than a page that has called since the request.
     if (answer.isEmpty() || last != lastWhenAsked) {
       return next;
     }
-    return answer.get().pages().isEmpty()
+    return answer.get().isEmpty()
         ? set(next, last, false)
-        : set(next, answer.get().pages().getFirst().id(), true);
+        : set(next, answer.get().getFirst().id(), true);
   }
 
   private static Paged paged(Model model) {

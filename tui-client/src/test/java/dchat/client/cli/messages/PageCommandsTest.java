@@ -165,7 +165,7 @@ class PageCommandsTest {
                 call.path().contains("mine")
                     ? new Outcome.Rejected<>("invalid-parameter", "")
                     : new Outcome.Done<>(reply));
-    assertThat(lists.mine(1).answer().orElseThrow().body())
+    assertThat(lists.mine().answer().orElseThrow().body())
         .hasToString(list(false, page(8, "waiting", true)));
   }
 
@@ -255,10 +255,12 @@ class PageCommandsTest {
   }
 
   @Test
-  void taking_all_leaves_the_pages_of_other_groups() {
-    serve(page(7, "waiting", false));
+  void taking_all_leaves_the_pages_of_other_groups_and_those_that_have_not_called_yet() {
+    serve(
+        page(7, "waiting", false),
+        page(6, "waiting", true).replaceFirst("\\{", "{\"called\":false,"));
     assertThat(dchat("page take --all")).isEqualTo(ExitCode.REJECTED);
-    assertThat(err.toString()).contains("none of your pages is open");
+    assertThat(err.toString()).contains("no page is calling you");
     assertThat(node.requests()).noneMatch(request -> "POST".equals(request.method()));
   }
 

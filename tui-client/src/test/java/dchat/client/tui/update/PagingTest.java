@@ -14,7 +14,6 @@ import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.EventJson;
 import dchat.client.api.threads.PageCalls;
-import dchat.client.api.threads.PageLists;
 import dchat.client.api.transport.Json;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
@@ -50,8 +49,7 @@ class PagingTest {
           1, List.of(), Optional.empty(), Optional.empty(), List.of("oncall"), Optional.empty());
 
   private static final Request<PageCalls.Open> LIST = new Request.OpenPages();
-  private static final Request<PageCalls.Open> OWN = new Request.OwnPages(PageLists.MAX);
-  private static final Request<PageCalls.Open> WATCH = new Request.OwnPages(1);
+  private static final Request<PageCalls.Open> OWN = new Request.OwnPages();
   private static final Group BACKUP = new Group("backup", List.of("ann"));
 
   private final Account ann = new Account(120, 24, "ops", "dev").connect().enter("/room ops");
@@ -225,35 +223,35 @@ class PagingTest {
       receive(paged(root(id, "dev", "waiting")));
     }
     assertThat(c.pass(Duration.ofMinutes(2)).screen()).containsOnlyOnce("you are paged in #dev");
-    assertThat(count(WATCH)).isOne();
+    assertThat(count(OWN)).isOne();
     assertThat(ann.bells()).isOne();
 
-    list(WATCH, open(100, "dev", true));
+    list(OWN, open(100, "dev", true));
     receive(paged(root(2_100, "dev", "waiting")));
-    assertThat(count(WATCH)).isOne();
+    assertThat(count(OWN)).isOne();
     c.pass(Duration.ofSeconds(2));
-    assertThat(count(WATCH)).isEqualTo(2);
+    assertThat(count(OWN)).isEqualTo(2);
   }
 
   @Test
   void people_who_are_not_on_call_never_ask_for_pages() {
     groups(ONCALL);
     receive(root(100, "ops", "waiting")).pass(Duration.ofMinutes(2));
-    assertThat(count(WATCH)).isZero();
+    assertThat(count(OWN)).isZero();
   }
 
   @Test
   void a_client_that_starts_or_reconnects_during_a_page_shows_it() {
     c.people(DisplayNames.NONE, new Mentionable(Map.of(), Optional.of(List.of(ONCALL, BACKUP))));
-    list(WATCH, open(100, "dev", true));
+    list(OWN, open(100, "dev", true));
     assertThat(isPaged()).isTrue();
 
     ann.disconnect();
     c.pass(Duration.ofSeconds(5)).stream(
         new StreamEvent.Live(URI.create("http://127.0.0.1:9000"), true));
     c.people(DisplayNames.NONE);
-    assertThat(count(WATCH)).isEqualTo(2);
-    list(WATCH);
+    assertThat(count(OWN)).isEqualTo(2);
+    list(OWN);
     assertThat(isPaged()).isFalse();
   }
 
@@ -262,45 +260,62 @@ class PagingTest {
     c.restart().stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9000")));
     c.people(DisplayNames.NONE, new Mentionable(Map.of(), Optional.of(List.of(ONCALL, BACKUP))));
     c.snapshot(Map.of(), "ops");
-    list(WATCH, open(100, "ops", true));
+    list(OWN, open(100, "ops", true));
     assertThat(isPaged()).isTrue();
   }
 
+  @Test
+  void the_second_group_is_paged_only_once_it_is_called() {
+    groups(ONCALL, BACKUP);
+    list(OWN, open(100, "ops", true).put("called", false)).pass(Duration.ofSeconds(2));
+    assertThat(isPaged()).isFalse();
+    receive(paged(reply(101, "round", root(100, "ops", "waiting"))));
+    list(OWN, open(110, "ops", true).put("called", false), open(100, "ops", true));
+    assertThat(isPaged()).isTrue();
+  }
+
+  @Test
+  void a_refused_request_is_not_repeated() {
+    groups(ONCALL, BACKUP);
+    c.answer(OWN, new Outcome.Rejected<>("not-allowed", "No.")).pass(Duration.ofMinutes(2));
+    assertThat(count(OWN)).isOne();
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"taken", "resolved", "in another room", "without an event"})
-  void the_status_line_drops_a_page_that_has_ended(String how) {
+  @ValueSource(booleans = {true, false})
+  void the_status_line_drops_a_page_that_has_ended(boolean isTold) {
     receive(paged(root(100, "ops", "waiting")));
-    list(WATCH, open(100, "ops", true)).pass(Duration.ofSeconds(2));
-    assertThat(count(WATCH)).isOne();
-    switch (how) {
-      case "taken" -> receive(reply(101, "pageNotice", root(100, "ops", "taken")));
-      case "resolved" -> receive(reply(101, "member", root(100, "ops", "").without("page")));
-      case "in another room" -> c.stream(new StreamEvent.PreferencesChanged(101));
-      default -> c.pass(Duration.ofSeconds(30));
+    list(OWN, open(100, "ops", true)).pass(Duration.ofSeconds(2));
+    receive(reply(101, "member", root(90, "ops", "").without("page")));
+    receive(reply(102, "member", root(100, "ops", "waiting")));
+    assertThat(count(OWN)).as("replies cause no request").isOne();
+    if (isTold) {
+      c.stream(new StreamEvent.PreferencesChanged(103));
+    } else {
+      c.pass(Duration.ofSeconds(30));
     }
-    assertThat(count(WATCH)).isEqualTo(2);
-    list(WATCH);
+    assertThat(count(OWN)).isEqualTo(2);
+    list(OWN);
     assertThat(isPaged()).isFalse();
     c.pass(Duration.ofMinutes(5));
-    assertThat(count(WATCH)).isEqualTo(2);
+    assertThat(count(OWN)).isEqualTo(2);
   }
 
   @Test
   void neither_an_outdated_answer_nor_a_failure_hides_a_page() {
     groups(ONCALL, BACKUP);
     receive(paged(root(100, "ops", "waiting")));
-    list(WATCH).pass(Duration.ofSeconds(2));
-    c.answer(WATCH, new Outcome.Unavailable<>("no leader")).pass(Duration.ofSeconds(2));
+    list(OWN).pass(Duration.ofSeconds(2));
+    c.answer(OWN, new Outcome.Unavailable<>("no leader")).pass(Duration.ofSeconds(2));
     assertThat(isPaged()).isTrue();
-    assertThat(count(WATCH)).isEqualTo(3);
+    assertThat(count(OWN)).isEqualTo(3);
   }
 
   @Test
   void hundreds_of_other_pages_do_not_push_own_ones_off_the_screen() {
     c.enter("/pages");
     var pages = LongStream.range(100, 600).mapToObj(id -> open(id, "dev", id == 100));
-    assertThat(list(LIST, pages.toArray(ObjectNode[]::new)).screen())
-        .contains("* 100 ", " 101 ", "more pages are open");
+    assertThat(list(LIST, pages.toArray(ObjectNode[]::new)).screen()).contains("* 100 ", " 101 ");
   }
 
   @Test
@@ -330,8 +345,8 @@ class PagingTest {
         String room = "elsewhere".equals(place) ? "dev" : "ops";
         id += 10;
         happen(id, room, kind);
-        if ("mine".equals(kind)) {
-          own.addFirst(open(id, room, true));
+        if (List.of("mine", "not yet").contains(kind)) {
+          own.addFirst(open(id, room, true).put("called", "mine".equals(kind)));
         }
         if ("thread".equals(place)) {
           c.press(Key.control('t'));
@@ -340,8 +355,9 @@ class PagingTest {
         ids.put("mine".equals(kind) ? "take " + place : kind, id);
       }
     }
+    long asked = count(OWN);
     c.enter("/take");
-    if (count(OWN) > 0) {
+    if (count(OWN) > asked) {
       list(OWN, own.toArray(ObjectNode[]::new));
     }
 
@@ -353,6 +369,9 @@ class PagingTest {
           .isEqualTo(
               Stream.ofNullable(ids.get(does)).map(it -> PageCalls.take(List.of(it))).toList());
     }
+    if ("explain".equals(does)) {
+      assertThat(c.screen()).contains(example.get("says").asText(), "* 120 ");
+    }
     assertThat(c.screen().contains("/take all")).isEqualTo("ask".equals(does));
   }
 
@@ -361,8 +380,12 @@ class PagingTest {
     ObjectNode root = root(id, room, "waiting");
     switch (kind) {
       case "none" -> receive(root.without("page"));
-      case "other" -> receive(root);
+      case "other", "not yet" -> receive(root);
+      case "resolved", "firing" -> receive(root.put("state", kind).without("page"));
       default -> receive(paged(root.deepCopy()));
+    }
+    if ("stopped".equals(kind)) {
+      receive(reply(id + 1, "pageNotice", root.without("page")));
     }
     if (kind.startsWith("taken by ")) {
       root.withObjectProperty("page").put("state", "taken").put("takenBy", kind.split(" ")[2]);
@@ -370,9 +393,6 @@ class PagingTest {
     }
   }
 
-  /**
-   * In a thread, the client repeats the taking, which changes nothing. Elsewhere, it only reads.
-   */
   private void answerThatRobTook(long id) {
     ObjectNode body = Json.object();
     body.putArray("pages")
@@ -381,17 +401,10 @@ class PagingTest {
                 .put("state", "taken")
                 .put("takenBy", "rob")
                 .put("takenAt", c.model.now().toString()));
-    if (c.model.chat().place().isThread()) {
-      Call<PageCalls.Taken> take = PageCalls.take(List.of(id));
-      assertThat(takes()).containsExactly(take);
-      c.answer(new Request.Action<>(take), take.read(new Reply(body, false)));
-      assertThat(c.screen()).contains("1 page taken by rob");
-    } else {
-      assertThat(takes()).isEmpty();
-      c.answer(
-          new Request.Api<>(PageCalls.upTo(id)), PageCalls.upTo(id).read(new Reply(body, false)));
-      assertThat(c.lastNote()).startsWith("none of your pages is open; rob took the last one");
-    }
+    assertThat(takes()).isEmpty();
+    c.answer(
+        new Request.Api<>(PageCalls.upTo(id)), PageCalls.upTo(id).read(new Reply(body, false)));
+    assertThat(c.lastNote()).startsWith("no page is calling you; rob took the last one");
   }
 
   @Test
@@ -409,6 +422,7 @@ class PagingTest {
         OWN,
         open(4, "ops", true),
         open(3, "ops", false),
+        open(5, "ops", true).put("called", false),
         open(2, "dev", true),
         open(1, "dev", true));
     ObjectNode answer = Json.object();
