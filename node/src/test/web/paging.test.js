@@ -220,24 +220,27 @@ async function typing(typed, pages, { model = member(), isOld = false, onTake = 
 function pageFor(id, room, whose) {
   const [, takenBy] = whose.match(/^taken by (.*)/) ?? [];
   const page = takenBy ? { id, state: 'taken', takenBy } : { id, state: 'waiting' };
+  if (['resolved', 'firing'].includes(whose)) return { id, message: { ...line(id), state: whose } };
+  if (whose === 'stopped') return { id, message: line(id) };
   const times = { startedAt: AT, ...(takenBy && { takenAt: AT }) };
-  return { ...page, ...times, mine: whose !== 'other', message: paging(id, { room, page }) };
+  return { ...page, ...times, mine: whose !== 'other', called: whose === 'mine', message: paging(id, { room, page }) };
 }
 
-function inThread(root) {
+function inThread(root, lines = []) {
   const model = after(member(), { type: 'open', chat: '#general', thread: root.id });
-  return withThread(model, { root });
+  return withThread(model, { root, lines });
 }
 
 const { cases } = JSON.parse(readFileSync(`${process.env.EXAMPLES}/take.json`, 'utf8'));
-for (const { name, thread, here, elsewhere, does } of cases) {
+for (const { name, thread, here, elsewhere, does, says } of cases) {
   test(`/take with ${name}`, async () => {
     const pages = [
       ...(thread && thread !== 'none' ? [pageFor(5, 'general', thread)] : []),
       ...here.map((whose, at) => pageFor(10 + at, 'general', whose)),
       ...elsewhere.map((whose, at) => pageFor(20 + at, 'ops', whose)),
     ];
-    const model = thread && inThread(thread === 'none' ? line(5) : pages[0].message);
+    const notices = thread === 'stopped' ? [{ ...line(6), pageNotice: true }] : [];
+    const model = thread && inThread(thread === 'none' ? line(5) : pages[0].message, notices);
     const { taken, said, model: next } = await typing('/take', pages, { model });
     const ids = {
       'take thread': [5],
@@ -245,11 +248,21 @@ for (const { name, thread, here, elsewhere, does } of cases) {
       'take elsewhere': [20 + elsewhere.indexOf('mine')],
     };
     assert.deepEqual(taken, ids[does] ?? []);
-    assert.equal(next.panel === 'pages', does === 'ask');
-    const words = { ask: /\/take all/, 'name rob': /\brob has/, nothing: /^No page is waiting for you\.$/ };
+    assert.equal(next.panel === 'pages', ['ask', 'explain'].includes(does));
+    const words = {
+      ask: /\/take all/,
+      'name rob': /\brob has/,
+      nothing: /^No page is calling you\.$/,
+      explain: RegExp(says),
+    };
     assert.match(said, words[does] ?? /^You have taken the page/);
   });
 }
+
+test('/take all leaves a page that hasn’t called the second group yet', async () => {
+  const { taken } = await typing('/take all', [pageFor(5, 'ops', 'mine'), pageFor(6, 'ops', 'not yet')]);
+  assert.deepEqual(taken, [5]);
+});
 
 test('/take names the taker only of the page that ended last', async () => {
   const [earlier, later] = ['2026-11-20T13:00:00Z', '2026-11-20T14:00:00Z'];
@@ -298,7 +311,7 @@ test('a node that can’t filter still lists the reader’s pages', async () => 
   const pages = [entry(5, 'general', false), entry(6, 'ops', true)];
   for (const typed of ['/take', '/take all'])
     assert.deepEqual((await typing(typed, pages, { isOld: true })).taken, [6]);
-  assert.equal((await typing('/take', [], { isOld: true })).said, 'No page is waiting for you.');
+  assert.equal((await typing('/take', [], { isOld: true })).said, 'No page is calling you.');
 });
 
 test('a refusal to take shows the node’s reason', async () => {

@@ -42,7 +42,8 @@ export function pushes({ nodes, model, dispatch }) {
   navigator.serviceWorker?.addEventListener('message', async ({ data }) => {
     if (![data, ...(data.shown ?? [])].some((one) => one.lapsed)) return;
     const problem = await renew(nodes, model(), chosen()).catch(() => ONLY_OPEN);
-    if (problem) dispatch({ type: 'set', change: { problem: `This device has lost its push subscription. ${problem}` } });
+    if (problem)
+      dispatch({ type: 'set', change: { problem: `This device has lost its push subscription. ${problem}` } });
     else closeNotifications((one) => Boolean(one.lapsed));
   });
 
@@ -87,7 +88,8 @@ export function pushes({ nodes, model, dispatch }) {
   };
 }
 
-export const HOME_SCREEN = 'To get notifications on this device, add the chat to the Home Screen: tap Share, then “Add to Home Screen”.';
+export const HOME_SCREEN =
+  'To get notifications on this device, add the chat to the Home Screen: tap Share, then “Add to Home Screen”.';
 
 /** Safari on iPhones and iPads notifies only for pages that were added there. */
 export const needsHomeScreen = () => /** @type {any} */ (navigator).standalone === false;

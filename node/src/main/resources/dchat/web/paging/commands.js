@@ -4,7 +4,7 @@
  *
  * @import { Actions } from '../app/actions.js'
  * @import { Command } from '../composer/slash.js'
- * @import { Model } from '../state/model.js'
+ * @import { Line, Model } from '../state/model.js'
  * @import { Group, Listed, Page } from './pages.js'
  */
 
@@ -12,6 +12,7 @@ import { PEOPLE, isName, shownName } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { secondsFrom } from '../reminders/times.js';
 import { count } from '../rooms/questions.js';
+import { summaryOf } from '../state/lines.js';
 import { openThread } from '../state/panes.js';
 import { PAGES, isTakeable, ownPages, pageOf, pagingGroups, reloadPages } from './pages.js';
 
@@ -21,7 +22,7 @@ const MAX_INTERVAL = 86_400;
 const PAGING = /^@?(\S+)(?:( off)|(?: then[ =](\S+))?(?: every[ =](.+?))?(?: then[ =](\S+))?)$/i;
 
 const MAX_TAKEN_AT_ONCE = 500;
-const NO_PAGE = 'No page is waiting for you.';
+const NO_PAGE = 'No page is calling you.';
 export const PASSES = 'Pages pass notification levels, pauses and quiet hours.';
 
 /** @param {number} seconds */
@@ -39,8 +40,12 @@ export function takenWords(model, asked, pages) {
   if (own) return 'You have taken the page.';
   if (!page) return 'This page is already over.';
   if (isTakeable(page)) return 'You can’t take this page.';
-  return `${page.takenBy ? shownName(model, page.takenBy) : 'Somebody'} has already taken this page.`;
+  return alreadyTaken(model, page);
 }
+
+/** @param {Model} model @param {Page} page */
+const alreadyTaken = (model, { takenBy }) =>
+  `${takenBy ? shownName(model, takenBy) : 'Somebody'} has already taken this page.`;
 
 /** Shows a notice that the next call removes. @param {Actions} actions @param {string} notice */
 const answer = (actions, notice) => actions.set({ notice, takenNotice: notice });
@@ -58,49 +63,68 @@ export async function take(model, actions, pages) {
 }
 
 /** Takes the listed pages and all older ones. Nobody has seen a newer one, so it must ring. @param {Model} model @param {Actions} actions */
-export async function takeAll(model, actions) {
+export async function takeAll(model, actions, isWanted = (/** @type {Listed} */ page) => page.mine) {
   /** @type {Listed[]} */ const pages = ownPages(model);
   let list = model.data[PAGES];
   while (list?.more) {
     list = (await actions.ask(api.pages(list.pages.at(-1).id))).data;
     pages.push(...(list?.pages ?? []));
   }
-  take(model, actions, pages);
+  take(model, actions, pages.filter(isWanted));
 }
+
+/** COMPAT(0.11.0): its nodes don't say whether a second group was called. @param {Listed} page */
+const isCalling = ({ called, mine }) => called ?? mine;
 
 /** Returns the answer to somebody without a waiting page. It names who has taken their last one. @param {Actions} actions */
 async function lateWords(actions) {
   const { data } = await actions.ask(api.pageHistory());
-  /** @type {{mine: boolean, startedAt: string, takenAt?: string, resolvedAt?: string, takenBy?: string}[]} */
+  /** @type {{mine: boolean, state: string, startedAt: string, takenAt?: string, resolvedAt?: string, takenBy?: string}[]} */
   const pages = data?.pages ?? [];
   const endOf = (/** @type {typeof pages[0]} */ page) => Date.parse(page.takenAt ?? page.resolvedAt ?? page.startedAt);
-  const taker = pages.filter(({ mine }) => mine).sort((a, b) => endOf(b) - endOf(a))[0]?.takenBy;
+  const ended = pages.filter(({ mine, state }) => mine && state !== 'waiting');
+  const taker = ended.sort((a, b) => endOf(b) - endOf(a))[0]?.takenBy;
   const model = actions.model();
   return taker && taker !== model.me?.name ? `${NO_PAGE} ${shownName(model, taker)} has taken the last one.` : NO_PAGE;
 }
 
-/** The list may lack pages in rooms that the reader hasn't joined, so it is read first. @param {Actions} actions @param {boolean} all */
-async function takeListed(actions, all) {
+/**
+ * The list may lack pages in rooms that the reader hasn't joined, so it is read first.
+ *
+ * @param {Actions} actions @param {boolean} all @param {string} over why the page that the reader means can't be taken
+ */
+async function takeListed(actions, all, over) {
   await actions.read(api.pages());
   const model = actions.model();
-  const pages = ownPages(model);
+  const pages = ownPages(model).filter(isCalling);
   const { problem, outdated } = model.data[PAGES] ?? {};
-  if (!pages.length) answer(actions, problem ?? outdated ?? (await lateWords(actions)));
-  else if (all) takeAll(model, actions);
-  else if (pages.length === 1) take(model, actions, pages);
-  else actions.set({ panel: 'pages', notice: 'Several pages are waiting. Choose one, or type /take all.' });
+  if (!pages.length) answer(actions, over || (problem ?? outdated ?? (await lateWords(actions))));
+  else if (all) takeAll(model, actions, isCalling);
+  else if (pages.length === 1 && !over) take(model, actions, pages);
+  else actions.set({ panel: 'pages', notice: over || 'Several pages are waiting. Choose one, or type /take all.' });
+}
+
+/** Says why a thread has no page to take. Returns an empty text if it is about neither a page nor an alert. @param {Model} model @param {Line} root */
+function overWords(model, root) {
+  const { page, state } = summaryOf(model, root);
+  if (state === 'resolved') return 'This alert is resolved.';
+  if (page) return alreadyTaken(model, page);
+  const hadPage = [root, ...(openThread(model)?.lines ?? [])].some((line) => line.paged || line.pageNotice);
+  return state || hadPage ? 'This thread has no open page.' : '';
 }
 
 /** `/take`. @type {Command['run']} */
 export function takeCommand(typed, model, actions) {
   if (!model.me?.token) return 'Taking a page needs an account.';
   if (!/^(all)?$/i.test(typed)) return 'Write /take, or /take all.';
-  const root = !typed && openThread(model)?.root;
+  const thread = typed ? null : openThread(model);
+  if (thread && !thread.root) return 'This thread isn’t loaded yet.';
+  const root = thread?.root;
   const page = root && pageOf(model, root);
   if (page && isTakeable(page)) return void take(model, actions, [page]);
-  if (page && page.takenBy !== model.me.name) return takenWords(model, 1, [page]);
+  const over = root ? overWords(model, root) : '';
   const mayHavePages = !model.data[PEOPLE]?.people || pagingGroups(model).length || reloadPages(model).length;
-  return mayHavePages ? void takeListed(actions, Boolean(typed)) : NO_PAGE;
+  return mayHavePages ? void takeListed(actions, Boolean(typed), over) : over || NO_PAGE;
 }
 
 /** Runs what follows `/group paging`. Returns why it can't be done. @param {string} typed @param {Actions} actions */

@@ -3,7 +3,7 @@
  * Which groups page, and which pages wait for somebody to take them. Pure.
  *
  * @typedef {{id: number, state: 'waiting' | 'taken' | 'unanswered', takenBy?: string}} Page
- * @typedef {Page & {mine: boolean, message: Line}} Listed         mine: it calls one of the reader's groups
+ * @typedef {Page & {mine: boolean, called?: boolean, message: Line}} Listed   mine: it is for one of the reader's groups; called: it is their turn
  * @typedef {{name: string, members: string[], paging?: {every: number, then?: string}}} Group
  * @import { Line, Model } from '../state/model.js'
  * @import { Command } from '../app/update.js'

@@ -5,7 +5,6 @@ import dchat.client.api.threads.PageCalls;
 import dchat.client.api.threads.PageCalls.Item;
 import dchat.client.api.threads.PageCalls.Open;
 import dchat.client.api.threads.PageStatus;
-import dchat.client.api.threads.ThreadSummary;
 import dchat.client.text.PageText;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
@@ -15,6 +14,7 @@ import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** {@code /pages} and {@code /take}. Taking a page stops its rounds, so it never guesses. */
 final class PageCommands {
@@ -55,7 +55,7 @@ final class PageCommands {
     if (page.filter(one -> !inThread || !one.isTaken()).isPresent()) {
       return send(model, List.of(page.get().id()));
     }
-    if (inThread && isAboutPages(chosen.get().summary(), model.chat().shown().lines())) {
+    if (inThread && isAboutPages(chosen.get(), model.chat().shown().lines())) {
       String why = PageText.over(chosen.get().summary());
       return Actions.send(
           model, OWN, (m, open) -> refuse(m, open, why, "; use /take ID for another"));
@@ -74,10 +74,12 @@ final class PageCommands {
   }
 
   /** In such a thread, the reader means its page, and may not have seen the others. */
-  private static boolean isAboutPages(ThreadSummary thread, List<Line> lines) {
-    return thread.page().isPresent()
-        || thread.state().isPresent()
-        || lines.stream().anyMatch(line -> line.details().is(MessageDetails.PAGE_NOTICE));
+  private static boolean isAboutPages(Line root, List<Line> lines) {
+    return root.summary().page().isPresent()
+        || root.summary().state().isPresent()
+        || Stream.concat(Stream.of(root), lines.stream())
+            .map(Line::details)
+            .anyMatch(line -> line.is(MessageDetails.PAGED) || line.is(MessageDetails.PAGE_NOTICE));
   }
 
   private static Step refuse(Model model, Open open, String why, String advice) {

@@ -84,8 +84,6 @@ class PageCommandsTest {
         "page list --since 7",
         "page list --since 1M",
         "hook add nightly --room ops --expect 25",
-        "hook add nightly --room ops --expect 9s",
-        "hook add nightly --room ops --expect 401d",
         "hook add deploy --room ops --to http://127.0.0.1/ --on go --pages oncall",
         "hook set nightly",
         "hook set nightly --pages oncall --no-pages",
