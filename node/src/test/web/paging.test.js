@@ -187,9 +187,9 @@ test('the bar shows only the pages of the reader’s groups', () => {
 function answer(pages, path, isOld) {
   const { pathname, searchParams: asked } = new URL(path, 'http://node');
   const isHistory = pathname.endsWith('history');
-  if (isOld && (isHistory || asked.has('mine'))) return { status: isHistory ? 404 : 400, data: { detail: 'No.' } };
+  if (isOld && (isHistory || asked.has('called'))) return { status: isHistory ? 404 : 400, data: { detail: 'No.' } };
   const found = pages
-    .filter(({ state, mine }) => (isHistory || state === 'waiting') && (mine || !asked.has('mine')))
+    .filter(({ state, mine, called = mine }) => (isHistory || state === 'waiting') && (called || !asked.has('called')))
     .filter(({ id }) => id < (asked.get('before') ?? Infinity))
     .sort((a, b) => b.id - a.id);
   const limit = Number(asked.get('limit') ?? 100);
@@ -280,6 +280,13 @@ test('/take leaves another group’s page that is only highlighted', async () =>
   const [shown] = receive(member(), ['chat', paging(5)]);
   const model = { ...shown, pane: { ...shown.pane, jump: { id: 'm5' }, top: 0, bottom: 9 } };
   assert.deepEqual((await typing('/take', [entry(5, 'general', false)], { model })).taken, []);
+});
+
+test('/take takes no other page while a taken one is highlighted', async () => {
+  const [shown] = receive(member(), ['chat', paging(5, { page: { id: 5, state: 'taken', takenBy: 'rob' } })]);
+  const model = { ...shown, pane: { ...shown.pane, jump: { id: 'm5' }, top: 0, bottom: 9 } };
+  const { taken, said } = await typing('/take', [entry(6, 'ops', true)], { model });
+  assert.deepEqual([taken, said], [[], 'rob has already taken this page.']);
 });
 
 const many = (count, from, mine) => Array.from({ length: count }, (_, at) => entry(from + at, 'ops', mine));

@@ -206,7 +206,7 @@ class PagingWebhooksTest extends HttpTest {
   }
 
   private int waiting() {
-    return chat.ask("ann", "GET", "/v1/pages?mine=true", "").json().path("pages").size();
+    return chat.ask("ann", "GET", "/v1/pages?called=true", "").json().path("pages").size();
   }
 
   private void take() {

@@ -30,16 +30,19 @@ public final class PageQueries {
         WHERE g.root = p.root AND g.active = 1 AND m.account = :me)\
       """;
 
-  /** The second groups count from their round on, or if the page's message has called them. */
+  /**
+   * The second groups count from their round on, or if one of the page's messages has called them.
+   */
   private static final String CALLS_ME =
       """
       EXISTS (SELECT 1 FROM chat_page_group g JOIN chat_paging s ON s.name = g.name
         JOIN chat_group_member m ON m.name IN (s.name, s.second_group)
         WHERE g.root = p.root AND g.active = 1 AND m.account = :me AND (m.name = s.name
           OR p.rounds >= %d OR EXISTS (SELECT 1 FROM chat_activity a
-            WHERE a.message IN (p.message, p.last_round) AND a.account = :me AND a.cause = 'page')))\
+            WHERE a.message IN (p.message, p.last_round, %s)
+              AND a.account = :me AND a.cause = 'page')))\
       """
-          .formatted(RoundRules.FIRST_ESCALATED_ROUND);
+          .formatted(RoundRules.FIRST_ESCALATED_ROUND, StoredPage.LATEST);
 
   private final ReadOnlyJdbi reading;
 
@@ -81,7 +84,7 @@ public final class PageQueries {
       long id, PageState state, int rounds, boolean mine, boolean called, ChatEvent message) {}
 
   /** Returns the open pages before an id that an account may read, newest first. */
-  public Page<Open> open(long account, boolean onlyMine, long before, int limit) {
+  public Page<Open> open(long account, boolean onlyCalled, long before, int limit) {
     record Row(long id, PageState state, int rounds, boolean mine, long latest, boolean called) {}
     return reading.inTransaction(
         handle -> {
@@ -98,7 +101,7 @@ public final class PageQueries {
                               + READABLE
                               + " AND p.message < :before AND "
                               + StoredPage.IS_OPEN
-                              + (onlyMine ? " AND " + IS_MINE : "")
+                              + (onlyCalled ? " AND " + CALLS_ME : "")
                               + " ORDER BY 1 DESC LIMIT :max")
                       .bind("me", account)
                       .bind("before", before)

@@ -147,7 +147,7 @@ export const COMMANDS = [
   { names: ['unfollow'], does: 'in a thread: leave it', run: following(false) },
   { names: ['status', 'away'], what: '[3d] [TEXT]', does: 'set or clear your status, such as “on holiday”, and when it expires', run: status },
   { names: ['group', 'groups'], what: '[NAME]', does: 'list groups such as @oncall; for moderators, with a name: create or change one. /group paging NAME [every 5m] [then GROUP] makes its mentions repeat until somebody takes them, and /group paging NAME off ends that', run: group },
-  { names: ['take'], what: '[all]', does: 'take the page of this thread or room, or all pages for your groups', run: takeCommand },
+  { names: ['take'], what: '[all]', does: 'take the page of this thread, or those that are calling you', run: takeCommand },
   { names: ['pages'], does: 'list the pages that nobody has taken', run: showing('pages') },
   { names: ['who', 'users', 'names'], does: 'show who is here', run: showing('people') },
   { names: ['members'], does: 'list the members of this room', run: (_, model, actions, chat) =>

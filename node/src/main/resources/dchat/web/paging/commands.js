@@ -13,8 +13,8 @@ import { api } from '../api/calls.js';
 import { secondsFrom } from '../reminders/times.js';
 import { count } from '../rooms/questions.js';
 import { summaryOf } from '../state/lines.js';
-import { openThread } from '../state/panes.js';
-import { PAGES, isTakeable, ownPages, pageOf, pagingGroups, reloadPages } from './pages.js';
+import { openThread, targetOf } from '../state/panes.js';
+import { PAGES, isCalling, isTakeable, ownPages, pageOf, pagingGroups, reloadPages } from './pages.js';
 
 export const DEFAULT_INTERVAL = 300;
 const MIN_INTERVAL = 10;
@@ -63,18 +63,16 @@ export async function take(model, actions, pages) {
 }
 
 /** Takes the listed pages and all older ones. Nobody has seen a newer one, so it must ring. @param {Model} model @param {Actions} actions */
-export async function takeAll(model, actions, isWanted = (/** @type {Listed} */ page) => page.mine) {
+export async function takeAll(model, actions) {
   /** @type {Listed[]} */ const pages = ownPages(model);
   let list = model.data[PAGES];
   while (list?.more) {
     list = (await actions.ask(api.pages(list.pages.at(-1).id))).data;
     pages.push(...(list?.pages ?? []));
   }
-  take(model, actions, pages.filter(isWanted));
+  await take(model, actions, pages.filter(isCalling));
+  if (!list) actions.set({ problem: 'Older pages couldn’t be read. Type /take all again.' });
 }
-
-/** COMPAT(0.11.0): its nodes don't say whether a second group was called. @param {Listed} page */
-const isCalling = ({ called, mine }) => called ?? mine;
 
 /** Returns the answer to somebody without a waiting page. It names who has taken their last one. @param {Actions} actions */
 async function lateWords(actions) {
@@ -96,10 +94,10 @@ async function lateWords(actions) {
 async function takeListed(actions, all, over) {
   await actions.read(api.pages());
   const model = actions.model();
-  const pages = ownPages(model).filter(isCalling);
+  const pages = ownPages(model);
   const { problem, outdated } = model.data[PAGES] ?? {};
   if (!pages.length) answer(actions, over || (problem ?? outdated ?? (await lateWords(actions))));
-  else if (all) takeAll(model, actions, isCalling);
+  else if (all) takeAll(model, actions);
   else if (pages.length === 1 && !over) take(model, actions, pages);
   else actions.set({ panel: 'pages', notice: over || 'Several pages are waiting. Choose one, or type /take all.' });
 }
@@ -122,7 +120,10 @@ export function takeCommand(typed, model, actions) {
   const root = thread?.root;
   const page = root && pageOf(model, root);
   if (page && isTakeable(page)) return void take(model, actions, [page]);
-  const over = root ? overWords(model, root) : '';
+  const last = typed ? undefined : targetOf(model, false);
+  // Somebody who has followed a link to a page that is over doesn't mean another one.
+  const meant = root ?? (last && last.id === model.pane.jump?.id ? (last.root ?? last) : undefined);
+  const over = meant && !isTakeable(pageOf(model, meant)) ? overWords(model, meant) : '';
   const mayHavePages = !model.data[PEOPLE]?.people || pagingGroups(model).length || reloadPages(model).length;
   return mayHavePages ? void takeListed(actions, Boolean(typed), over) : over || NO_PAGE;
 }

@@ -62,8 +62,11 @@ function isStillOpen(model, { id, message }) {
 /** Returns a node's list without the pages that have ended since. @param {Model} model */
 export const openPages = (model, path = PAGES) => listed(model, path).filter((entry) => isStillOpen(model, entry));
 
-/** COMPAT(0.11.0): its nodes list other groups' pages too. @param {Model} model */
-export const ownPages = (model) => openPages(model).filter(({ mine }) => mine);
+/** COMPAT(0.11.0): its nodes can't filter, and don't say whether a second group was called. @param {Listed} page */
+export const isCalling = ({ called, mine }) => called ?? mine;
+
+/** @param {Model} model */
+export const ownPages = (model) => openPages(model).filter(isCalling);
 
 /** Returns the lists to read after a change. Only the panel shows other groups' pages. @param {Model} model */
 export const pageReads = (model, calm = false) => [
@@ -101,7 +104,7 @@ export function pagesAfter(model, line) {
   const isNews = known?.state !== page?.state;
   // A call that isn't a round becomes the page's text.
   if (line.paged && (isNews || !line.round)) return [{ do: 'pages', own: true }];
-  // A page is listed for its second group before it calls them.
+  // COMPAT(0.11.0): its nodes list a page for its second group before it calls them.
   const isWanted = model.panel === 'pages' || (!line.round && callingGroups(model).length > 0);
   return isNews && isWanted ? [{ do: 'pages', calm: true }] : [];
 }

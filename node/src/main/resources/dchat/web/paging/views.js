@@ -19,7 +19,7 @@ import { chatIn } from '../state/lines.js';
 import { roleOf } from '../state/model.js';
 import { openThread } from '../state/panes.js';
 import { take, takeAll } from './commands.js';
-import { PAGES, callingGroups, isTakeable, openPages, ownPages, pageOf } from './pages.js';
+import { PAGES, callingGroups, isCalling, isTakeable, openPages, ownPages, pageOf } from './pages.js';
 
 /** Rows in each part of the panel. It is drawn again for every event. */
 const MAX_ROWS = 50;
@@ -119,7 +119,7 @@ export function PagesPanel({ model, actions }) {
     ];
   }
   function forOthers(/** @type {{more: boolean}} */ { more }) {
-    const others = openPages(model, api.allPages().path).filter(({ mine }) => !mine);
+    const others = openPages(model, api.allPages().path).filter((page) => !isCalling(page));
     return others.length > 0 && [h('h3', null, 'For other groups'), list(others, more)];
   }
   return h(

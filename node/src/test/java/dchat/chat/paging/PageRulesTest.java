@@ -383,9 +383,10 @@ class PageRulesTest {
     people.accepted(firing("web3"));
     for (int round = 1; round <= 3; round++) {
       after(5);
-      assertThat(queries.open(people.account("bob"), true, 999, 9).items())
+      assertThat(queries.open(people.account("bob"), false, 999, 9).items())
           .map(PageQueries.Open::called)
           .containsExactly(round == 3);
+      assertThat(queries.open(people.account("bob"), true, 999, 9).items()).hasSize(round / 3);
     }
   }
 

@@ -53,12 +53,12 @@ public final class PageEndpoints extends Endpoint {
 
   private HttpResponse list(Request request, Caller member) {
     QueryParameters parameters =
-        request.parameters("mine", "before", "limit", Consistency.PARAMETER);
+        request.parameters("called", "before", "limit", Consistency.PARAMETER);
     long before = parameters.number("before").orElse(Long.MAX_VALUE);
     int limit = parameters.number("limit", 1, PagingCommand.MAX_TAKEN_AT_ONCE, DEFAULT_LIMIT);
-    boolean mine = parameters.flag("mine", false);
+    boolean called = parameters.flag("called", false);
     await(consistency.await(request, parameters));
-    Page<PageQueries.Open> found = query(() -> queries.open(member.id(), mine, before, limit));
+    Page<PageQueries.Open> found = query(() -> queries.open(member.id(), called, before, limit));
     return Json.response(new Listed(found.items(), found.more()));
   }
 
@@ -115,7 +115,7 @@ public final class PageEndpoints extends Endpoint {
         new PagingCommand.TakePages(Origin.member(member.session(), request.addressName()), ids);
     List<PagingCommand.TakePages> parts = take.earlierParts();
     if (!parts.isEmpty()) {
-      // Together they count as one.
+      // The limits count all parts as one more command.
       proposals.count(request, take);
     }
     for (PagingCommand.TakePages part : parts) {

@@ -18,9 +18,9 @@ public record PageLists(Function<Call<Reply>, Outcome<Reply>> send) {
   /** The most pages that a node lists or takes at once. */
   private static final int MAX = 500;
 
-  /** Reads the reader's open pages, as a {@link PageCalls.Open}. */
+  /** Reads the pages that are calling the reader, as a {@link PageCalls.Open}. */
   public Outcome<Reply> mine() {
-    Outcome<Reply> own = get("/v1/pages?mine=true&limit=" + MAX);
+    Outcome<Reply> own = get("/v1/pages?called=true&limit=" + MAX);
     // COMPAT(0.11.0): its nodes can't filter.
     return own.isRejected("invalid-parameter")
         ? newest().map(all -> list(pages(all, true), hasMore(all)))
@@ -36,7 +36,10 @@ public record PageLists(Function<Call<Reply>, Outcome<Reply>> send) {
                     .map(
                         own ->
                             list(
-                                Stream.concat(pages(own, true), pages(all, false)), hasMore(all))));
+                                Stream.of(pages(own, true), pages(all, true), pages(all, false))
+                                    .flatMap(some -> some)
+                                    .distinct(),
+                                hasMore(all))));
   }
 
   /** Reads all pages that have started since then, as a {@link PageCalls.History}. */

@@ -140,7 +140,7 @@ class PageCommandsTest {
     assertThat(dchat("page list -o json")).isZero();
     assertThat(out.toString())
         .isEqualTo(list(true, own, page(2, "waiting", true), page(9, "waiting", false)) + "\n");
-    assertThat(node.requests().getLast().path()).contains("mine=true");
+    assertThat(node.requests().getLast().path()).contains("called=true");
   }
 
   @Test
@@ -148,7 +148,7 @@ class PageCommandsTest {
     serve(page(2, "waiting", true));
     node.respond("/v1/pages/take", "{\"pages\":[{\"id\":2,\"state\":\"taken\"}]}");
     assertThat(dchat("page take --all")).isZero();
-    assertThat(node.requests().getFirst().path()).contains("mine=true");
+    assertThat(node.requests().getFirst().path()).contains("called=true");
     assertThat(node.requests().getLast().body()).isEqualTo("{\"pages\":[2]}");
   }
 
