@@ -20,6 +20,7 @@ import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Problem;
+import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.service.MentionSyntax;
@@ -30,6 +31,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -43,6 +45,10 @@ import org.apache.pekko.http.javadsl.server.Route;
 public final class HookDeliveries extends Endpoint {
   /** The body of the answer is taken: Grafana and others take all but "ok" for a failure. */
   private static final String THREAD_HEADER = "X-DChat-Thread";
+
+  private static final String TOO_LARGE =
+      "🔴 A request was too large to read. Look at its sender for a large outage, and lower its"
+          + " `max_alerts`.";
 
   private final LargeBodies bodies;
   private final HookFiles files;
@@ -75,7 +81,36 @@ public final class HookDeliveries extends Endpoint {
         .inMemory(
             () -> services.moderation().hook(name).filter(hook -> hook.tokenHash().equals(hash)),
             () -> Rejections.of(Reason.UNKNOWN_HOOK, name))
-        .thenCompose(hook -> bodies.read(request, body -> publish(request, url, hook, body)));
+        .thenCompose(
+            hook ->
+                bodies
+                    .read(request, body -> publish(request, url, hook, body))
+                    .whenComplete((response, failure) -> reportIfTooLarge(hook, failure)));
+  }
+
+  /** The largest outages have the largest requests, and only the sender's log would know. */
+  private void reportIfTooLarge(Hook hook, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof ProblemException refused
+        && refused.problem().type() == ProblemType.BODY_TOO_LARGE
+        && !hook.alarm().pages().isEmpty()) {
+      String key = Tokens.hash(TOO_LARGE);
+      var thread =
+          new NamedThread(
+              key, Optional.empty(), Optional.of(NamedThread.State.FIRING), List.of(), false);
+      services
+          .consensus()
+          .submitUntilKnown(
+              new PostByHook(
+                  hook.tokenHash(),
+                  Request.newId(),
+                  Optional.empty(),
+                  TOO_LARGE,
+                  Delivery.of(key, key),
+                  Optional.empty(),
+                  Optional.empty(),
+                  Optional.of(thread)));
+    }
   }
 
   private CompletionStage<HttpResponse> publish(Request request, Uri url, Hook hook, byte[] body) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.WebhookCommand.CheckSilence;
 import dchat.http.HttpFixture.Reply;
+import dchat.process.Await;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -73,6 +74,14 @@ class PagingWebhooksTest extends HttpTest {
     assertThat(waiting()).isZero();
     post("", group(0, hosts(1_001)));
     assertThat(waiting()).isEqualTo(1);
+  }
+
+  @Test
+  void a_request_that_is_too_large_pages_too() {
+    ask("PATCH /v1/hooks/alerts", "{'pages':'oncall'}");
+    String tooManyTokens = "{\"alerts\":[" + "1,".repeat(200_000) + "1]}";
+    assertThat(chat.ask("guest", "POST", url, tooManyTokens).status()).isEqualTo(413);
+    Await.until("it pages", Duration.ofSeconds(30), () -> waiting() == 1);
   }
 
   @Test

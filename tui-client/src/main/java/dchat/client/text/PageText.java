@@ -9,11 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Describes pages, in the same words in the terminal client and on the command line. */
 public final class PageText {
   public static final String NONE_MINE = "no page is calling you";
+
+  /** The message of a large outage would fill the screen. */
+  private static final Pattern LONG = Pattern.compile("(?s)^(.{200}).+");
 
   private PageText() {}
 
@@ -33,7 +37,8 @@ public final class PageText {
 
   private static String line(
       boolean mine, long id, Instant at, String state, PageCalls.Message said) {
-    String text = said.text().isEmpty() ? "(deleted)" : said.text();
+    String text =
+        said.text().isEmpty() ? "(deleted)" : LONG.matcher(said.text()).replaceFirst("$1…");
     return "%s %s  %s  %s  #%s %s: %s"
         .formatted(mine ? "*" : " ", id, Formats.time(at), state, said.room(), said.user(), text);
   }

@@ -160,7 +160,7 @@ class PageCommandsTest {
     var lists =
         new PageLists(
             call ->
-                call.path().contains("mine")
+                call.path().contains("called")
                     ? new Outcome.Rejected<>("invalid-parameter", "")
                     : new Outcome.Done<>(reply));
     assertThat(lists.mine().answer().orElseThrow().body())
