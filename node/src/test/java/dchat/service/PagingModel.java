@@ -28,6 +28,7 @@ final class PagingModel {
   /** The latest page of a thread. */
   static final class Page {
     long id;
+    boolean isJoined;
     private long sender;
     private boolean isOpen = true;
     private boolean isGivenUp;
@@ -108,6 +109,7 @@ final class PagingModel {
       byThread.put(message.thread(), page);
     }
     Page page = byThread.get(message.thread());
+    page.isJoined = page.id != message.index();
     page.lastRound = Math.max(page.lastRound, page.rounds + 4);
     assertThat(message.called()).as("those whom a message calls").isEqualTo(onCall(page, sender));
   }
@@ -134,7 +136,7 @@ final class PagingModel {
     situations.countIf(now - page.changedAt > 10 * interval, "a round after an outage");
     situations.countIf(page.rounds > 6, "news adds a round");
     page.isEscalated |= page.rounds >= 3;
-    Set<Long> onCall = onCall(page, page.sender);
+    Set<Long> onCall = onCall(page, page.isJoined ? 0 : page.sender);
     assertThat(round.called()).as("a round calls only those on call").isSubsetOf(onCall);
     for (long account : onCall) {
       if (round.called().contains(account)) {

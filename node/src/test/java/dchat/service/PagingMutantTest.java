@@ -204,7 +204,7 @@ class PagingMutantTest {
                 "chat/Schema.java",
                 "TIME, \"changed_at\", \"resolved_at\"",
                 "TIME, \"resolved_at\""),
-            "the time since the last round"),
+            "those whom a repeat"),
         arguments(
             mutant("never renews its plan", TIMER, "index != plannedAtIndex", "plan.isEmpty()"),
             "a missing round"),

@@ -255,7 +255,11 @@ final class PagingUsers implements PagingRun.Cast {
     check("after a mention");
   }
 
+  /** A page that another message has joined would go on. PageRulesTest has that case. */
   private void delete(long thread) {
+    if (model.page(thread).orElseThrow().isJoined) {
+      return;
+    }
     commit(new DeleteMessage(people.getFirst(), ROOM, messageIds.remove(model.open().get(thread))));
     model.ended(thread, "a deletion");
     check("after a deletion");

@@ -142,8 +142,8 @@ public enum PersonDetails {
     @Override
     String query(boolean complete) {
       return "SELECT message AS \"message\", changed_at AS \"at\" FROM chat_page WHERE taker ="
-                 + " :account UNION ALL SELECT message, changed_at FROM chat_past_page WHERE taker"
-                 + " = :account ORDER BY 1";
+          + " :account UNION ALL SELECT message, changed_at FROM chat_past_page WHERE taker"
+          + " = :account ORDER BY 1";
     }
   },
   /** Devices that get notifications while the chat is closed there, without their addresses. */

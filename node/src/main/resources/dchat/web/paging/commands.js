@@ -122,7 +122,7 @@ export function takeCommand(typed, model, actions) {
   if (page && isTakeable(page)) return void take(model, actions, [page]);
   const last = typed ? undefined : targetOf(model, false);
   // Somebody who has followed a link to a page that is over doesn't mean another one.
-  const meant = root ?? (last && last.id === model.pane.jump?.id ? (last.root ?? last) : undefined);
+  const meant = root ?? (last && last.id === model.pane.jump?.id ? /** @type {Line} */ (last.root ?? last) : undefined);
   const over = meant && !isTakeable(pageOf(model, meant)) ? overWords(model, meant) : '';
   const mayHavePages = !model.data[PEOPLE]?.people || pagingGroups(model).length || reloadPages(model).length;
   return mayHavePages ? void takeListed(actions, Boolean(typed), over) : over || NO_PAGE;
