@@ -68,7 +68,7 @@ public final class SubscriptionEndpoints extends ConversationResource {
       boolean confirm,
       List<String> mentions,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pages,
-      List<String> called) {}
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<List<String>> called) {}
 
   /** Makes a command from the sender's session and the conversation in the path. */
   private interface Change extends BiFunction<SessionRef, Conversation, AttentionCommand> {}
@@ -212,7 +212,9 @@ public final class SubscriptionEndpoints extends ConversationResource {
             confirm,
             found.names(),
             pages,
-            query(() -> called(pages, where, member))));
+            pages.isEmpty()
+                ? Optional.empty()
+                : Optional.of(query(() -> called(pages, where, member)))));
   }
 
   private List<String> called(List<String> groups, Conversation where, Caller member) {
