@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { update } from './app/update.js';
-import { run } from './composer/slash.js';
-import { parse } from './composer/writing.js';
 import { MEMBER, opened, snapshot } from './sample.js';
 
 // The store's channel to other tabs would keep this process alive.
 globalThis.BroadcastChannel = class {};
+globalThis.CSS = { supports: () => true };
+const { Composer } = await import('./composer/composer.js');
 const { actionsOf } = await import('./app/actions.js');
 
 const { cases } = JSON.parse(readFileSync(`${process.env.EXAMPLES}/commands.json`, 'utf8'));
@@ -39,14 +39,24 @@ async function effectsOf(typed) {
     calls.push(...commands.flatMap(({ call }) => call ?? []));
   }
   const actions = actionsOf({ model: () => model, dispatch });
-  const say = (text) => actions.send('#ops', text, 'ann');
   const change = async (call) => calls.push(call) && {};
   const ask = async () => ({ ok: true, data: { groups: GROUPS } });
-  const command = parse(typed);
-  const problem = 'text' in command ? say(command.text) : run(command, model, { ...actions, say, change, ask });
+  const composer = Object.assign(new Composer(), {
+    props: { model, actions: { ...actions, change, ask }, chat: model.chats['#ops'], pane: model.pane },
+    input: { value: typed },
+    setState: (state) => Object.assign(composer.state, state),
+  });
+  composer.send();
+  const asks = Boolean(composer.state.unconfirmed);
+  if (asks) {
+    composer.send();
+    assert.deepEqual(model.outbox, [], 'a second Enter is no yes');
+    composer.send(composer.state.unconfirmed);
+  }
   await new Promise(setImmediate);
   return [
-    ...(problem ? ['refuse'] : []),
+    ...(asks ? ['ask'] : []),
+    ...(composer.state.problem ? ['refuse'] : []),
     ...(model.pane.chat === '#ops' ? [] : [`open ${model.pane.chat}`]),
     ...model.outbox.map(({ chat, text }) => `post ${chat}: ${text}`),
     ...calls.map(effectOf),

@@ -8,13 +8,13 @@ import { returnFocus } from '../page/focus.js';
 import { commandKey, copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.js';
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
-import { Externals, FormatOffer, Question, Statuses, TooLong, askingIn } from './notes.js';
+import { Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
-import { MOST_FILES, attachedTo, draftOf, isShownIn, obstacle, parse, readOnly } from './writing.js';
+import { MOST_FILES, attachedTo, draftOf, isShownIn, mayBeSlip, obstacle, parse, readOnly } from './writing.js';
 import { isGroup } from '../state/conversation.js';
 import { MAIN, inputId } from '../state/panes.js';
 import { ThreadDrafts } from '../threads/summary.js';
@@ -27,7 +27,7 @@ const GROWS = CSS.supports('field-sizing', 'content');
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat, pane: import('../state/panes.js').Pane}} Props */
 
-/** @typedef {{problem: string}} State */
+/** @typedef {{problem: string, unconfirmed?: string}} State  unconfirmed: the text about whose slash the writer is asked */
 
 /** @extends {Component<Props, State>} */
 export class Composer extends Component {
@@ -45,7 +45,7 @@ export class Composer extends Component {
   }
 
   /** @param {Props} props @param {State} state */
-  render({ model, actions, chat, pane }, { problem }) {
+  render({ model, actions, chat, pane }, { problem, unconfirmed }) {
     if (!model.me) return h(model.membersOnly ? MembersOnly : Welcome, { actions });
     if (chat.kind === 'direct' && !model.me.token && !model.me.ended) {
       return h('footer', { class: 'composer' }, h('p', null, 'Direct messages need an account. ',
@@ -71,6 +71,7 @@ export class Composer extends Component {
       model.preparing?.pane === pane.id && model.preparing.chat === chat.key && h('p', { class: 'about', role: 'status' }, h('span', null, `Preparing ${model.preparing.name} …`)),
       this.props.children,
       h(TooLong, { text, chat: chat.key, actions, onChoose: model.me.token && about?.act !== 'edit' && files.length < MOST_FILES && !('name' in parse(text)) ? (choose) => this.attachBlock(choose) : undefined }),
+      unconfirmed && h(SlipQuestion, { text: unconfirmed, answer: (isYes) => this.answerSlip(isYes) }),
       h(FormatOffer, { offer: offerOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(text),
       h('textarea', {
@@ -121,6 +122,7 @@ export class Composer extends Component {
     // The old draft may lack the last keys, which must not follow into another conversation or to another person.
     const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || text !== draftIn(old).text;
     if (this.input && replaced && text !== this.input.value) this.input.value = text;
+    if (this.state.unconfirmed && (old.pane.visit !== pane.visit || this.state.unconfirmed !== this.ready(this.input?.value ?? ''))) this.setState({ unconfirmed: '' });
     if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me) || (model.me?.token && !old.model.me?.token)) {
       this.completion.close();
       this.setState({ problem: '' });
@@ -178,10 +180,13 @@ export class Composer extends Component {
       } else {
         this.send();
       }
-    } else if (event.key === 'Tab' && event.shiftKey) {
+    } else if (event.key === 'Tab' && event.shiftKey && !this.state.unconfirmed) {
       // Otherwise the focus would go to the last link or reaction, from where the arrows choose no message.
       event.preventDefault();
       /** @type {HTMLElement | null} */ (input.closest('.pane')?.querySelector('.lines'))?.focus({ preventScroll: true });
+    } else if (event.key === 'Escape' && this.state.unconfirmed) {
+      event.preventDefault();
+      this.answerSlip(false);
     } else if (event.key === 'Escape' && draftIn(this.props).about) {
       this.leave();
     } else if (event.key === 'Escape' && asking) {
@@ -225,7 +230,16 @@ export class Composer extends Component {
     this.props.actions.dialog({ kind: 'emoji', choose });
   }
 
-  send() {
+  /** @param {boolean} isYes */
+  answerSlip(isYes) {
+    const { unconfirmed } = this.state;
+    this.setState({ unconfirmed: '' });
+    this.input?.focus();
+    if (isYes) this.send(unconfirmed);
+  }
+
+  /** @param {string} [confirmed] a text that the writer wants to post although it begins with a slash */
+  send(confirmed) {
     const { model, actions, chat } = this.props;
     if (!this.input) return;
     this.completion.close();
@@ -245,6 +259,10 @@ export class Composer extends Component {
     // Commands such as /unarchive work in an archived room.
     if (obstacle(model, chat.key, actions.thread) && ('text' in command || chat.gone || model.me?.ended)) {
       this.input.parentElement?.querySelector('.obstacle')?.animate([{ outline: '3px solid currentColor' }, {}], 600);
+      return;
+    }
+    if ('text' in command && about?.act !== 'edit' && mayBeSlip(typed) && typed !== confirmed) {
+      this.setState({ unconfirmed: typed });
       return;
     }
     const say = (/** @type {string} */ text) => {

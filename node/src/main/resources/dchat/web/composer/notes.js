@@ -48,6 +48,21 @@ export function Question({ model, pane, actions }) {
   );
 }
 
+/** Enter doesn't answer it, because a double Enter could post a password. @param {{text: string, answer: (isYes: boolean) => void}} props */
+export const SlipQuestion = ({ text, answer }) =>
+  h(
+    'div',
+    { class: 'question', role: 'alert' },
+    h(
+      'p',
+      null,
+      h('b', null, h('bdi', { translate: false }, text.trim().split(/\s/)[0].slice(0, 40)), ' isn’t a command.'),
+      ' Post this as a message?',
+    ),
+    h('button', { class: 'main', onClick: () => answer(true) }, 'Send anyway'),
+    h('button', { title: 'Esc', onClick: () => answer(false) }, 'Keep editing'),
+  );
+
 /** @param {{offer?: {isCode: boolean, text: string, hasNames?: boolean}, onClick: () => void}} props */
 export function FormatOffer({ offer, onClick }) {
   if (!offer) return null;

@@ -56,6 +56,9 @@ export function parse(typed, pasted) {
   return name ? { name: name.toLowerCase(), what: what.trim() } : { text: typed };
 }
 
+/** Whether a text that is no command may be a mistyped one, such as "/dm.bob". Its shape doesn't tell it from a path. @param {string} typed */
+export const mayBeSlip = (typed) => /^[\s\p{Cf}\p{Cc}]*(?:\/(?!\/)|／)/u.test(typed);
+
 /** Whether a draft would be posted where it is typed. @param {string} text */
 const isMessage = (text) => !/^\s*\/?$/.test(text) && ('text' in parse(text) || /^\/me\s/i.test(text));
 

@@ -110,7 +110,7 @@ public final class PlainChat {
     this.out = out;
     this.output = new PlainOutput(out, view.timeline(), echo.isTyped());
     this.echo = echo;
-    this.update = Update.plain(view, ids::next, echo.isPossible(), echo.isTyped());
+    this.update = Update.plain(view, ids::next, echo.isPossible(), echo.isTyped(), echo.isTyped());
     Optional<String> name = session.name().or(() -> Optional.of(NameFile.ofSystemUser()));
     this.model = session.model(name, 80, 24);
   }
@@ -356,7 +356,7 @@ public final class PlainChat {
     inCommand = Slash.command(text).isPresent();
     // A script leaves messages unread unless it asks to page through them.
     if (text.strip().matches("/more|/next")) {
-      update = Update.plain(view, ids::next, echo.isPossible(), true);
+      update = Update.plain(view, ids::next, echo.isPossible(), true, echo.isTyped());
       // Otherwise this key would first read a screen that was never printed.
       model =
           model.ui(model.ui().gaze(new Gaze(model.now(), model.chat().lastIndex(), false, false)));

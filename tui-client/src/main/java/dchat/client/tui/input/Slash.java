@@ -32,6 +32,15 @@ public final class Slash {
         : Optional.empty();
   }
 
+  /**
+   * Returns whether a message may be a mistyped command, such as {@code /dm.bob}. Its shape doesn't
+   * tell it from a path.
+   */
+  public static boolean mayBeSlip(String typed) {
+    String text = typed.substring(start(typed));
+    return text.startsWith("／") || text.startsWith("/") && !text.startsWith("//");
+  }
+
   /** Returns whether a paste only looks like a command: it has several lines. */
   public static boolean needsEscape(String pasted) {
     return command(pasted).isPresent() && pasted.strip().lines().count() > 1 && !isPrivate(pasted);

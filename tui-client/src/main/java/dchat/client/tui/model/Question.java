@@ -4,6 +4,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
 import dchat.client.text.Excerpts;
 import dchat.client.tui.input.Challenge;
+import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.TextSplitter;
@@ -50,6 +51,9 @@ public sealed interface Question {
 
   /** Asks whether to send the waiting command with this id despite a warning about its readers. */
   record Notify(String id, String warning) implements Question {}
+
+  /** Asks whether to post an input that begins with a slash, but isn't a command. */
+  record Slip(Editor input) implements Question {}
 
   /** Asks whether to open one of a message's links and rooms. If not, the next one is offered. */
   record Open(List<String> targets, int at) implements Question {}
@@ -105,6 +109,9 @@ public sealed interface Question {
       case SendUnencrypted(Cmd command, String node) ->
           "send the password unencrypted to " + Grapheme.fit(node, columns / 3) + "? y/n ";
       case Notify(String id, String warning) -> warning + ". Send? y/n ";
+      case Slip(Editor input) ->
+          Grapheme.fit(Sanitizer.line(input.text()).strip().split(" ", 2)[0], columns / 4)
+              + " isn't a command. Post this as a message? y/n ";
       case Open(List<String> targets, int at) ->
           "%d/%d open %s? y/n "
               .formatted(

@@ -14,6 +14,7 @@ import dchat.client.tui.model.Lines;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
@@ -38,19 +39,22 @@ public final class Keys {
   private final ListKeys lists;
   private final Mouse mouse;
   private final Supplier<String> newId;
+  private final boolean isTyped;
 
   Keys(
       Timeline timeline,
       SlashCommands commands,
       SigningIn signingIn,
       Picker picker,
-      Supplier<String> newId) {
+      Supplier<String> newId,
+      boolean isTyped) {
+    this.isTyped = isTyped;
     this.picker = picker;
     this.lists = new ListKeys(timeline, picker, newId);
     this.scrolling = new Scrolling(timeline, picker);
     this.mouse = new Mouse(scrolling, picker);
     this.commands = commands;
-    this.prompts = new Prompts(new RoomCommands(newId), signingIn, picker, newId);
+    this.prompts = new Prompts(new RoomCommands(newId), signingIn, picker, newId, this::post);
     this.newId = newId;
   }
 
@@ -250,12 +254,24 @@ public final class Keys {
     if (text.isBlank()) {
       return Step.of(toNow(edit(model, model.pane().editor().cleared())));
     }
-    Optional<Mode.About> about = model.pane().about();
-    boolean edits = edited.isPresent();
-    Optional<String> command = edits ? Optional.empty() : Slash.command(text);
+    Optional<String> command = edited.isPresent() ? Optional.empty() : Slash.command(text);
     if (command.isPresent()) {
       return command(model, command.get());
     }
+    boolean isMessage =
+        model.pane().about().stream().allMatch(about -> about.act() == Mode.Act.REPLY);
+    boolean mayPost = DirectMessages.obstacle(model, model.chat().current()).isEmpty();
+    return isTyped && isMessage && mayPost && Slash.mayBeSlip(text)
+        ? Step.of(Prompts.ask(taken(model, input.kept()), new Question.Slip(input)))
+        : post(model);
+  }
+
+  /** Sends the input, which isn't a command. */
+  private Step post(Model model) {
+    Editor input = model.pane().editor().withoutFinalBreaks();
+    String text = input.withEmoji();
+    Optional<Mode.About> about = model.pane().about();
+    boolean edits = model.pane().edited().isPresent();
     Optional<String> obstacle = DirectMessages.obstacle(model, model.chat().current());
     boolean reminds = about.filter(message -> message.act() == Mode.Act.REMINDER).isPresent();
     if (obstacle.isPresent() && !reminds) {

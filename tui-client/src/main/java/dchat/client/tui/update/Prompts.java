@@ -27,6 +27,7 @@ import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.TextSplitter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Handles keys in modes with a prompt: for a name, a password, an answer or an earlier line. */
@@ -37,8 +38,18 @@ final class Prompts {
   private final SigningIn signingIn;
   private final Picker picker;
   private final Supplier<String> newId;
+  private final Function<Model, Step> post;
 
-  Prompts(RoomCommands rooms, SigningIn signingIn, Picker picker, Supplier<String> newId) {
+  /**
+   * @param post sends the input as a message
+   */
+  Prompts(
+      RoomCommands rooms,
+      SigningIn signingIn,
+      Picker picker,
+      Supplier<String> newId,
+      Function<Model, Step> post) {
+    this.post = post;
     this.picker = picker;
     this.rooms = rooms;
     this.signingIn = signingIn;
@@ -155,6 +166,7 @@ final class Prompts {
       case Question.DeleteRoom(ConversationId room) -> rooms.delete(model, room);
       case Question.GoOn(ApiAction<?> change) -> Actions.ask(model, change);
       case Question.Notify(String id, String warning) -> Audiences.agreed(model, id);
+      case Question.Slip(Editor input) -> post.apply(model.pane(model.pane().editor(input)));
       case Question.Open(List<String> targets, int at) ->
           MessageLinks.follow(model, targets.get(at), picker);
       case Question.Copy(var line, var comment) -> Forwarding.copy(model, line, comment);
@@ -193,6 +205,7 @@ final class Prompts {
       case Question.SendUnencrypted s -> model.note("the password was not sent");
       case Question.GoOn(ApiAction<?> change) -> model.note("nothing was changed");
       case Question.Notify(String id, String warning) -> Audiences.refused(model, id);
+      case Question.Slip s -> model.note("not sent; Up brings the text back");
       case Question.Copy c -> model.note("not forwarded");
       case Question.Block b -> model;
       case Question.Open o -> model;

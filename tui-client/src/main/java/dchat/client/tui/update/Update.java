@@ -63,17 +63,22 @@ public final class Update {
    * @param asksForPasswords whether someone can enter one when a session has ended
    */
   public Update(View view, Supplier<String> newId, boolean asksForPasswords) {
-    this(view, newId, asksForPasswords, true, true);
+    this(view, newId, asksForPasswords, true, true, true);
   }
 
   /**
    * Creates the update of the plain chat.
    *
    * @param isWatched whether anybody sees the screen; otherwise nothing on it counts as read
+   * @param isTyped whether a person writes the input; a pipe's text is posted without a question
    */
   public static Update plain(
-      View view, Supplier<String> newId, boolean asksForPasswords, boolean isWatched) {
-    return new Update(view, newId, asksForPasswords, isWatched, false);
+      View view,
+      Supplier<String> newId,
+      boolean asksForPasswords,
+      boolean isWatched,
+      boolean isTyped) {
+    return new Update(view, newId, asksForPasswords, isWatched, isTyped, false);
   }
 
   private Update(
@@ -81,6 +86,7 @@ public final class Update {
       Supplier<String> newId,
       boolean asksForPasswords,
       boolean isWatched,
+      boolean isTyped,
       boolean hasScreen) {
     this.timeline = view.timeline();
     this.asksForPasswords = asksForPasswords;
@@ -88,7 +94,13 @@ public final class Update {
     this.scrolling = new Scrolling(timeline, picker);
     this.position = new ReadingPosition(timeline, scrolling, isWatched, hasScreen);
     this.keys =
-        new Keys(timeline, new SlashCommands(newId, picker), new SigningIn(newId), picker, newId);
+        new Keys(
+            timeline,
+            new SlashCommands(newId, picker),
+            new SigningIn(newId),
+            picker,
+            newId,
+            isTyped);
   }
 
   public Step apply(Model model, Msg msg) {

@@ -35,6 +35,10 @@ class PastingTest {
     return Timeline.text(c.model.outbox().pending().getFirst().command());
   }
 
+  private static TestClient posted(TestClient c) {
+    return c.press(Key.Name.ENTER).screen().contains("as a message? y/n") ? c.enter("y") : c;
+  }
+
   @Test
   void a_paste_is_never_altered() {
     Random random = new Random(1);
@@ -50,7 +54,7 @@ class PastingTest {
       }
       pastes.forEach(paste -> c.send(new Msg.Pasted(paste)));
       detour(c, random.nextInt(6));
-      assertThat(queued(c.press(Key.Name.ENTER)))
+      assertThat(queued(posted(c)))
           .as("round %d", round)
           .isEqualTo(String.join("", pastes).replaceAll("\n+\\z", ""));
     }
@@ -61,7 +65,7 @@ class PastingTest {
       case 0 -> c.press(Key.control('c')).press(Key.Name.UP);
       case 1 -> c.press(Key.control('u')).press(Key.control('y'));
       case 2 -> c.press(Key.control('n')).press(Key.control('p'));
-      case 3 -> c.press(Key.Name.ENTER).enter("/edit");
+      case 3 -> posted(c).enter("/edit");
       case 4 -> c.type("x").press(Key.Name.BACKSPACE);
       default -> {
         Map<String, String> drafts = c.drafts();

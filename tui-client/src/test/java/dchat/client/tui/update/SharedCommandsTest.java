@@ -52,7 +52,14 @@ class SharedCommandsTest {
 
     ann.enter(typed);
 
-    assertThat(effects()).isEqualTo(expected);
+    List<String> effects = new ArrayList<>();
+    if (c.screen().contains("as a message? y/n")) {
+      assertThat(c.model.outbox().pending()).isEmpty();
+      effects.add("ask");
+      ann.enter("y");
+    }
+    effects.addAll(effects());
+    assertThat(effects).isEqualTo(expected);
   }
 
   private List<String> effects() {

@@ -81,7 +81,7 @@ public final class TestClient {
 
   /** Runs the client as in a pipe. */
   void unwatched() {
-    update = Update.plain(view, () -> "id-" + ++ids, false, false);
+    update = Update.plain(view, () -> "id-" + ++ids, false, false, false);
     restart();
   }
 

@@ -1,0 +1,62 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.common.Session;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Command;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Request;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The question before a text that begins with a slash is posted. */
+class SlashQuestionTest {
+  private static final String SLIP = "/dm.bob the door code";
+
+  private final TestClient c =
+      TestClient.live(80, 24).signedIn(new Session("ann", "token")).connect();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "n"})
+  void without_a_yes_nothing_is_posted_and_the_up_key_brings_the_text_back(String answer) {
+    assertThat(c.enter(SLIP).screen()).contains("/dm.bob isn't a command");
+    assertThat(c.enter(answer).model.outbox().pending()).isEmpty();
+    assertThat(c.press(Key.Name.UP).model.pane().editor().text()).isEqualTo(SLIP);
+  }
+
+  @Test
+  void a_corrected_line_stays_in_the_input_by_itself() {
+    c.enter(SLIP).enter("/dm bob the door code");
+    assertThat(c.model.outbox().pending()).isEmpty();
+    assertThat(c.model.pane().editor().text()).isEqualTo("/dm bob the door code");
+  }
+
+  @Test
+  void the_yes_does_not_cover_whom_the_text_notifies() {
+    assertThat(c.enter("/var/log is full @oncall").enter("y").sent()).isEmpty();
+    assertThat(c.requests(Request.Reach.class)).hasSize(1);
+  }
+
+  @Test
+  void a_reply_keeps_its_quote() {
+    c.happened(ChatEvent.Type.CHAT, "bob", "general", "where?", "m1");
+    assertThat(c.press(Key.control('x')).type("r").enter("/var/log").sent()).isEmpty();
+    var say = (Command.Say) c.enter("y").model.outbox().pending().getFirst().command();
+    assertThat(say.text()).isEqualTo("/var/log");
+    assertThat(say.replyTo()).contains("m1");
+  }
+
+  @Test
+  void a_pipe_is_not_asked() {
+    c.unwatched();
+    assertThat(c.connect().enter("/var/log is full").model.outbox().pending()).hasSize(1);
+  }
+
+  @Test
+  void an_edit_is_saved_at_once() {
+    c.happened(ChatEvent.Type.CHAT, "ann", "general", "/var/log", "m1");
+    assertThat(c.press(Key.control('x')).type("e").enter(" is full").sent()).hasSize(1);
+  }
+}
