@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { questionFor } from './composer/audience.js';
 import { linesOf, pair } from './messages/format.js';
 import { clean } from './messages/text.js';
 
@@ -30,10 +29,6 @@ for (const { rule, text, lines, mentions, found: names, rooms = [], hosts = [] }
     if (names) assert.deepEqual(shown.map((piece) => piece.text.slice(1)), names);
   });
 }
-
-test('without an answer of a node, @channel among columns still needs a confirmation', () => {
-  assert.match(questionFor('Mon    ann\nTue    bob\nWed    @channel', null).reason, /^@channel may notify/);
-});
 
 test('finding pairs takes as many steps as there are signs', () => {
   const steps = (count, kinds) => {

@@ -4,8 +4,9 @@ import { outcomeOf } from './api/client.js';
 import { Nodes } from './api/nodes.js';
 import { firstModel } from './state/model.js';
 import { Outbox, aheadOf } from './composer/outbox.js';
-import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed } from './sample.js';
-import { itemsOf } from './storage/keeper.js';
+import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed, wordsIn } from './sample.js';
+import { UnsentNote } from './composer/notes.js';
+import { itemsOf, withItems } from './storage/keeper.js';
 import { update } from './app/update.js';
 
 // A sender that is still waiting mustn't keep this process alive, or wake up in a later test with mocked timers.
@@ -31,7 +32,9 @@ async function deliver(model, answers, until = (now) => !now.outbox.length, uplo
       return answers(requests.length, path, body);
     },
   };
-  const outbox = new Outbox(nodes, () => page, (message) => (page = update(page, message)[0]), { upload, forget: async () => true }, locks);
+  // On a page, an effect ends the session.
+  const dispatch = (message) => (page = update(page, message.type === 'refused' ? { type: 'become', me: { name: 'ann', ended: 'Expired.' } } : message)[0]);
+  const outbox = new Outbox(nodes, () => page, dispatch, { upload, forget: async () => true }, locks);
   outbox.deliver();
   for (let tries = 0; tries < 500 && !until(page); tries++) await new Promise((resolve) => realTimeout(resolve, 2));
   return { requests, page };
@@ -172,10 +175,59 @@ test('if a node fails, the next one is asked about a mention', async () => {
   assert.deepEqual([posted(requests), page.outbox[0]?.state], [[], 'asking']);
 });
 
-test('if no node says who is notified, only a mention of everybody is asked about', async () => {
-  const unknown = (_, path) => (path.endsWith('/audience') ? problem(404, 'not-found') : ok);
-  const { page, requests } = await deliver(queued('@bob and `@all`', 'hi @Here.'), unknown, asks);
-  assert.deepEqual([posted(requests), page.outbox[0].reason], [['@bob and `@all`'], '@Here may notify many people.']);
+const offline = (until, then) => (count, path) => (count <= until ? problem(0) : then(count, path));
+/** Makes the pauses between attempts pass at once, and the clock with them. */
+function withoutPauses(t) {
+  t.mock.timers.enable({ apis: ['Date'] });
+  t.mock.method(globalThis, 'setTimeout', (expire, millis) => realTimeout(() => { t.mock.timers.tick(millis); expire(); }));
+}
+const editOf = (text) => after(firstModel({ ...kept, me: MEMBER }),
+  { type: 'about', about: { act: 'edit', line: line(3, { user: 'ann', member: true }) } }, sent(text, { who: 'ann' }));
+
+test('a mention that was written offline is sent once a node answers, with what follows it', async (t) => {
+  withoutPauses(t);
+  const few = offline(30, audience({ notified: 2 }));
+  assert.deepEqual(posted((await deliver(queued('@here flood', 'b', 'c'), few)).requests), ['@here flood', 'b', 'c']);
+  assert.deepEqual(posted((await deliver(editOf('@here flood'), few)).requests), ['@here flood']);
+});
+
+test('a page that was written offline is asked about once a node answers', async (t) => {
+  withoutPauses(t);
+  const pages = offline(30, audience({ notified: 2, pages: ['oncall'] }));
+  const { page, requests } = await deliver(queued('@oncall help'), pages, asks);
+  assert.deepEqual([posted(requests), page.outbox[0].reason], [[], 'This pages @oncall until somebody takes it.']);
+  assert.deepEqual(posted((await deliver(editOf('@oncall help'), pages)).requests), ['@oncall help'], 'an edit never pages');
+});
+
+test('without an answer, a mention waits, can be discarded, and is checked after a reload', async () => {
+  const { page, requests } = await deliver(queued('@here flood'), () => problem(503, 'busy', 60_000), (now) => now.outbox[0].reason);
+  const [{ state, tried, confirmed }] = page.outbox;
+  assert.deepEqual([state, tried, confirmed, posted(requests)], ['waiting', undefined, undefined, []]);
+});
+
+test('a node’s refusal to check a mention is shown, and an ended session only delays the check', async () => {
+  const refused = await deliver(queued('@oncall help'), () => problem(404, 'unknown-room'), (now) => now.outbox[0].reason);
+  const ended = await deliver(queued('@oncall help'), () => problem(401, 'session-ended'), (now) => now.me.ended);
+  assert.deepEqual([refused, ended].map(({ page: { outbox }, requests }) => [outbox[0].state, outbox[0].confirmed, posted(requests)]),
+    [['rejected', undefined, []], ['waiting', undefined, []]]);
+});
+
+test('every conversation says that a message elsewhere needs its sender', () => {
+  const stopped = (change, ...more) => after(opened({ me: MEMBER }), sent('@here', { who: 'ann' }), { type: 'delivery', id: 'x1', change }, ...more);
+  const note = (model) => wordsIn(UnsentNote({ model, actions: {} }));
+  for (const state of ['asking', 'rejected']) {
+    const change = { state, reason: 'Why.' };
+    assert.equal(note(stopped(change)), '');
+    assert.match(note(stopped(change, { type: 'open', chat: '#ops' })), /Your message to #general isn’t sent\. Why\./);
+  }
+  assert.equal(note(stopped({ state: 'unknown' }, { type: 'open', chat: '#ops' })), '');
+});
+
+test('stored messages keep their order if the clock steps back between them', () => {
+  const earlier = new Date(Date.parse(AT) - 120_000).toISOString();
+  const model = after(firstModel(kept), sent('one', { id: 'x9' }), sent('two', { id: 'x1', at: earlier }), sent('three', { id: 'x2', at: earlier }));
+  const { outbox } = withItems(firstModel(kept), itemsOf(model).reverse(), false);
+  assert.deepEqual(outbox.map(({ text }) => text), ['one', 'two', 'three']);
 });
 
 const withFile = (id, size) => after(firstModel({ ...kept, me: MEMBER }),

@@ -7,11 +7,9 @@ import { effects } from './app/effects.js';
 import { update } from './app/update.js';
 import { questionFor } from './composer/audience.js';
 import { offerFor } from './composer/offers.js';
-import { Outbox } from './composer/outbox.js';
 import { run } from './composer/slash.js';
 import { parse } from './composer/writing.js';
 import { isObsolete } from './notifications/shown.js';
-import { copyOf } from './offline/copy.js';
 import { requests } from './page/requests.js';
 import { takenWords } from './paging/commands.js';
 import { GROUPS, PAGES, openPages, pagingGroups } from './paging/pages.js';
@@ -397,13 +395,13 @@ test('people in a paging group or its second group learn that pages get through'
 });
 
 test('the question names the groups that the node lists, and a large audience too', () => {
-  const question = questionFor('@oncall @here', { notified: 30, pages: ['oncall'] }, []);
+  const question = questionFor({ notified: 30, pages: ['oncall'] });
   assert.equal(question.reason, 'This pages @oncall until somebody takes it. This notifies 30 people.');
-  assert.equal(questionFor('@oncall', { notified: 1 }, ['oncall']).reason, '');
+  assert.equal(questionFor({ notified: 1 }).reason, '');
 });
 
 test('the question names those who will be called, or says that nobody will be', () => {
-  const ask = (...called) => questionFor('@oncall', { notified: 2, pages: ['oncall'], called }, []);
+  const ask = (...called) => questionFor({ notified: 2, pages: ['oncall'], called });
   assert.equal(ask('ann', 'bob').reason, 'This pages @oncall until somebody takes it. It calls ann, bob.');
   assert.match(ask(...'abcdefg').reason, /It calls a, b, c, d, e and 2 more\.$/);
   assert.deepEqual(ask(), { reason: 'This pages @oncall, but nobody will be called.', takesEnter: false });
@@ -413,7 +411,7 @@ test('Enter confirms a large audience, but not a page', async () => {
   Object.assign(globalThis, { CSS: { supports: () => true }, matchMedia: () => ({ matches: false }) });
   const { Composer } = await import('./composer/composer.js');
   function confirms(audience) {
-    const question = { ...(audience && questionFor('@oncall', audience, [])), reason: 'Other words.' };
+    const question = { ...(audience && questionFor(audience)), reason: 'Other words.' };
     const model = { ...member(), outbox: [{ id: 'x', chat: '#general', who: 'ann', state: 'asking', ...question }] };
     const sent = [];
     const actions = { attached: () => [], dispatch: ({ type }) => sent.push(type) };
@@ -431,16 +429,6 @@ test('Enter confirms a large audience, but not a page', async () => {
 test('the commands of paging complete last', () => {
   const first = (begun) => offerFor(member(), begun, '#general').values[0];
   assert.deepEqual(['/t', '/pa', '/ta', '/pag'].map(first), ['threads', 'part', 'take', 'pages']);
-});
-
-test('without a node, the offline copy decides the question, but not for edits, code or direct messages', async () => {
-  const model = { ...opened({ me: MEMBER }), data: copyOf(member(), new Map(), 0).rest.data };
-  const nodes = { ask: async () => ({ status: 0, data: null }) };
-  const outbox = new Outbox(nodes, () => model, assert.fail);
-  const ask = (more) => outbox.question({ id: 'x', chat: '#ops', text: 'Help, @OnCall!', ...more }, 't');
-  assert.equal((await ask()).reason, 'This pages @oncall until somebody takes it.');
-  for (const more of [{ kind: 'edit' }, { chat: '@bob' }, { text: '`@oncall`' }])
-    assert.equal((await ask(more)).reason, '');
 });
 
 test('the offer to sign in again appears at the node’s time, until it is dismissed', () => {

@@ -13,9 +13,10 @@
 
 import { Component, h } from '../preact.js';
 import { api } from '../api/calls.js';
-import { shownName, statusOf } from '../accounts/directory.js';
+import { shownName, statusOf, titleOf } from '../accounts/directory.js';
 import { statusWords } from '../accounts/faces.js';
-import { whoOf } from '../state/model.js';
+import { chatOf, whoOf } from '../state/model.js';
+import { isOpen, openThread } from '../state/panes.js';
 import { oneLine } from '../messages/text.js';
 import { commandKey, isTouch } from '../page/input.js';
 import { listed, marked } from './excerpts.js';
@@ -46,6 +47,23 @@ export function Question({ model, pane, actions }) {
     ),
     h('button', { title: 'Esc', onClick: answer('rewrite') }, 'Keep editing'),
   );
+}
+
+/** Reports a message that is held up where the reader can't see it. @param {{model: Model, actions: Actions}} props */
+export function UnsentNote({ model, actions }) {
+  const thread = openThread(model);
+  const isInSight = (/** @type {Model['outbox'][0]} */ line) =>
+    !model.admin && isOpen(model, line.chat) && (!thread?.covers || line.thread === thread.id);
+  const held = model.outbox.find((line) => line.reason && line.who === whoOf(model.me) && !isInSight(line));
+  if (!held) return null;
+  const { chat, kind, reason, thread: root } = held;
+  function show() {
+    actions.set({ admin: null });
+    if (isOpen(model, chat) && thread && root !== thread.id) actions.closeThread();
+    else actions.open(chat);
+  }
+  const words = `Your ${kind ? 'change in' : 'message to'} ${titleOf(model, chatOf(model, chat))} isn’t sent. ${reason}`;
+  return h('p', { class: 'trouble note' }, h('span', null, words), h('button', { onClick: show }, 'Show'));
 }
 
 /** Enter doesn't answer it, because a double Enter could post a password. @param {{text: string, answer: (isYes: boolean) => void}} props */

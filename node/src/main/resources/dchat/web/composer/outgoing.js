@@ -30,7 +30,8 @@ function outgoing(line, model, actions) {
   const mine = line.who === whoOf(model.me);
   const { me } = model;
   const refused = line.state === 'rejected' || !mine;
-  const [mark, words] = refused ? ['!', 'not sent'] : stateOf(line);
+  const followsQuestion = line.state === 'waiting' && aheadOf(model.outbox, line).some(({ state }) => state === 'asking');
+  const [mark, words] = refused ? ['!', 'not sent'] : followsQuestion ? ['···', 'waiting for your answer to the question below'] : stateOf(line);
   const shown = refused && line.text.length > MOST_OF_A_REFUSED_LINE ? line.text.slice(0, MOST_OF_A_REFUSED_LINE) + ' …' : line.text;
   /** @param {string} type @param {string} label */
   const button = (type, label) => h('button', { onClick: () => actions.dispatch({ type, id: line.id }) }, label);
@@ -38,7 +39,7 @@ function outgoing(line, model, actions) {
   const uploading = Boolean(line.files && !refused && line.state !== 'sent' && line.state !== 'asking' && (line.progress ?? 0) < 1);
   const behind = mine && line.state === 'waiting' && !line.skipsUploads && aheadOf(model.outbox, line).some(({ files }) => files);
   const idle = line.state === 'waiting' && !line.tried && (behind || model.link.phase !== 'live');
-  const isHeld = line.state === 'sending' && Boolean(line.reason);
+  const isHeld = (line.state === 'sending' || line.state === 'waiting') && Boolean(line.reason);
   return h('article', { key: line.id, class: `line outgoing ${refused ? 'rejected' : line.state}` },
     h('div', { class: 'head' },
       h('span', { class: 'who' }, faceOf(model, line.user, !line.who.startsWith('~'), actions), nameTag(model, line.user, !line.who.startsWith('~'))),

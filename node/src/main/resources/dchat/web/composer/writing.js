@@ -15,7 +15,7 @@ import { followRenames, sharedId } from '../rooms/renaming.js';
 import { joined } from '../rooms/preferences.js';
 import { withReaction } from '../state/lines.js';
 import { withOpened } from '../threads/threads.js';
-import { aheadOf } from './outbox.js';
+import { aheadOf, orderOf } from './outbox.js';
 import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from '../state/conversation.js' */
 
@@ -193,7 +193,9 @@ const withLine = (model, id, change) => ({
 const queued = (model, line) => {
   const user = model.me?.name ?? '';
   const { conversationId = chatOf(model, line.chat).conversationId } = line;
-  const whole = { text: '', ...line, conversationId, who: whoOf(model.me), user, cluster: model.cluster, state: /** @type {const} */ ('waiting') };
+  // The device's clock may have stepped back since the last line.
+  const order = Math.max(orderOf(line), ...model.outbox.map((earlier) => orderOf(earlier) + 1));
+  const whole = { text: '', ...line, order, conversationId, who: whoOf(model.me), user, cluster: model.cluster, state: /** @type {const} */ ('waiting') };
   return [{ ...model, outbox: [...model.outbox, whole] }, [{ do: 'deliver' }]];
 };
 
@@ -316,9 +318,6 @@ export const WRITING = {
     if (change.state === 'rejected' && line.forwardedTo) model = { ...model, notice: `Not forwarded to ${line.forwardedTo}. ${change.reason}` };
     if (change.state === 'sent' && change.index === undefined) return withLine(model, id);
     if (change.state === 'rejected' && !isText(line)) return { ...withLine(model, id), problem: change.reason };
-    if (change.state === 'asking' && !isOpen(model, line.chat)) {
-      return { ...withLine(model, id, change), notice: `Your message to ${line.chat} isn’t sent yet. Go there to confirm it.` };
-    }
     const next = withoutPassed(withLine(model, id, change));
     // The stream has an unjoined room's messages only while it is open, so joining can't wait for the event.
     const joins = change.state === 'sent' && !line.kind && (!line.thread || line.alsoInRoom) && !chatOf(model, line.chat).gone;

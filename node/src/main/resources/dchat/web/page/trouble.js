@@ -3,6 +3,7 @@
 
 import { h } from '../preact.js';
 import { ExpiryNote } from '../accounts/expiry.js';
+import { UnsentNote } from '../composer/notes.js';
 import { copy } from './input.js';
 import { OfflineNote } from '../offline/note.js';
 import { PageBar } from '../paging/views.js';
@@ -24,6 +25,7 @@ export function Trouble({ model, actions }) {
       h('span', null, ONE_SERVER, links(model.hidden)),
       dismiss(() => actions.set({ hiddenSeen: true }))),
     model.problem && !model.dialog && h('p', { class: 'trouble' }, h('span', null, model.problem), dismiss(() => actions.set({ problem: '' }))),
+    h(UnsentNote, { model, actions }),
     h(ExpiryNote, { model, actions }),
     model.reminder && reminderNote(model.reminder, actions),
     model.notice && h('p', { class: 'trouble note' }, h('span', null, model.notice), dismiss(() => actions.set({ notice: '' }))));

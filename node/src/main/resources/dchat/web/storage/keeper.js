@@ -5,6 +5,7 @@
  */
 
 import { whoOf } from '../state/model.js';
+import { orderOf } from '../composer/outbox.js';
 import { keep, recall, recallAll } from './storage.js';
 
 /**
@@ -29,9 +30,9 @@ const ownerOf = (model) => [model.cluster ?? '', whoOf(model.me)];
 const isLine = (part) => part === 'line' || part === 'reply';
 
 /** @param {Outgoing} line @returns {Item} */
-function lineItem({ id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, replyTo, files, state, reason, tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads }) {
+function lineItem({ id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, order, replyTo, files, state, reason, tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads }) {
   const stopped = state === 'rejected' || state === 'asking';
-  return [[thread ? 'reply' : 'line', id], { id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads }];
+  return [[thread ? 'reply' : 'line', id], { id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, order, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads }];
 }
 
 /** Everything on the page that has to be stored. @param {Model} model @returns {Item[]} */
@@ -58,7 +59,7 @@ export function withItems(model, items, foreign) {
     } else if (value === undefined) delete kept[part][place[2]];
     else kept[part][place[2]] = value;
   }
-  return { ...kept, outbox: lines === outbox ? outbox : [...lines].sort((a, b) => (a.id < b.id ? -1 : 1)) };
+  return { ...kept, outbox: lines === outbox ? outbox : [...lines].sort((a, b) => orderOf(a) - orderOf(b) || (a.id < b.id ? -1 : 1)) };
 }
 
 /** @param {Model} model @param {Item} item */

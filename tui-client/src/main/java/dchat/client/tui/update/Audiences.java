@@ -1,11 +1,12 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.accounts.GroupCalls.Group;
+import dchat.client.api.common.Outcome;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Command;
 import dchat.client.text.Formats;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
@@ -13,14 +14,12 @@ import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.outbox.Review;
-import dchat.client.tui.text.Paragraph;
 import dchat.client.unicode.Sanitizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -41,8 +40,6 @@ final class Audiences {
 
   private static final int MAX_NAMES = 5;
 
-  private static final Set<String> WHOLE_ROOM = Set.of("@here", "@channel", "@all", "@everyone");
-
   private Audiences() {}
 
   /** Returns whether a command whose turn has come can be sent without further steps. */
@@ -57,48 +54,49 @@ final class Audiences {
   static Step advance(Model model, Pending pending) {
     Command command = pending.command();
     return switch (pending.review()) {
-      case DUE ->
+      // A running check is due again after a failure or its timeout.
+      case DUE, RUNNING ->
           Step.of(
               change(
                   model,
                   command.id(),
-                  p -> p.review(Review.RUNNING).delayed("", model.now().plus(TIMEOUT))),
+                  p -> p.review(Review.RUNNING).delayed(p.waitingFor(), model.now().plus(TIMEOUT))),
               Cmd.Query.of(
                   model,
                   new Request.Reach(command.conversation(), text(command)),
-                  (m, outcome) ->
-                      onAnswer(m, command.id(), outcome.answer()).then(Outgoing::pump)));
-      // Its turn comes again only after the timeout.
-      case RUNNING -> onAnswer(model, command.id(), Optional.empty());
+                  (m, outcome) -> onOutcome(m, command.id(), outcome).then(Outgoing::pump)));
       case QUESTION, PAGE_QUESTION, DONE -> Step.of(model);
     };
   }
 
-  private static Step onAnswer(Model model, String id, Optional<Audience> audience) {
-    Optional<Command> waiting =
-        model
-            .outbox()
-            .find(id)
-            .filter(pending -> pending.review() == Review.RUNNING && !pending.isRejected())
-            .map(Pending::command);
+  /** Only a node knows whom a text reaches, so the check is repeated until one answers. */
+  private static Step onOutcome(Model model, String id, Outcome<Audience> outcome) {
+    Optional<Pending> waiting =
+        model.outbox().find(id).filter(p -> p.review() == Review.RUNNING && !p.isRejected());
     if (waiting.isEmpty()) {
       return Step.of(model);
     }
-    Command command = waiting.get();
-    Optional<String> page =
-        paging(
-            command,
-            audience.map(Audience::pages).orElse(guessPages(model, command)),
-            audience.flatMap(Audience::called));
+    return switch (outcome) {
+      case Outcome.Done(Audience audience) -> onAnswer(model, waiting.get().command(), audience);
+      case Outcome.Rejected(String code, String detail) ->
+          Outgoing.rejected(model, waiting.get(), code, detail);
+      case Outcome.Failed<Audience> failed ->
+          Step.of(change(model, id, p -> p.delayed(failed.detail(), model.now().plus(Link.RETRY))));
+    };
+  }
+
+  private static Step onAnswer(Model model, Command command, Audience audience) {
+    Optional<String> page = paging(command, audience.pages(), audience.called());
     Optional<String> warning =
-        Stream.of(audience.isPresent() ? warning(command, audience.get()) : guess(command), page)
+        Stream.of(warning(command, audience), page)
             .flatMap(Optional::stream)
             .reduce((first, second) -> first + ". " + second);
     Review question = page.isPresent() ? Review.PAGE_QUESTION : Review.QUESTION;
     Review next = warning.isPresent() ? question : Review.DONE;
-    Model warned = warnOfUnreached(model, command, audience.orElse(Audience.NOBODY));
+    Model warned = warnOfUnreached(model, command, audience);
     return Step.of(
-        change(warned, id, p -> p.review(next).delayed(warning.orElse(""), Instant.EPOCH)));
+        change(
+            warned, command.id(), p -> p.review(next).delayed(warning.orElse(""), Instant.EPOCH)));
   }
 
   private static Optional<String> warning(Command command, Audience audience) {
@@ -128,15 +126,6 @@ final class Audiences {
         : " and calls " + String.join(", ", names.subList(0, shown)) + rest;
   }
 
-  private static List<String> guessPages(Model model, Command command) {
-    List<String> names = Paragraph.names(Sanitizer.text(text(command)));
-    return model.chat().presence().mentionable().pagingGroups().stream()
-        .filter(any -> !command.conversation().isDirect() && !model.isLimited())
-        .map(Group::name)
-        .filter(name -> names.contains("@" + name))
-        .toList();
-  }
-
   private static Model warnOfUnreached(Model model, Command command, Audience audience) {
     List<String> parts = new ArrayList<>();
     if (!audience.unreachable().isEmpty()) {
@@ -153,13 +142,6 @@ final class Audiences {
       parts.add("to notify " + name.typed() + ", write @" + String.join(" or @", name.accounts()));
     }
     return parts.isEmpty() ? model : model.warning(Sanitizer.line(String.join("; ", parts)));
-  }
-
-  private static Optional<String> guess(Command command) {
-    return Paragraph.names(Sanitizer.text(text(command))).stream()
-        .filter(WHOLE_ROOM::contains)
-        .findFirst()
-        .map(name -> name + " may notify everybody in " + command.conversation().label());
   }
 
   /** Opens the next question, also again if something else has closed it without an answer. */

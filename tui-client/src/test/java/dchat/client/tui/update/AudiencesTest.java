@@ -126,14 +126,29 @@ class AudiencesTest {
   }
 
   @Test
-  void without_an_answer_only_a_mention_of_the_whole_room_needs_confirmation() {
-    c.enter("@bob types `@here`").pass(Duration.ofSeconds(10)).pass(Duration.ofMillis(100));
-    assertThat(c.sent()).containsExactly("id-1");
-    c.answered("id-1", Examples.committed(9, false));
-    assertThat(c.enter("*@All* look").pass(Duration.ofSeconds(10)).screen())
-        .contains("@all may notify everybody in #general. Send? y/n");
-    // A late answer doesn't send what the sender is being asked about.
-    assertThat(reaches(Audience.NOBODY).sent()).containsExactly("id-1");
+  void without_an_answer_a_mention_waits_until_a_node_answers() {
+    c.enter("@here flood").enter("second").pass(Duration.ofSeconds(10));
+    c.answerLast(Request.Reach.class, new Outcome.Unavailable<>("no leader"));
+    assertThat(c.screen()).contains("no leader").doesNotContain("y/n");
+    assertThat(c.pass(Duration.ofSeconds(5)).sent()).isEmpty();
+    reaches(Audience.NOBODY).answered("id-1", Examples.committed(9, false));
+    assertThat(c.sent()).containsExactly("id-1", "id-2");
+  }
+
+  @Test
+  void a_late_answer_still_leads_to_the_question() {
+    c.enter("ask @staff").pass(Duration.ofSeconds(10)).pass(Duration.ofSeconds(10));
+    assertThat(c.sent()).isEmpty();
+    assertThat(reaches(MANY).screen()).contains("notifies 34 people in #general. Send? y/n");
+  }
+
+  @Test
+  void a_refused_check_says_why_and_is_repeated_on_request() {
+    c.enter("ask @staff")
+        .answerLast(Request.Reach.class, new Outcome.Rejected<>("unknown-room", "no such room"));
+    assertThat(c.screen()).contains("no such room");
+    assertThat(c.enter("/retry").sent()).isEmpty();
+    assertThat(reaches(MANY).screen()).contains("Send? y/n");
   }
 
   @Test

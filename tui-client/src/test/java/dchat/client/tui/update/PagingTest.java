@@ -478,8 +478,7 @@ class PagingTest {
   void the_groups_stay_known_when_reading_them_fails() {
     groups(ONCALL);
     c.stream(new StreamEvent.PeopleChanged()).people(DisplayNames.NONE);
-    c.enter("@oncall help").answerLast(Request.Reach.class, new Outcome.Unavailable<>("no leader"));
-    assertThat(c.screen()).contains("This pages @oncall");
+    assertThat(c.model.chat().presence().mentionable().pagingGroups()).containsExactly(ONCALL);
   }
 
   @Test
@@ -488,21 +487,13 @@ class PagingTest {
     assertThat(c.answerLast(Request.Reach.class, new Outcome.Done<>(PAGES)).sent()).hasSize(1);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"help, @OnCall.", "*@oncall* help", "/me calls @oncall", "> @oncall: hi"})
-  void without_an_answer_the_list_of_groups_decides(String typed) {
-    groups(ONCALL);
-    c.enter(typed).answerLast(Request.Reach.class, new Outcome.Unavailable<>("no leader"));
+  @Test
+  void without_an_answer_a_page_waits_and_is_asked_about_later() {
+    c.enter("help, @oncall")
+        .answerLast(Request.Reach.class, new Outcome.Unavailable<>("no leader"));
+    c.pass(Duration.ofSeconds(5)).answerLast(Request.Reach.class, new Outcome.Done<>(PAGES));
     assertThat(c.screen()).contains("This pages @oncall");
     assertThat(c.sent()).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"type `@oncall`", "ask @oncall-leads", "/msg bob ask @oncall"})
-  void the_list_of_groups_does_not_hold_back_other_messages(String typed) {
-    groups(ONCALL);
-    c.enter(typed).answerLast(Request.Reach.class, new Outcome.Unavailable<>("no leader"));
-    assertThat(c.sent()).hasSize(1);
   }
 
   @ParameterizedTest

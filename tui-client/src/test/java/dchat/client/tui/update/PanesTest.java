@@ -191,7 +191,7 @@ class PanesTest {
   void a_reply_that_mentions_everybody_waits_for_the_answer_to_a_question() {
     node.connect().press(THREAD).enter("@channel look");
     assertThat(node.sent()).isEmpty();
-    assertThat(c.screen()).contains("may notify everybody in #general. Send? y/n");
+    assertThat(c.screen()).contains("notifies 34 people in #general. Send? y/n");
     node.enter("y");
     assertThat(node.sent()).map(Command.Say::thread).containsExactly(in(root));
   }

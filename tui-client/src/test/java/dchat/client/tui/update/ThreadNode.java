@@ -8,6 +8,7 @@ import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Reply;
 import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
@@ -224,9 +225,15 @@ final class ThreadNode {
         delayed.add(() -> c.replyWith(query, counts));
       }
       case Request.Api<?>(Call<?> call) -> c.replyWith(query, answer(call));
-      case Request.Reach reach -> c.replyWith(query, new Outcome.Unavailable<>("no answer"));
+      case Request.Reach reach -> c.replyWith(query, new Outcome.Done<>(audienceOf(reach.text())));
       default -> {}
     }
+  }
+
+  private static Audience audienceOf(String text) {
+    int notified = text.contains("@channel") ? 34 : 1;
+    return new Audience(
+        notified, List.of(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
   }
 
   private Outcome<?> answer(Call<?> call) {
