@@ -46,7 +46,8 @@ final class WebFiles {
       List.of("bundle.js", "icon.svg", "icon-unread.svg", "icon.png", "manifest.webmanifest");
 
   /** Browsers load these only when they need them. */
-  private static final List<String> ON_DEMAND = List.of("bundle.js.map", "highlighter.js");
+  private static final List<String> ON_DEMAND =
+      List.of("bundle.js.map", "highlighter.js", "composer/format-buttons.js");
 
   /**
    * The page loads this list when somebody first needs it. Its address has the version after it.

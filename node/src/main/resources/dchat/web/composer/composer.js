@@ -5,11 +5,12 @@ import { Component, h } from '../preact.js';
 import { Attached } from '../files/attachments.js';
 import { ICONS } from '../messages/deeds.js';
 import { returnFocus } from '../page/focus.js';
-import { commandKey, copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.js';
+import { copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.js';
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
+import { loadFormatRow } from './format-row.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
@@ -27,7 +28,7 @@ const GROWS = CSS.supports('field-sizing', 'content');
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat, pane: import('../state/panes.js').Pane}} Props */
 
-/** @typedef {{problem: string, unconfirmed?: string}} State  unconfirmed: the text about whose slash the writer is asked */
+/** @typedef {{problem: string, unconfirmed?: string, formats?: (composer: Composer) => import('../preact.js').ComponentChildren}} State  unconfirmed: the text about whose slash the writer is asked */
 
 /** @extends {Component<Props, State>} */
 export class Composer extends Component {
@@ -45,7 +46,7 @@ export class Composer extends Component {
   }
 
   /** @param {Props} props @param {State} state */
-  render({ model, actions, chat, pane }, { problem, unconfirmed }) {
+  render({ model, actions, chat, pane }, { problem, unconfirmed, formats }) {
     if (!model.me) return h(model.membersOnly ? MembersOnly : Welcome, { actions });
     if (chat.kind === 'direct' && !model.me.token && !model.me.ended) {
       return h('footer', { class: 'composer' }, h('p', null, 'Direct messages need an account. ',
@@ -74,6 +75,7 @@ export class Composer extends Component {
       unconfirmed && h(SlipQuestion, { text: unconfirmed, answer: (isYes) => this.answerSlip(isYes) }),
       h(FormatOffer, { offer: offerOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(text),
+      formats?.(this),
       h('textarea', {
         id: inputId(pane.id),
         rows: 1,
@@ -94,8 +96,8 @@ export class Composer extends Component {
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M10 16V4M5 9l5-5l5 5' }))),
       h('button', { class: 'smile', title: 'Emoji', 'aria-label': 'Emoji', onClick: () => this.openEmoji() },
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: ICONS.react }))),
-      h('button', { class: 'fence', title: `Code block (${commandKey()} E)`, 'aria-label': 'Code block', onClick: () => this.input && this.completion.format(this.input, '```') },
-        h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M7 6l-4 4l4 4M13 6l4 4l-4 4' }))),
+      h('button', { class: 'format', title: 'Formatting', 'aria-label': 'Formatting', 'aria-expanded': String(Boolean(formats)), onMouseDown: (/** @type {Event} */ event) => event.preventDefault(), onClick: () => this.toggleFormats() },
+        h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M2 15L6 5l4 10M3.500 12h5M17 9v6M17 12a2.500 3 0 1 0 0 .1' }))),
       model.me.token && h('button', { class: 'attach', title: 'Add files or pictures', 'aria-label': 'Add files or pictures', onClick: () => this.chooser?.click() },
         h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M14.5 9l-5 5a2.500 2.500 0 0 1-3.500-3.500l6-6a1.700 1.700 0 0 1 2.400 2.400l-5.800 5.800' }))),
       h('input', {
@@ -180,7 +182,7 @@ export class Composer extends Component {
       } else {
         this.send();
       }
-    } else if (event.key === 'Tab' && event.shiftKey && !this.state.unconfirmed) {
+    } else if (event.key === 'Tab' && event.shiftKey && !this.state.unconfirmed && !this.state.formats) {
       // Otherwise the focus would go to the last link or reaction, from where the arrows choose no message.
       event.preventDefault();
       /** @type {HTMLElement | null} */ (input.closest('.pane')?.querySelector('.lines'))?.focus({ preventScroll: true });
@@ -220,6 +222,14 @@ export class Composer extends Component {
 
   leave() {
     this.props.actions.dispatch({ type: 'about', about: null });
+  }
+
+  async toggleFormats() {
+    const wanted = !this.state.formats;
+    const formats = wanted ? await loadFormatRow() : undefined;
+    const byKeyboard = document.activeElement?.matches('.format');
+    this.setState({ formats, problem: wanted && !formats ? 'The formatting buttons couldn’t be loaded. Try again later.' : '' },
+      () => byKeyboard && /** @type {HTMLElement | null | undefined} */ (this.input?.parentElement?.querySelector('.formats button'))?.focus());
   }
 
   /** Asks for an emoji. Afterwards the focus returns to where it was, which on a phone isn't the input: that would open the keyboard. */

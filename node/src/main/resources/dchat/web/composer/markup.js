@@ -2,6 +2,8 @@
 /** Writes the signs of formats for the sender: bold, italic, and the fences of a code block. */
 
 import { LANGUAGE } from '../code/languages.js';
+import { AFTER, BEFORE } from '../messages/format.js';
+import { inlineParts } from '../messages/text.js';
 import { FENCE } from '../messages/pasted.js';
 import { parse } from './writing.js';
 
@@ -47,14 +49,19 @@ export function fenced(text, { from, to, code, language = '' }) {
   };
 }
 
+/**
+ * Returns a selection without a command's name and first word. A sign before "/dm bob" would post a private message in the room.
+ *
+ * @param {string} text @param {number} from @param {number} to
+ */
+export function afterCommand(text, from, to) {
+  const command = 'name' in parse(text) && text.match(/^[^/]*\/[a-z\d-]+ *\S*\s?/i);
+  return [from, to].map((at) => Math.max(at, command ? command[0].length : 0));
+}
+
 /** Makes the selection a code block, or removes the fences around it. @param {string} text @param {number} from @param {number} to @returns {Edit} */
 export function toggledBlock(text, from, to) {
-  // A fence before "/dm bob" would post a private message in the room.
-  const command = 'name' in parse(text) && text.match(/\/[a-z\d-]+ *\S*\s?/i);
-  if (command && from <= text.indexOf('/')) {
-    from = text.indexOf('/') + command[0].length;
-    to = Math.max(from, to);
-  }
+  if (from <= text.indexOf('/')) [from, to] = afterCommand(text, from, to);
   const block = blockAt(text, Math.min(from + 1, to));
   if (!block || text.slice(block.to, to).trim()) return fenced(text, { from, to, code: text.slice(from, to) });
   const end = block.from + block.code.length;
@@ -68,32 +75,69 @@ export function toggledBlock(text, from, to) {
  * @typedef {{from: number, to: number, text: string, start: number, end: number}} Edit
  */
 
-/** The sign of a list or quote, the signs of formats, the words, and the same signs and spaces after them. */
-const LINE = /^(\s*(?:(?:[-*>]|\d+\.) +)?)([*_]*)(.*?)([*_]*)(\s*)$/;
+/** The signs of lists or quotes, the signs of formats, the words, and the same signs after them. No format includes the outer parts. */
+const LINE = /^(\s*(?:(?:[-*>]|\d+\.) +)*[\s,;:\p{Pe}]*)([*_~]*)(.*?)([*_~]*)([\s\p{Ps}]*)$/u;
+
+/** Finds the texts that have this format. @param {string} sign */
+function spansOf(sign) {
+  const signs = sign.replaceAll('*', '\\*');
+  return new RegExp(String.raw`(?<![\p{L}\p{N}])${signs}(\S(?:.*?\S)??)${signs}(?![\p{L}\p{N}])`, 'gu');
+}
+
+/** Extends a selection to whole words, links and code, because signs inside them would stay visible. @param {string} text @param {number} start @param {number} end @param {string} sign */
+function widened(text, start, end, sign) {
+  const selected = text.slice(start, end);
+  let from = end - selected.replace(/^[\s,;:]+/, '').length;
+  let to = Math.max(from, start + selected.trimEnd().length);
+  const include = (/** @type {number} */ at, /** @type {number} */ next) => {
+    if (at < to && from < next) [from, to] = [Math.min(from, at), Math.max(to, next)];
+  };
+  let at = 0;
+  for (const { kind, before, text: shown, after } of inlineParts(text, {})) {
+    const next = at + (before + shown + after).length;
+    if (kind === 'link' || kind === 'code') include(at, next);
+    at = next;
+  }
+  for (const { 0: span, index } of text.matchAll(spansOf(sign))) include(index, index + span.length);
+  while (from < to && !BEFORE.test(text[from - 1] ?? '')) from--;
+  while (from < to && !AFTER.test(text.slice(to, to + 3))) to++;
+  return [from, to];
+}
 
 /**
  * Formats the selected words, or takes their format away. Without a selection, begins or ends the format at the cursor.
  *
- * @param {string} text @param {number} start @param {number} end @param {'**' | '_'} sign @returns {Edit}
+ * @param {string} text @param {number} start @param {number} end @param {'**' | '_' | '~~'} sign @returns {Edit}
  */
 export function toggled(text, start, end, sign) {
+  if (start < end || start <= text.indexOf('/')) [start, end] = afterCommand(text, start, end);
   if (start === end) return toggledAt(text, start, sign);
-  let [from, to] = [start, end];
-  while (/[*_]/.test(text[from - 1] ?? '')) from--;
-  while (/[*_]/.test(text[to] ?? '')) to++;
+  const [from, to] = widened(text, start, end, sign);
+  const blocks = blocksIn(text);
+  let next = from;
   // No format spans lines.
   const lines = text
     .slice(from, to)
     .split('\n')
-    .map((line) => line.match(LINE)?.slice(1) ?? ['', '', line, '', '']);
-  const has = (/** @type {string[]} */ [, open, , close]) => open.includes(sign) && close.includes(sign);
+    .map((line) => {
+      const at = next;
+      next += line.length + 1;
+      const isCode = blocks.some((block) => block.from <= at && at < block.to);
+      return (!isCode && line.match(LINE)?.slice(1)) || [line, '', '', '', ''];
+    });
+  // "**a** or **b**" only begins and ends like one bold text.
+  const has = (/** @type {string[]} */ [, open, words, close]) =>
+    open.includes(sign) && close.includes(sign) && [...(sign + words + sign).matchAll(spansOf(sign))].length < 2;
   const removes = lines.every((line) => !line[2] || has(line));
   const changed = lines.map((line) => {
     const [before, open, words, close, after] = line;
     if (!words || has(line) !== removes) return line;
-    return removes
-      ? [before, open.replace(sign, ''), words, close.replace(sign, ''), after]
-      : [before, open + sign, words, sign + close, after];
+    if (removes) return [before, open.replace(sign, ''), words, close.replace(sign, ''), after];
+    // A format that begins or ends with the same one would show its signs.
+    const bare = (open + words + close).replace(spansOf(sign), '$1');
+    return bare === open + words + close
+      ? [before, open + sign, words, sign + close, after]
+      : [before, sign, bare, sign, after];
   });
   const written = changed.map((line) => line.join('')).join('\n');
   const head = changed[0].slice(0, 2).join('').length;

@@ -10,8 +10,8 @@ import { inlineParts, parts } from './text.js';
 const WORD = String.raw`\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_`;
 
 /** What may stand before and after a formatted text. A path, a pattern or a product has something else there. */
-const BEFORE = new RegExp(String.raw`^$|[\s("'\[{|:,;<>]|(?![${WORD}])[^\x00-\x7f]`, 'u');
-const AFTER = new RegExp(String.raw`^$|^[\s)"'\]}|:,;<>!?%/-]|^\.(?![${WORD}])|^(?![${WORD}])[^\x00-\x7f]`, 'u');
+export const BEFORE = new RegExp(String.raw`^$|[\s("'\[{|:,;<>]|(?![${WORD}])[^\x00-\x7f]`, 'u');
+export const AFTER = new RegExp(String.raw`^$|^[\s)"'\]}|:,;<>!?%/-]|^\.(?![${WORD}])|^(?![${WORD}])[^\x00-\x7f]`, 'u');
 const FIRST = /^[^\s\p{Pe},;:]/u;
 const FIRST_OF_PATTERN = /^[.\/\\]/;
 const LAST = /[^\s\p{Ps}]$/u;

@@ -1,9 +1,13 @@
 // @ts-check
-/** The page's only Trusted Types policy. It allows two scripts, and no HTML except escaped text. */
+/** The page's only Trusted Types policy. It allows three scripts, and no HTML except escaped text. */
 
 import { pageVersion } from './version.js';
 
-const URLS = { serviceWorker: '/worker.js', highlighter: `/web/${pageVersion()}/highlighter.js` };
+const URLS = {
+  serviceWorker: '/worker.js',
+  highlighter: `/web/${pageVersion()}/highlighter.js`,
+  formats: `/web/${pageVersion()}/composer/format-buttons.js`,
+};
 const rules = {
   createScriptURL: (/** @type {keyof URLS} */ name) => URLS[name],
   createHTML: (/** @type {string} */ text) => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;'),

@@ -59,6 +59,7 @@ class WebFilesTest {
     try (Stream<Path> files = Files.walk(Path.of("src/main/resources/dchat/web"))) {
       assertThat(files.filter(file -> file.toString().endsWith(".js")))
           .filteredOn(file -> !file.endsWith("worker.js") && !file.endsWith("watchdog.js"))
+          .filteredOn(file -> !file.endsWith("format-buttons.js"))
           .isNotEmpty()
           .allSatisfy(file -> assertThat(bundled.contains(Files.readString(file))).isTrue());
     }

@@ -180,7 +180,8 @@ class BrowserCodeInputIT {
 
   private static void assertButtonAndShortcut(Page page) {
     Locator input = page.locator("#line");
-    press(page, "Code block");
+    press(page, "Formatting");
+    page.locator(".formats [aria-label=Code]").click();
     page.keyboard().type("ls\npwd");
     assertThat(input).hasValue("```\nls\npwd\n```\n");
     assertThat(page.locator(".composer")).containsText("Ctrl Enter sends");

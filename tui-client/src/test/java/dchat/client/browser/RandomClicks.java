@@ -38,7 +38,7 @@ final class RandomClicks {
           const { left, top, width, height } = element.getBoundingClientRect();
           const [x, y] = [left + width / 2, top + height / 2];
           const name = (element.ariaLabel || element.title || element.textContent).slice(0, 30);
-          const isExcluded = element.matches('[aria-label=Edit], .attach, .fence')
+          const isExcluded = element.matches('[aria-label=Edit], .attach, .format')
             || (element.matches('nav [data-chat]') && !element.textContent.match(`${user}-|general`));
           return !isExcluded && element.contains(document.elementFromPoint(x, y)) ? { x, y, name } : [];
         };
