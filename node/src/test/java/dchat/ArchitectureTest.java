@@ -91,6 +91,7 @@ class ArchitectureTest {
           "dchat.slack",
           "dchat.backup",
           "dchat.net",
+          "dchat.preview",
           "dchat.io",
           "dchat.time");
 
@@ -325,6 +326,7 @@ class ArchitectureTest {
               "dchat.slack",
               "dchat.backup",
               "dchat.net",
+              "dchat.preview",
               "dchat.io",
               "dchat.time")
           .should()
@@ -335,6 +337,7 @@ class ArchitectureTest {
               "dchat.slack",
               "dchat.backup",
               "dchat.net",
+              "dchat.preview",
               "dchat.io",
               "dchat.time",
               "java..",

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.attention.Cause;
 import dchat.chat.push.News;
 import dchat.http.message.Json;
+import dchat.preview.Previews;
 import dchat.push.PushClient.Push;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -13,10 +16,12 @@ import java.util.Optional;
  *
  * @param chat the conversation as the reader knows it: {@code #ops}, {@code @bob} or
  *     {@code @bob,carl}
+ * @param reader the name of the account that is notified
  * @param cause why it reaches the reader
  * @param page the newest message that has paged, if this calls the reader. A round shows its text
  */
-record PushMessage(News news, String chat, Optional<Cause> cause, Optional<News.Message> page) {
+record PushMessage(
+    News news, String chat, String reader, Optional<Cause> cause, Optional<News.Message> page) {
   /** Phones show less. */
   private static final int MAX_CHARACTERS = 200;
 
@@ -65,8 +70,17 @@ record PushMessage(News news, String chat, Optional<Cause> cause, Optional<News.
     return Json.bytes(json);
   }
 
-  private static String beginning(News.Message message) {
-    String shown = message.text().isBlank() ? message.firstFile() : message.text().strip();
+  /** A push doesn't know through which group it reaches the reader. */
+  private String preview(String text) {
+    List<String> names =
+        cause.equals(Optional.of(Cause.MENTION))
+            ? List.of(reader.toLowerCase(Locale.ROOT))
+            : List.of("here", "channel", "all", "everyone");
+    return Previews.of(text, reader, names);
+  }
+
+  private String beginning(News.Message message) {
+    String shown = message.text().isBlank() ? message.firstFile() : preview(message.text().strip());
     return shown.codePointCount(0, shown.length()) <= MAX_CHARACTERS
         ? shown
         : shown.substring(0, shown.offsetByCodePoints(0, MAX_CHARACTERS)) + "…";

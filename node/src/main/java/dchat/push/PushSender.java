@@ -1,6 +1,7 @@
 package dchat.push;
 
 import dchat.chat.ChatView;
+import dchat.chat.account.Account;
 import dchat.chat.command.PushCommand.RecordPush;
 import dchat.chat.command.SessionRef;
 import dchat.chat.push.News;
@@ -297,7 +298,8 @@ public final class PushSender {
 
   private PushMessage message(Recipient to, String conversation) {
     Optional<News> page = to.isCalled() ? queries.latestOf(to.news().page()) : Optional.empty();
-    return new PushMessage(to.news(), conversation, to.cause(), page.map(News::message));
+    String reader = services.accounts().withId(to.device().account()).map(Account::name).orElse("");
+    return new PushMessage(to.news(), conversation, reader, to.cause(), page.map(News::message));
   }
 
   private boolean hasSession(Notice notice, long nowMillis) {

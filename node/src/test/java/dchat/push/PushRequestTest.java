@@ -56,6 +56,6 @@ class PushRequestTest {
     var where = new News.Where(1, "ops", List.of());
     var news = new News(index, 0, where, message, true, isReminder, page, isRound);
     var paged = Optional.of(message).filter(any -> page > 0);
-    return new PushMessage(news, "#ops", Optional.empty(), paged).push(true).topic();
+    return new PushMessage(news, "#ops", "bob", Optional.empty(), paged).push(true).topic();
   }
 }

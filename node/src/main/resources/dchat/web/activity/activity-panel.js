@@ -10,6 +10,7 @@
 
 import { shownName, titleOf } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
+import { previewOf } from '../messages/preview.js';
 import { dayWords, momentOf, oneLine, timeOf } from '../messages/text.js';
 import { UnreadList } from '../page/unread-list.js';
 import { h } from '../preact.js';
@@ -88,6 +89,6 @@ function row({ index, cause, read, message }, model, actions) {
       root && cause !== 'thread' && ' in a thread',
     ),
     asked && h('span', { class: 'asked', dir: 'auto' }, oneLine(asked)),
-    text && h('span', { class: 'said', dir: 'auto' }, oneLine(text)),
+    text && h('span', { class: 'said', dir: 'auto' }, oneLine(previewOf(message, model.me?.name))),
   );
 }

@@ -6,6 +6,7 @@
  */
 
 import { shownName } from '../accounts/directory.js';
+import { previewOf } from '../messages/preview.js';
 import { callIn } from '../paging/pages.js';
 import { endFrom } from '../reminders/times.js';
 import { levelOf } from '../state/model.js';
@@ -55,7 +56,7 @@ export function isQuiet({ quietHours: quiet, now }, chat) {
  */
 export function notification(model, chat, line, calls) {
   const call = callIn(model, line);
-  const { user, member, text, id, index, thread, cause } = { ...line, ...call };
+  const { user, member, text, mentions, id, index, thread, cause } = { ...line, ...call };
   const level = levelOf(model, chat);
   const isWanted = level !== 'nothing' && (calls || cause || (level === 'all' && chat.joined !== false));
   const isSilent = line.round || (line.pageNotice && !line.alsoInRoom);
@@ -65,7 +66,7 @@ export function notification(model, chat, line, calls) {
       do: 'notify',
       chat: chat.key,
       user: shownName(model, user, Boolean(member)),
-      text,
+      text: previewOf({ text, mentions }, model.me?.name),
       id,
       index,
       ...(thread && { thread }),

@@ -24,6 +24,7 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.view.Timeline;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
+import dchat.preview.Previews;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -202,7 +203,10 @@ final class Notifications {
     ConversationId id = event.conversation();
     String room =
         id.isDirect() && !id.isGroup() ? "" : DisplayNames.NONE.label(id, LONGEST_GROUP) + " ";
-    String text = event.type() == ChatEvent.Type.ROOM_ADD ? event.deed() : event.text();
+    String text =
+        event.type() == ChatEvent.Type.ROOM_ADD
+            ? event.deed()
+            : Previews.of(event.text(), model.me().orElse(""), event.details().mentions().names());
     Optional<ThreadRoot> repeated = event.repeated();
     return new Cmd.Notify(
         kind

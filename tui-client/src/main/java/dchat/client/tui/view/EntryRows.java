@@ -20,6 +20,7 @@ import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
+import dchat.preview.Previews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -130,7 +131,14 @@ final class EntryRows {
                 new Row.Span(Grapheme.fit(head, width), tone),
                 new Row.Span(Grapheme.width(head + when) <= width ? when : "", Tone.QUIET))),
         Row.of(
-            Grapheme.fit("    " + Sanitizer.line(message.text()), width),
+            Grapheme.fit(
+                "    "
+                    + Sanitizer.line(
+                        Previews.of(
+                            message.text(),
+                            model.me().orElse(""),
+                            message.details().mentions().names())),
+                width),
             item.read() ? Tone.QUIET : Tone.NORMAL));
   }
 
