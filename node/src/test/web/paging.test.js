@@ -100,17 +100,12 @@ test('groups are read unasked only by members of a chat with paging', () => {
   assert.deepEqual(commands(member()), [{ do: 'groups' }], 'paging has been turned off');
 });
 
-test('the paging groups stay known after a failed request, and after signing in again', () => {
+test('the paging groups stay known after a failed request', () => {
   const failed = { type: 'loaded', path: GROUPS, answer: { ok: false, reason: 'No.' } };
-  const become = (me) => ({ type: 'become', me, id: 'x' });
-  const ended = become({ name: 'ann', ended: 'Expired.' });
-  const again = become({ ...MEMBER, token: 'new' });
-  for (const steps of [[failed], [again], [ended, again]])
-    assert.deepEqual(
-      pagingGroups(after(member(), ...steps)).map(({ name }) => name),
-      ['oncall'],
-    );
-  assert.deepEqual(pagingGroups(after(member(), become(null))), []);
+  assert.deepEqual(
+    pagingGroups(after(member(), failed)).map(({ name }) => name),
+    ['oncall'],
+  );
 });
 
 test('an edit of the message that paged doesn’t pass a pause', () => {

@@ -187,7 +187,7 @@ const HANDLERS = {
     const known = model.data[path];
     // Without the list of people, nobody would be marked as external.
     const lacksPeople = path === PEOPLE && !ok;
-    // Without the groups, a page could be sent without the question.
+    // Without the groups, nobody would be known to be on call.
     const lacksGroups = path === GROUPS && !ok && pagingGroups(model).length > 0;
     if (lacksPeople && !known) return model;
     // Health isn't part of the log, and matters most when nodes lag.

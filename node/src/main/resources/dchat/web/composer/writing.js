@@ -5,7 +5,6 @@
  * stays there until that person decides.
  */
 
-import { pagingData } from '../paging/pages.js';
 import { isDeactivated } from '../accounts/directory.js';
 import { NOTHING_UNREAD, chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf } from '../state/conversation.js';
@@ -418,9 +417,7 @@ export const WRITING = {
   become(model, { me, id, elsewhere = false }) {
     const [before, after] = [whoOf(model.me), whoOf(me)];
     const dialog = elsewhere || me?.ended ? model.dialog : null;
-    // Messages that have waited for this session must not page without the question.
-    const renewed = { ...withoutSecrets(model), data: pagingData(model) };
-    if (before === after) return { ...(me?.token === model.me?.token ? model : renewed), me, dialog, notice: '' };
+    if (before === after) return { ...(me?.token === model.me?.token ? model : withoutSecrets(model)), me, dialog, notice: '' };
     const next = { ...withoutSecrets(model), me, dialog, notice: '' };
     // A guest has registered the name, and goes on writing.
     if (before === `~${after}`) return next;

@@ -23,7 +23,6 @@
  */
 
 import { PEOPLE, guestsWrite } from '../accounts/directory.js';
-import { pagingData } from '../paging/pages.js';
 import { isInRoom, replayed } from '../state/lines.js';
 import { conversations, isOther, numberOf } from '../state/model.js';
 import { inLines } from '../state/pages.js';
@@ -145,8 +144,7 @@ export function copyOf(model, parts, at) {
   const people = model.data[PEOPLE]?.people?.filter(
     (/** @type {{name: string, limited?: boolean}} */ { name, limited }) => limited || names.has(name),
   );
-  // A message that is written offline must not page without the question.
-  const data = { ...(people && { [PEOPLE]: { people } }), ...pagingData(model) };
+  const data = people ? { [PEOPLE]: { people } } : {};
   // This tells webhooks from guests.
   const membersOnly = !guestsWrite(model);
   const { personal, unreadThreads, threadActivity } = model;

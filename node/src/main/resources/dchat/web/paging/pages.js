@@ -31,12 +31,6 @@ const groupsOf = (model) => model.data[GROUPS]?.groups ?? [];
 /** @param {Model} model */
 export const pagingGroups = (model) => groupsOf(model).filter(({ paging }) => paging);
 
-/** Returns the part of `model.data` that the question before sending needs. @param {Model} model */
-export function pagingData(model) {
-  const groups = pagingGroups(model).map(({ name, paging }) => ({ name, paging, members: [] }));
-  return groups.length ? { [GROUPS]: { groups } } : {};
-}
-
 /** Returns the groups whose pages reach the reader, at once or from the third round. @param {Model} model */
 export function callingGroups(model) {
   const own = groupsOf(model).filter(({ members }) => members.includes(model.me?.name ?? ''));
