@@ -78,6 +78,12 @@ final class Audiences {
     }
     return switch (outcome) {
       case Outcome.Done(Audience audience) -> onAnswer(model, waiting.get().command(), audience);
+      // The check knows only the room's name, which may have changed since the message was stored.
+      case Outcome.Rejected(String code, String detail)
+          when code.equals("unknown-room")
+              && waiting.get().command() instanceof Command.Say say
+              && say.conversationId().isPresent() ->
+          Outgoing.rejected(model, waiting.get(), Command.Say.CONVERSATION_CHANGED, detail);
       case Outcome.Rejected(String code, String detail) ->
           Outgoing.rejected(model, waiting.get(), code, detail);
       case Outcome.Failed<Audience> failed ->

@@ -7,6 +7,7 @@ import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Reply;
 import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.rooms.Room;
@@ -80,6 +81,17 @@ class RightRoomTest {
         .answered("id-1", CHANGED)
         .pass(Duration.ofSeconds(1));
     assertThat(addresses()).endsWith("prices 5");
+  }
+
+  @Test
+  void a_stored_mention_follows_its_renamed_room() {
+    c.enter("/room pricing").enter("look, @bob");
+    restart();
+    c.snapshotOf(room("prices", 5))
+        .answerLast(Request.Reach.class, new Outcome.Rejected<>("unknown-room", "no such room"))
+        .pass(Duration.ofSeconds(1))
+        .answerLast(Request.Reach.class, new Outcome.Done<>(Audience.NOBODY));
+    assertThat(addresses()).containsExactly("prices 5");
   }
 
   @Test
