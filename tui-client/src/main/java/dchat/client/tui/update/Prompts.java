@@ -25,6 +25,7 @@ import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.TextSplitter;
+import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -273,14 +274,23 @@ final class Prompts {
     }
     LongText.Offer offer = waiting.parts().offer(existing);
     var question = new Question.AsFile(waiting.text(), waiting.parts(), Optional.of(offer));
-    List<Mention> kept = Excerpts.missing("\n" + waiting.parts().message(), "");
-    String names =
-        (sentence("The message mentions %s. ", kept)
+    String message = waiting.parts().message();
+    List<Mention> kept = Excerpts.missing("\n" + message, "");
+    String slip =
+        Slash.mayBeSlip(message) && Slash.command(message).isEmpty()
+            ? "%s isn't a command, so this goes to %s. "
+                .formatted(
+                    Sanitizer.line(message).strip().split(" ", 2)[0],
+                    model.chat().current().label())
+            : "";
+    String notes =
+        (slip
+                + sentence("The message mentions %s. ", kept)
                 + sentence("The file mentions %s. ", offer.people())
                 + sentence("The file won't notify %s.", offer.silent()))
             .strip();
     Model asking = model.mode(new Mode.Confirming(question, open.kept()));
-    return names.isEmpty() ? asking : asking.hint(names);
+    return notes.isEmpty() ? asking : asking.hint(notes);
   }
 
   private static String sentence(String format, List<Mention> names) {

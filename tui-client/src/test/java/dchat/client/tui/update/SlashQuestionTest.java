@@ -6,6 +6,7 @@ import dchat.client.api.common.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,12 @@ class SlashQuestionTest {
     var say = (Command.Say) c.enter("y").model.outbox().pending().getFirst().command();
     assertThat(say.text()).isEqualTo("/var/log");
     assertThat(say.replyTo()).contains("m1");
+  }
+
+  @Test
+  void the_offer_of_a_file_says_that_its_caption_is_no_command() {
+    c.type("/dm.bob ").send(new Msg.Pasted("a secret\n".repeat(3000)));
+    assertThat(c.screen()).contains("/dm.bob isn't a command", "#general", "as a file? y/n");
   }
 
   @Test
