@@ -99,6 +99,8 @@ test('formats respect the markup that is there', () => {
     ['Bold', '~~**«one»**~~', '~~one~~'],
     ['Italic', '«> - one\n> - two»', '> - _one_\n> - _two_'],
     ['List', '«one\n\ntwo\n»three', '- one\n\n- two\nthree'],
+    ['Bold', '/me «really» agrees', '/me **really** agrees'],
+    ['Bold', '«/me agrees»', '/me **agrees**'],
     ['List', '«»', '- '],
     ['Link', '«https://example.org»', '[https://example.org](https://example.org)'],
     ['Code', '«»', '```\n\n```\n'],

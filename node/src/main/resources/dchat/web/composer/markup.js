@@ -50,12 +50,13 @@ export function fenced(text, { from, to, code, language = '' }) {
 }
 
 /**
- * Returns a selection without a command's name and first word. A sign before "/dm bob" would post a private message in the room.
+ * Returns a selection without a command's name and, except for /me, its first word.
+ * A sign before "/dm bob" would post a private message in the room.
  *
  * @param {string} text @param {number} from @param {number} to
  */
 export function afterCommand(text, from, to) {
-  const command = 'name' in parse(text) && text.match(/^[^/]*\/[a-z\d-]+ *\S*\s?/i);
+  const command = 'name' in parse(text) && text.match(/^[^/]*\/(?:me\s|[a-z\d-]+ *\S*\s?)/i);
   return [from, to].map((at) => Math.max(at, command ? command[0].length : 0));
 }
 
