@@ -6,10 +6,10 @@ import { line, opened } from './sample.js';
 
 const { cases } = JSON.parse(readFileSync(`${process.env.EXAMPLES}/previews.json`, 'utf8'));
 
-for (const { text, mentions, shown = text } of cases) {
+for (const { text, mentions, cause, shown = text } of cases) {
   test(`the notification of ${JSON.stringify(text)} shows what concerns its reader`, () => {
     const model = opened({ me: { name: 'Bob', token: 't' } });
-    const [notify] = notification(model, model.chats['#general'], line(3, { text, mentions }), true);
+    const [notify] = notification(model, model.chats['#general'], line(3, { text, mentions, cause }), true);
     assert.equal(notify.text, shown);
   });
 }

@@ -76,7 +76,7 @@ record PushMessage(
         cause.equals(Optional.of(Cause.MENTION))
             ? List.of(reader.toLowerCase(Locale.ROOT))
             : List.of("here", "channel", "all", "everyone");
-    return Previews.of(text, reader, names);
+    return Previews.of(text, reader, names, cause.map(Cause::apiCode).orElse(""));
   }
 
   private String beginning(News.Message message) {

@@ -14,18 +14,24 @@ public final class Previews {
 
   private static final Pattern MENTION = Pattern.compile("(?<![A-Za-z0-9@])@([\\w.-]*[A-Za-z0-9])");
 
+  /** Only with these causes can another name than the reader's own mean the reader. */
+  private static final List<String> OF_SEVERAL = List.of("group", "here", "channel");
+
   private Previews() {}
 
   /**
    * Returns a text from the line that mentions its reader, or all of it if that line is near the
    * beginning.
    *
-   * @param mentions the names that the text mentions, in lower case; they count if the reader's own
-   *     isn't among them
+   * @param mentions the names that the text mentions, in lower case
+   * @param cause why the text reaches the reader, as the API names it; may be empty
    */
-  public static String of(String text, String reader, List<String> mentions) {
+  public static String of(String text, String reader, List<String> mentions, String cause) {
     String own = reader.toLowerCase(Locale.ROOT);
-    List<String> names = mentions.contains(own) ? List.of(own) : mentions;
+    List<String> names =
+        mentions.contains(own) || !OF_SEVERAL.contains(cause)
+            ? mentions.stream().filter(own::equals).toList()
+            : mentions;
     List<String> lines = List.of(text.split("\n"));
     for (int at = 0; at < lines.size(); at++) {
       if (MENTION

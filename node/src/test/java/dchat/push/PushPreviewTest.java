@@ -21,7 +21,8 @@ class PushPreviewTest {
     for (JsonNode row : json.readTree(new File("src/test/examples/previews.json")).get("cases")) {
       String text = row.get("text").asText();
       List<String> mentions = row.get("mentions").valueStream().map(JsonNode::asText).toList();
-      assertThat(Previews.of(text, "Bob", mentions)).isEqualTo(row.path("shown").asText(text));
+      assertThat(Previews.of(text, "Bob", mentions, row.path("cause").asText()))
+          .isEqualTo(row.path("shown").asText(text));
     }
   }
 

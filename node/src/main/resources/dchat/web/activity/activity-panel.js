@@ -89,6 +89,6 @@ function row({ index, cause, read, message }, model, actions) {
       root && cause !== 'thread' && ' in a thread',
     ),
     asked && h('span', { class: 'asked', dir: 'auto' }, oneLine(asked)),
-    text && h('span', { class: 'said', dir: 'auto' }, oneLine(previewOf(message, model.me?.name))),
+    text && h('span', { class: 'said', dir: 'auto' }, oneLine(previewOf({ ...message, cause }, model.me?.name))),
   );
 }

@@ -66,7 +66,7 @@ export function notification(model, chat, line, calls) {
       do: 'notify',
       chat: chat.key,
       user: shownName(model, user, Boolean(member)),
-      text: previewOf({ text, mentions }, model.me?.name),
+      text: previewOf({ text, mentions, cause }, model.me?.name),
       id,
       index,
       ...(thread && { thread }),

@@ -206,7 +206,11 @@ final class Notifications {
     String text =
         event.type() == ChatEvent.Type.ROOM_ADD
             ? event.deed()
-            : Previews.of(event.text(), model.me().orElse(""), event.details().mentions().names());
+            : Previews.of(
+                event.text(),
+                model.me().orElse(""),
+                event.details().mentions().names(),
+                event.cause().map(Cause::wireName).orElse(""));
     Optional<ThreadRoot> repeated = event.repeated();
     return new Cmd.Notify(
         kind

@@ -137,7 +137,8 @@ final class EntryRows {
                         Previews.of(
                             message.text(),
                             model.me().orElse(""),
-                            message.details().mentions().names())),
+                            message.details().mentions().names(),
+                            item.cause().wireName())),
                 width),
             item.read() ? Tone.QUIET : Tone.NORMAL));
   }
