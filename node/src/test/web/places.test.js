@@ -4,7 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nextStop } from './reading/next-unread.js';
 import { UnreadBar } from './reading/unread-bar.js';
-import { MEMBER, after, line, opened, receive, sent, shown, wordsIn } from './sample.js';
+import { MEMBER, after, line, opened, receive, sent, shown, snapshot, wordsIn } from './sample.js';
+import { withChat } from './state/model.js';
 import { update } from './app/update.js';
 import { IN_THREAD } from './threads/replies.js';
 
@@ -30,6 +31,20 @@ test('a mention is one click below a place among new messages', () => {
   const there = land(returned, 3, 9);
   assert.equal(bar(there), '1 mention ↓ 52 unread · Latest ↓');
   assert.equal(after(there, { type: 'first-unread', mention: true }).pane.start.index, 61);
+});
+
+test('after a page load, the bar counts the unread messages, although the node lists only the newest', () => {
+  const loaded = (first, marker) => {
+    const lines = Array.from({ length: 61 - first }, (_, at) => line(first + at));
+    const room = { room: 'general', joined: true, marker, unread: 1, unreadIndexes: [60] };
+    const unread = { type: 'unread', cursor: 60, rooms: [room], dms: [], activity: 0 };
+    const model = opened({ me: MEMBER }, snapshot({ cursor: 60, lines, unread }));
+    return withChat(model, '#general', { older: true });
+  };
+  const reading = land(loaded(11, 20), 21, 39);
+  assert.equal(bar(reading), '21 unread · Latest ↓');
+  assert.equal(bar(after(reading, shown(30, 50))), '10 unread · Latest ↓');
+  assert.match(bar(land(loaded(31, 20), 40, 50)), /^↑ First unread \(30\+\)/);
 });
 
 test('a layout that shifts after a lookup does not make it the place', () => {

@@ -21,8 +21,7 @@ export function UnreadBar({ model, actions, chat, pane }) {
   const isAbove = hasSkipped(model, chat, pane);
   const skipped = isAbove || hasUnreadFarBelow(chat, pane);
   const below = chat.unread > 0 && (!chat.live || (chat.lines.at(-1)?.index ?? 0) > (pane.screen?.to ?? 0));
-  // Until a room's newest messages are loaded, a node has only said that some are unread.
-  const count = chat.unread > 99 ? '99+' : `${chat.unread}${chat.live || chat.kind === 'direct' ? '' : '+'}`;
+  const count = unreadWords({ model, actions, chat, pane });
   const isLeft = skipped || (pane.held && chat.unread > 0);
   const mention = !actions.thread && toMention({ model, actions, chat, pane });
   return h(
@@ -63,6 +62,14 @@ export function UnreadBar({ model, actions, chat, pane }) {
         'Latest ↓',
       ),
   );
+}
+
+/** A node lists only the newest unread message of a room, so the loaded ones are counted. @param {Props} props */
+function unreadWords({ model, actions, chat }) {
+  const isRoom = chat.kind === 'room' && !actions.thread;
+  const count = Math.max(chat.unread, isRoom ? newIn(model, chat, chat.marker).length : 0);
+  const hasFirst = !isRoom || covers(chat, chat.marker) || chat.unreadIndexes[0] === chat.marker + 1;
+  return count > 99 ? '99+' : `${count}${chat.kind === 'direct' || (chat.live && hasFirst) ? '' : '+'}`;
 }
 
 /** @param {Props['model']} model @param {Props['chat']} chat @param {Props['pane']} pane @param {boolean} isCrowded */
