@@ -26,7 +26,6 @@ const CONTEXT = 110;
 /** Within this many pixels of the bottom, the reader is at the end. */
 const END_MARGIN = 30;
 const DATE_HEIGHT = 40;
-const DOUBLE_TAP = 400;
 
 export class Timeline extends Component {
   constructor() {
@@ -39,7 +38,6 @@ export class Timeline extends Component {
     this.filled = false;
     this.chosen = false;
     this.left = false;
-    this.touchedAt = 0;
     this.anchor = null;
     // Pictures, panels and the input change heights without a new painting.
     this.observer = new ResizeObserver(() => this.resized());
@@ -83,7 +81,6 @@ export class Timeline extends Component {
         onPointerMove: (event) => this.followsMouse(event) && this.pointAt(event.target.closest('.deeds')),
         onPointerLeave: (event) => this.followsMouse(event) && !(usesKeyboard() && this.list?.matches(':focus-within')) && this.setState({ active: null }),
         onFocusOut: (event) => usesKeyboard() && event.relatedTarget?.matches('textarea') && this.setState({ active: null }),
-        onClickCapture: (event) => this.guard(event),
         onClick: (event) => this.activate(event, true),
         onKeyDown: (event) => this.key(event),
       },
@@ -285,13 +282,7 @@ export class Timeline extends Component {
     // Its letters are the beginning of a message, until the reader has chosen a message with the keyboard.
     this.chosen = false;
     if (row.dataset.id === this.state.active) return;
-    this.touchedAt = isMouse(event) ? 0 : event.timeStamp;
     this.setState({ active: row.dataset.id });
-  }
-
-  /** The second half of a double tap mustn't press what the first one has shown. */
-  guard(event) {
-    if (event.target.closest('.deeds') && event.timeStamp - this.touchedAt < DOUBLE_TAP) event.stopPropagation();
   }
 
   key(event) {

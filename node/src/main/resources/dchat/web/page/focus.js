@@ -19,6 +19,7 @@ const CONTROL = 'button, a, label, input, summary, audio, video';
 let inThread = false;
 
 export const usesKeyboard = () => device === 'keyboard';
+export const usesFinger = () => device === 'touch' || device === 'pen';
 
 /** Whether the page is handling a click or key, as opposed to a response. */
 const isActing = () => Boolean(gesture?.eventPhase);
@@ -45,7 +46,7 @@ export function focusInput(pane) {
 /** Does the same, unless that would open an on-screen keyboard. @param {string} [pane] */
 export function returnFocus(pane) {
   if (pane) inThread = pane !== MAIN;
-  if (!isTouch() && device !== 'touch' && device !== 'pen') focusInput();
+  if (!isTouch() && !usesFinger()) focusInput();
 }
 
 /** Leads keyboards and screen readers to an element. After a response, it gets only a focus that nothing else has. @param {HTMLElement | null} element */

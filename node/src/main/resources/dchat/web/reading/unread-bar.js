@@ -51,7 +51,12 @@ export function UnreadBar({ model, actions, chat, pane }) {
     pane.back.length > 0 &&
       h(
         'button',
-        { class: 'return', title: 'Back to where you were (Ctrl O, or ⌘ O)', onClick: tell('back') },
+        {
+          class: 'return',
+          'data-repeats': true,
+          title: 'Back to where you were (Ctrl O, or ⌘ O)',
+          onClick: tell('back'),
+        },
         'Go back',
       ),
     !(pane.atEnd && chat.live) &&
@@ -96,7 +101,11 @@ function toMention({ model, actions, chat, pane }) {
     const words = `${mentions} mention${mentions > 1 ? 's' : ''} ${firstMention > to ? '↓' : '↑'}`;
     return h(
       'button',
-      { class: 'urgent', onClick: () => actions.dispatch({ type: 'first-unread', mention: true }) },
+      {
+        class: 'urgent',
+        'data-repeats': true,
+        onClick: () => actions.dispatch({ type: 'first-unread', mention: true }),
+      },
       words,
     );
   }

@@ -39,7 +39,7 @@ export class Scroller extends Component {
       const onClick = () => (this.hidden[at].find(hasBadge) ?? this.hidden[at][0])?.scrollIntoView({ block: 'center' });
       const look = `beyond ${side} ${this.hidden[at].some(hasBadge) ? 'urgent' : ''}`;
       const button = { class: look, tabIndex: -1, 'aria-label': `${length} unread ${side}`, onClick };
-      return length > 0 && h('button', button, `${'↑↓'[at]} ${length} unread`);
+      return length > 0 && h('button', { ...button, 'data-repeats': true }, `${'↑↓'[at]} ${length} unread`);
     });
     const { onPointer } = this.props;
     const pointer = {

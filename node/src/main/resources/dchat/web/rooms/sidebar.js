@@ -186,7 +186,7 @@ function UnreadTools({ model, actions }) {
   // People press an icon to find out what it does.
   const markAllRead = () => actions.markAllRead({ alwaysAsk: true });
   const disabled = !nextStop(model);
-  const next = { title: 'Next unread (Alt Shift ↓)', 'aria-label': 'Next unread', disabled };
+  const next = { title: 'Next unread (Alt Shift ↓)', 'aria-label': 'Next unread', 'data-repeats': true, disabled };
   return [
     model.personal && iconButton('read', 'Mark all read', markAllRead, { title: 'Mark all read (Shift Esc)' }),
     iconButton('filter', 'Show unread only', () => fold(actions, hides ? [] : FOLDABLE), { 'aria-pressed': hides }),

@@ -30,7 +30,7 @@ record BrowserDevice(String user, Page page) implements Device {
 
   private void touch(Locator place) {
     if (isPhone()) {
-      place.tap();
+      DemoInBrowser.tapAnew(place);
     } else {
       place.click();
     }

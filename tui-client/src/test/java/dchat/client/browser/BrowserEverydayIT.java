@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static dchat.client.browser.DemoInBrowser.lines;
 import static dchat.client.browser.DemoInBrowser.press;
 import static dchat.client.browser.DemoInBrowser.say;
-import static dchat.client.fake.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -212,16 +211,10 @@ class BrowserEverydayIT {
     press(bob, "React with 👀");
     reader.locator(".reactions button").tap();
     assertThat(bob.locator(".reactions")).hasText("👀 2");
-    lines(reader).last().tap();
-    // The toolbar ignores what may be the second half of a double tap.
-    eventually(
-        DemoInBrowser.TIMEOUT,
-        () -> {
-          reader.locator(".deeds [aria-label=More]").tap();
-          assertThat(reader.locator(".others").count()).isOne();
-        });
+    DemoInBrowser.tapAnew(lines(reader).last());
+    DemoInBrowser.tapAnew(reader.locator(".deeds [aria-label=More]"));
     screenshot("phone");
-    reader.getByLabel("Who reacted").tap();
+    DemoInBrowser.tapAnew(reader.getByLabel("Who reacted"));
     assertThat(reader.locator("dialog li")).containsText("bob, gus");
   }
 

@@ -194,7 +194,7 @@ class BrowserHourIT {
 
   private static void touch(Page page, Locator place) {
     if (hasTouch(page)) {
-      place.tap();
+      DemoInBrowser.tapAnew(place);
     } else {
       place.click();
     }

@@ -282,7 +282,7 @@ class BrowserIncidentIT {
     phone.locator(".thread .close").tap();
     maya.showsRoom(List.of(MISTAKE, NIGHT_ALERT), List.of("Two so far:"));
     maya.picture(PICTURES.resolve("night-6-room-offline"));
-    phone.locator(".top .menu").tap();
+    DemoInBrowser.tapAnew(phone.locator(".top .menu"));
     PlaywrightAssertions.assertThat(phone.locator("nav li").first()).isInViewport();
     maya.picture(PICTURES.resolve("night-7-rooms-offline"));
     phone.locator("nav li button[aria-current]").tap();

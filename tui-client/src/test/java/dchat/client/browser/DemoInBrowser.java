@@ -175,6 +175,12 @@ final class DemoInBrowser implements AutoCloseable {
         .click();
   }
 
+  /** Taps as a new gesture. A test is fast enough to make a double tap of two separate ones. */
+  static void tapAnew(Locator place) {
+    place.page().keyboard().press("Shift");
+    place.tap();
+  }
+
   /** Types a message and sends it. */
   static void say(Page page, String text) {
     type(page, text);
