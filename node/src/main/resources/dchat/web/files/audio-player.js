@@ -47,7 +47,7 @@ export class AudioPlayer extends Component {
     const faster = () => (playback.element().playbackRate = playbackRate < 2 ? playbackRate + 0.5 : 1);
     const speed = h(
       'button',
-      { class: 'quiet speed', title: 'Speed', disabled: !current, onClick: faster },
+      { class: 'quiet speed', title: 'Speed', 'data-repeats': true, disabled: !current, onClick: faster },
       `${playbackRate}×`,
     );
     const slider = h('input', {

@@ -147,7 +147,8 @@ export class Viewer extends Component {
   arrow(step, title) {
     const look = title.toLowerCase();
     const onClick = () => this.go(step);
-    return h('button', { class: look, title, 'aria-disabled': !this.neighbour(step), onClick }, icon(look));
+    const state = { 'aria-disabled': !this.neighbour(step), 'data-repeats': true };
+    return h('button', { class: look, title, ...state, onClick }, icon(look));
   }
 
   /** @param {Props} props */
