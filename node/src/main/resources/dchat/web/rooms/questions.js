@@ -98,6 +98,9 @@ export const ownerQuestion = (name) => ({
 });
 
 /** @param {string} name @param {string} room @returns {Question} */
+export const removalQuestion = (name, room) => ({ title: `Remove @${name} from #${room}?`, words: 'Their messages stay.', done: 'Remove' });
+
+/** @param {string} name @param {string} room @returns {Question} */
 export const roomOwnerQuestion = (name, room) => ({
   title: `Give #${room} to ${name}?`,
   words: `A room has one owner. ${name} will be able to remove its members and delete it, and the current owner becomes an ordinary member.`,

@@ -96,6 +96,21 @@ class BrowserGesturesIT {
     assertThat(page.locator("nav li .call")).hasCount(0);
   }
 
+  @Test
+  void removing_a_member_asks_and_returns_to_the_list() {
+    page = demo.member("rita");
+    var rita = Map.of("name", "rita", "password", DemoInBrowser.PASSWORD);
+    String own = http.send("POST", url("/v1/session"), "", rita).path("token").asText();
+    http.send("PUT", url("/v1/rooms/secret"), own, Map.of("private", true));
+    http.send("PUT", url("/v1/rooms/secret/members/bob"), own, Map.of());
+    page.locator("nav li [data-chat='#secret']").click();
+    press(page, "About #secret");
+    page.locator(".members").getByText("Remove").click();
+    assertThat(page.locator("dialog h2")).hasText("Remove @bob from #secret?");
+    press(page, "Remove");
+    assertThat(page.locator(".members h3")).hasText("1 member");
+  }
+
   /** Clicks twice at one place. The second click comes after the first has had its effect. */
   private void doubleClick(Locator target, Locator effect) {
     target.click();
