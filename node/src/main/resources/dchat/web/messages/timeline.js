@@ -15,7 +15,7 @@ import { changed, changesIn } from '../composer/writing.js';
 import { dayOf, dayWords } from './text.js';
 import { covers } from '../reading/counts.js';
 import { UnreadBar } from '../reading/unread-bar.js';
-import { focusInput, offerFocus, usesKeyboard } from '../page/focus.js';
+import { focusInput, offerFocus, usesFinger, usesKeyboard } from '../page/focus.js';
 import { shortcutOf } from '../page/input.js';
 import { summaryOf } from '../threads/threads.js';
 import { counts } from '../state/lines.js';
@@ -42,6 +42,7 @@ export class Timeline extends Component {
     // Pictures, panels and the input change heights without a new painting.
     this.observer = new ResizeObserver(() => this.resized());
     this.copy = (event) => copyMessages(event, this.list, this.props.chat.lines.map((line) => changed(line, this.changes.get(line.id))), this.props.model);
+    this.pressed = ({ target }) => this.state.active && usesFinger() && !this.list.contains(target) && this.setState({ active: null });
     this.tabbed = ({ key }) => key === 'Tab' && limitTabStops(this.list.querySelectorAll('[data-id]'), document.activeElement);
   }
 
@@ -115,6 +116,7 @@ export class Timeline extends Component {
     for (const box of [this.list, this.inner]) this.observer.observe(box);
     this.list.addEventListener('wheel', () => this.pointAt(null), { passive: true });
     document.addEventListener('copy', this.copy);
+    document.addEventListener('pointerdown', this.pressed);
     document.addEventListener('keydown', this.tabbed, true);
     this.place();
   }
@@ -122,6 +124,7 @@ export class Timeline extends Component {
   componentWillUnmount() {
     this.observer.disconnect();
     document.removeEventListener('copy', this.copy);
+    document.removeEventListener('pointerdown', this.pressed);
     document.removeEventListener('keydown', this.tabbed, true);
   }
 
@@ -275,9 +278,11 @@ export class Timeline extends Component {
   /** Only one line at a time shows its actions. */
   activate(event, focus) {
     const row = event.target.closest?.('[data-id]');
-    // Back from the thread, the bar would cover the replies of the message above.
-    if (focus && !isMouse(event) && event.target.closest('[aria-keyshortcuts=t]')) this.setState({ active: null });
-    if (!row || focus && event.target.closest('button, a, input')) return;
+    const isControl = focus && event.target.closest('button, a, input');
+    // A finger can't leave as a mouse does, and its bar covers the message above. So the next tap closes it.
+    const closes = focus && usesFinger() && (!row || isControl || row.dataset.id === this.state.active);
+    if (closes && !event.target.closest('.deeds > [aria-expanded]')) this.setState({ active: null });
+    if (!row || isControl || closes) return;
     if (focus && !getSelection()?.toString()) offerFocus(row);
     // Its letters are the beginning of a message, until the reader has chosen a message with the keyboard.
     this.chosen = false;

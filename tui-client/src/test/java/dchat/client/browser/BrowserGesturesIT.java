@@ -4,11 +4,16 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static dchat.client.browser.DemoInBrowser.press;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -24,10 +29,22 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 @Tag("browser")
 class BrowserGesturesIT {
+  /** Returns the labels of the buttons whose middle a finger can't hit. */
+  private static final String COVERED =
+      """
+      (buttons) => buttons.filter((button) => {
+        const { x, y, width, height } = button.getBoundingClientRect();
+        return !button.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+      }).map((button) => button.ariaLabel)
+      """;
+
   private final JsonClient http = new JsonClient();
   private DemoInBrowser demo;
   private String token;
   private Page page;
+
+  /** The time of the last tap, in seconds. Stating it makes the tests independent of the load. */
+  private double tappedAt;
 
   @BeforeAll
   void start(@TempDir Path data) throws Exception {
@@ -111,6 +128,39 @@ class BrowserGesturesIT {
     assertThat(page.locator(".members h3")).hasText("1 member");
   }
 
+  @Test
+  void on_a_phone_the_buttons_of_a_message_can_be_hit_and_go_away() {
+    var phone = new Browser.NewContextOptions().setViewportSize(390, 763);
+    page = demo.browser.visit(demo.page("general"), phone.setHasTouch(true).setIsMobile(true));
+    DemoInBrowser.register(page, "tom");
+    post("general", "code", "The door code is 4711");
+    post("general", "open", "Can you open at 8?");
+    Locator message = page.locator(".pane:not(.thread) [data-id=open]");
+    Locator bar = page.locator(".deeds");
+    Locator buttons = bar.locator("button");
+    for (Locator closer : List.of(message, page.locator("h1"), buttons.first())) {
+      tap(message, 1);
+      assertThat(bar).isVisible();
+      tap(closer, 1);
+      assertThat(bar).hasCount(0);
+    }
+    assertThat(message.locator(".reactions")).isVisible();
+
+    tap(message, 1);
+    tap(message, 0.2);
+    tap(bar.getByLabel("Start a thread"), 0.2);
+    tap(page.locator(".thread [data-id=open] .typed"), 1);
+    assertThat(buttons).hasCount(6);
+    screenshot("thread");
+    assertThat(buttons.evaluateAll(COVERED)).isEqualTo(List.of());
+    tap(bar.getByLabel("More"), 1);
+    assertThat(page.locator(".others")).isVisible();
+    assertThat(page.locator(".others button").evaluateAll(COVERED)).isEqualTo(List.of());
+    tap(bar.getByLabel("Save for later"), 1);
+    assertThat(bar).hasCount(0);
+    assertThat(page.locator(".thread .pin")).hasText("saved");
+  }
+
   /** Clicks twice at one place. The second click comes after the first has had its effect. */
   private void doubleClick(Locator target, Locator effect) {
     target.click();
@@ -119,11 +169,28 @@ class BrowserGesturesIT {
     page.mouse().up(new Mouse.UpOptions().setClickCount(2));
   }
 
+  /** Taps the middle of an element, some seconds after the last tap. */
+  private void tap(Locator target, double seconds) {
+    target.waitFor();
+    BoundingBox box = target.boundingBox();
+    tappedAt = Math.max(tappedAt + seconds, seconds < 1 ? 0 : Instant.now().getEpochSecond());
+    CDPSession session = page.context().newCDPSession(page);
+    String point = "{x:" + (box.x + box.width / 2) + ",y:" + (box.y + box.height / 2) + "}";
+    for (String event : List.of("touchStart,touchPoints:[" + point, "touchEnd,touchPoints:[")) {
+      String json = "{timestamp:" + tappedAt + ",type:" + event + "]}";
+      session.send("Input.dispatchTouchEvent", JsonParser.parseString(json).getAsJsonObject());
+    }
+  }
+
   private void post(String room, String id, String text) {
     http.send("PUT", url("/v1/rooms/" + room + "/messages/" + id), token, Map.of("text", text));
   }
 
   private URI url(String path) {
     return demo.page("").resolve(path);
+  }
+
+  private void screenshot(String name) {
+    Screenshots.takeIfWanted(page, Path.of("target", "gestures", name + ".png"));
   }
 }
