@@ -23,8 +23,7 @@ import { DemoBar, DemoWelcome } from '../page/demo.js';
 import { JoinBar, Newcomer } from '../page/welcome.js';
 import { Timeline } from '../messages/timeline.js';
 import { Trouble } from '../page/trouble.js';
-import { returnFocus } from '../page/focus.js';
-import { isComposing } from '../page/input.js';
+import { coverOf } from '../page/covers.js';
 import { openThread } from '../state/panes.js';
 import { conversationOf, isGroup, isNotes } from '../state/conversation.js';
 
@@ -43,19 +42,17 @@ const PANELS = {
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function App({ model, actions }) {
   const [title, Panel] = PANELS[model.panel ?? ''] ?? [];
-  const escape = (/** @type {KeyboardEvent} */ event) => {
-    if (event.key !== 'Escape' || event.shiftKey || isComposing(event)) return;
-    actions.set({ panel: null });
-    returnFocus();
-  };
-  return [h(DemoBar, { model, actions }), h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}` },
+  const cover = coverOf(model);
+  // A click on the inert conversation arrives at the page.
+  const onClick = (/** @type {Event} */ event) => cover === 'aside' && event.target === event.currentTarget && actions.set({ panel: null });
+  return [h(DemoBar, { model, actions }), h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}`, onClick },
     h(Sidebar, { model, actions }),
-    h('div', { class: 'shade', onClick: () => actions.set({ drawer: false }) }),
-    h('main', null,
+    cover === 'nav' && h('button', { class: 'shade', 'aria-label': 'Hide the list', onClick: () => actions.set({ drawer: false }) }),
+    h('main', { inert: Boolean(cover) },
       h(Pane, { model, pane: model.pane, actions }),
       h(Beside, { model, actions, thread: openThread(model) })),
     model.admin && h(Admin, { key: model.me?.token, model, actions }),
-    Panel && h('aside', { class: model.panel, 'aria-label': title, tabIndex: -1, onKeyDown: escape },
+    Panel && h('aside', { class: model.panel, 'aria-label': title, tabIndex: -1, inert: cover === 'nav' },
       h('header', null,
         h('h2', null, title),
         h('button', { class: 'quiet', 'aria-label': 'Close', onClick: () => actions.set({ panel: null }) }, '×')),

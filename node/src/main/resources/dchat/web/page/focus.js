@@ -7,6 +7,7 @@
  */
 
 import { MAIN, inputId, threadPane } from '../state/panes.js';
+import { coverOf } from './covers.js';
 import { isTouch, shortcutOf } from './input.js';
 
 const FIELD = 'textarea, select, input:not([type=checkbox], [type=radio], [type=range])';
@@ -15,6 +16,7 @@ const CONTROL = 'button, a, label, input, summary, audio, video';
 /** The model on the screen. @type {Model | undefined} */ let shown;
 /** The reader's latest click or key press. @type {Event | undefined} */ let gesture;
 /** The element that had the focus last. @type {Element | undefined} */ let holder;
+/** The same, before a panel or the list opened. @type {HTMLElement | undefined} */ let opener;
 /** How the reader last moved around: with the `keyboard`, or a pointer type. */ let device = 'mouse';
 let inThread = false;
 
@@ -28,7 +30,10 @@ const isActing = () => Boolean(gesture?.eventPhase);
 const isFocusOn = (selector) => Boolean(document.activeElement?.matches(selector));
 
 /** @param {Model} model */
-const isCovered = ({ dialog, admin, narrow, panel, drawer }) => dialog || admin || (narrow && (panel || drawer));
+const isCovered = (model) => model.dialog || model.admin || coverOf(model);
+
+/** Browsers take the focus from an inert element only with their next frame. */
+const isFocusLost = () => isFocusOn('body, [inert], [inert] *');
 
 /** Focuses the input of a pane, by default the active one. Returns it, unless it is hidden. @param {string} [pane] */
 export function focusInput(pane) {
@@ -62,10 +67,20 @@ export function settleFocus(model) {
   const old = before?.pane;
   const jumped = jump && jump !== old?.jump;
   const opened = thread && (thread.id !== old?.thread?.id || (thread.jump && thread.jump !== old.thread.jump));
-  if (visit !== old?.visit || jumped || opened) {
+  const cover = coverOf(model);
+  const hasClosed = before && (coverOf(before) ? !cover : before.panel && !model.panel);
+  if (cover) {
+    const isNew = cover !== (before && coverOf(before)) || model.panel !== before?.panel;
+    const takes = !model.dialog && (isFocusLost() || (isNew && !isFocusOn(`${cover} *`)));
+    if (takes) document.querySelector(cover)?.focus({ preventScroll: true });
+  } else if (visit !== old?.visit || jumped || opened) {
     const isInOtherField = isFocusOn(FIELD) && !isFocusOn('.composer textarea');
     const stays = isActing() ? usesKeyboard() && isFocusOn('.line.found') : isInOtherField;
     if (!stays) returnFocus(thread && (opened || jump?.quiet) ? threadPane(thread.id) : MAIN);
+  } else if (hasClosed && isFocusLost()) {
+    holder = undefined;
+    if (usesKeyboard()) opener?.focus({ preventScroll: true });
+    if (isFocusLost()) returnFocus();
   } else if (holder?.isConnected === false || before?.me !== model.me || (isCovered(before) && !isCovered(model))) {
     holder = undefined;
     if (isFocusOn('body') || !(usesKeyboard() || isFocusOn(FIELD))) returnFocus();
@@ -113,6 +128,7 @@ export function watchFocus() {
   addEventListener('paste', () => isFocusOn(FIELD) || focusInput(), true);
   addEventListener('focusin', ({ target }) => {
     holder = /** @type {Element} */ (target);
+    if (shown && !coverOf(shown) && !holder.closest('aside, dialog')) opener = /** @type {HTMLElement} */ (holder);
     if (holder.closest('.pane')) inThread = Boolean(holder.closest('.pane.thread'));
   });
 }

@@ -20,7 +20,7 @@ const KEYS = [
   ['Shift Esc', 'mark everything as read'],
   ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies with a quote, T opens its thread, E edits, C copies its text, L copies its link, F forwards it, B saves it, M sets a reminder, U marks it unread, P pins, D deletes, W shows who reacted, 1 to 6 and + react'],
   ['F6', 'switch between the conversation and the thread beside it'],
-  ['Esc', 'stop answering, editing or choosing; close the thread or the side panel; otherwise mark the room as read and dismiss “25 new”'],
+  ['Esc', 'stop answering, editing or choosing; close the thread, the side panel or the list of conversations; otherwise mark the room as read and dismiss “25 new”'],
 ];
 
 /** @param {string} title @param {string[][]} rows */

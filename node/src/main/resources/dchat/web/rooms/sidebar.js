@@ -112,7 +112,13 @@ function drawSidebar({ model, actions }, { calling, hasStarred, starred, directs
   }
   return h(
     'nav',
-    { 'aria-label': 'Conversations', onKeyDown: moveFocus, ref: model.drawer ? rewind : undefined },
+    {
+      'aria-label': 'Conversations',
+      inert: model.narrow && !model.drawer,
+      tabIndex: model.drawer ? -1 : undefined,
+      onKeyDown: moveFocus,
+      ref: model.drawer ? rewind : undefined,
+    },
     h(Shortcuts, { model, actions }),
     h(
       Scroller,

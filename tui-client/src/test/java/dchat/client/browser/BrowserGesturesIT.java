@@ -11,6 +11,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
+import dchat.client.fake.WebBrowser;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -159,6 +160,41 @@ class BrowserGesturesIT {
     tap(bar.getByLabel("Save for later"), 1);
     assertThat(bar).hasCount(0);
     assertThat(page.locator(".thread .pin")).hasText("saved");
+  }
+
+  @Test
+  void what_covers_the_chat_has_the_focus_until_escape_closes_it() {
+    page = demo.member("zoe");
+    DemoInBrowser.type(page, "half a draft");
+    page.setViewportSize(640, 400);
+    assertCovers(page.locator(".top .menu"), "nav");
+    assertCovers(page.locator(".top .for-activity"), "aside");
+    assertCovers(page.locator(".top .for-search"), "aside");
+    page.setViewportSize(960, 540);
+    assertCovers(page.locator(".top .for-pins"), "aside");
+
+    press(page, "People");
+    assertThat(page.locator("aside")).isFocused();
+    screenshot("panel");
+    page.mouse().click(300, 300);
+    assertThat(page.locator("aside")).hasCount(0);
+    assertThat(page.locator("textarea:focus")).hasValue("half a draft");
+  }
+
+  private void assertCovers(Locator opener, String cover) {
+    Locator focused = page.locator(cover + ":focus-within");
+    opener.press("Enter");
+    assertThat(focused).isVisible();
+    screenshot(cover);
+    assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
+    for (int presses = 0; presses < 4; presses++) {
+      page.keyboard().press("Shift+Tab");
+      assertThat(page.locator("main:focus-within").count()).isZero();
+    }
+    page.locator(cover + " button").first().focus();
+    page.keyboard().press("Escape");
+    assertThat(page.locator(cover)).isHidden();
+    assertThat(opener).isFocused();
   }
 
   /** Clicks twice at one place. The second click comes after the first has had its effect. */
