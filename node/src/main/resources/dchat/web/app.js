@@ -5,6 +5,7 @@ import { h, render } from './preact.js';
 import { Connection } from './api/connection.js';
 import { effects } from './app/effects.js';
 import { forget, forgetUnused, upload } from './files/files.js';
+import { closeCoversByKey } from './page/covers.js';
 import { watchDoubleClicks } from './page/double-click.js';
 import { settleFocus, watchFocus } from './page/focus.js';
 import { commandKey, isComposing, shortcutOf } from './page/input.js';
@@ -272,6 +273,7 @@ addEventListener('keydown', (event) => {
 followTranslation(/** @type {HTMLElement} */ (document.getElementById('app')));
 watchFocus();
 watchDoubleClicks();
+closeCoversByKey(actions);
 watchViewport(world);
 
 addEventListener('online', () => {

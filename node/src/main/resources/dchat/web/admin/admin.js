@@ -11,6 +11,7 @@
 
 import { Component, h } from '../preact.js';
 import { Groups } from '../moderation/groups.js';
+import { coverOf } from '../page/covers.js';
 import { Dialog } from '../page/dialog-frame.js';
 import { badge, icon } from '../page/icons.js';
 import { decoded } from '../page/route.js';
@@ -110,7 +111,7 @@ export class Admin extends Component {
     const ref = (/** @type {HTMLElement | null} */ title) => void (this.title = title);
     return h(
       'main',
-      { class: 'admin' },
+      { class: 'admin', inert: Boolean(coverOf(model)) },
       h(Top, props),
       h(Trouble, props),
       h(
