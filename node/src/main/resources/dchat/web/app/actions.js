@@ -92,6 +92,7 @@ function pageActions(world) {
       const question = { title: 'Mark everything as read?', words, done: 'Mark as read' };
       dialog({ kind: 'confirm', question, call: api.markAllRead(cursor), change: { allReadTo: cursor } });
     },
+    nodeUrl: () => world.nodes.current,
     member: () => Boolean(model().me?.token),
     /** @param {Parameters<typeof watcher.askDemo>[0]} deed */
     demo: (deed) => watcher.askDemo(deed),

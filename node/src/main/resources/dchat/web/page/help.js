@@ -26,12 +26,13 @@ const KEYS = [
 /** @param {string} title @param {string[][]} rows */
 const list = (title, rows, translate = true) => [h('h3', null, title), h('dl', { class: 'keys', tabIndex: 0 }, rows.flatMap(([what, does]) => [h('dt', { translate }, what), h('dd', null, does)]))];
 
-export const guideLink = () => h('a', { class: 'button', href: '/help/using/browser.html', target: '_blank' }, 'User guide');
+/** The node that served the page may be down. @param {import('../app/actions.js').Actions} actions */
+export const guideLink = (actions) => h('a', { class: 'button', href: `${actions.nodeUrl()}/help/using/browser.html`, target: '_blank' }, 'User guide');
 
-export const Help = ({ model }) => [
+export const Help = ({ model, actions }) => [
   // Otherwise the link would get the focus, and a second Enter after /help would open it.
   h('h2', { tabIndex: -1, autofocus: true }, 'Keys and commands'),
-  h('p', null, guideLink()),
+  h('p', null, guideLink(actions)),
   list('Keys', KEYS),
   list('Commands', [...commandsFor(model).map((command) => [usageOf(command), command.does]), ['//text', 'send a text that begins with a slash']], false),
 ];

@@ -187,6 +187,9 @@ class BrowserIT {
     say(ann, "still talking");
     assertThat(lines(ann).last()).hasText("still talking");
     assertThat(ann.locator(".outgoing")).hasCount(0);
+    say(ann, "/help");
+    Page guide = ann.waitForPopup(() -> ann.getByText("User guide").click());
+    assertThat(guide.getByText("Edit or delete a message").last()).isVisible();
   }
 
   @Test
