@@ -132,7 +132,7 @@ export const ACCOUNT_DIALOGS = {
         ],
     h('p', { class: 'buttons more' },
       h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Help'),
-      guideLink(),
+      guideLink(actions),
       model.me?.token && (usesPassword(model) || roleOf(model) === 'owner') && h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, passwordWords(model)),
       !model.me?.token && h('button', { onClick: actions.signOut }, 'Use another name')),
   ],
