@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { changeButton, sender } from './admin/changes.js';
+import { sender } from './admin/changes.js';
 import { Overview } from './admin/overview.js';
 import { checkPolicy } from './admin/policy-questions.js';
 import { keysWithoutWords } from './admin/policy-words.js';
@@ -15,16 +15,6 @@ import { isLooking } from './state/model.js';
 
 const example = (name) => JSON.parse(readFileSync(`${process.env.EXAMPLES}/answers/${name}.json`, 'utf8'));
 const answering = (data) => async () => (data ? localOutcome(200, data) : localOutcome(0));
-
-test('the second click of a double click changes nothing, even if the first has finished', () => {
-  const runs = [];
-  const { show } = changeButton({ actions: {} }, 'Deny limited accounts', 'work').props;
-  const [button] = show({ run: (work) => runs.push(work), busy: false, problem: '' });
-
-  for (const detail of [1, 2, 0]) button.props.onClick({ detail });
-
-  assert.equal(runs.length, 2, 'the first click, and a key');
-});
 
 test('each page has a URL, and none of them is that of a room', () => {
   for (const admin of ['admin', 'admin/people', 'admin/people/~gus']) {

@@ -69,7 +69,7 @@ export const changing = ({ actions }, show) => h(Change, { actions, show });
 export const problemOf = (problem) => problem && h('p', { class: 'problem', role: 'alert' }, problem);
 
 /**
- * A button that makes a change at once. It ignores the second click of a double click, which could undo the first.
+ * A button that makes a change at once.
  *
  * @param {Props} props
  * @param {string} label
@@ -78,16 +78,7 @@ export const problemOf = (problem) => problem && h('p', { class: 'problem', role
  */
 export const changeButton = (props, label, work, attributes) =>
   changing(props, ({ run, busy, problem }) => [
-    h(
-      'button',
-      {
-        type: 'button',
-        'aria-disabled': busy,
-        onClick: (/** @type {MouseEvent} */ click) => click.detail > 1 || run(work),
-        ...attributes,
-      },
-      label,
-    ),
+    h('button', { type: 'button', 'aria-disabled': busy, onClick: () => run(work), ...attributes }, label),
     problemOf(problem),
   ]);
 
