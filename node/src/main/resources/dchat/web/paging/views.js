@@ -37,9 +37,7 @@ export function pageTag(model, page) {
 export function takeButton({ model, actions }, page) {
   if (!page || !isTakeable(page) || !model.me?.token || roleOf(model) === 'bot') return null;
   if (isLimited(model) && !ownPages(model).some(({ id }) => id === page.id)) return null;
-  // In a list, the next page moves under the second half of a double click.
-  const onClick = (/** @type {MouseEvent} */ { detail }) => detail <= 1 && take(model, actions, [page]);
-  return h('button', { key: page.id, class: 'take', onClick }, 'I’m on it');
+  return h('button', { key: page.id, class: 'take', onClick: () => take(model, actions, [page]) }, 'I’m on it');
 }
 
 /** Stays below a thread's header, because its root scrolls away. @param {Props & {root?: Line | null}} props */
