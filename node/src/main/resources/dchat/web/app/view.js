@@ -39,13 +39,16 @@ const PANELS = {
   cluster: ['Cluster', ClusterPage],
 };
 
+let isPressedBeside = false;
+
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function App({ model, actions }) {
   const [title, Panel] = PANELS[model.panel ?? ''] ?? [];
   const cover = coverOf(model);
-  // A click on the inert conversation arrives at the page.
-  const onClick = (/** @type {Event} */ event) => cover === 'aside' && event.target === event.currentTarget && actions.set({ panel: null });
-  return [h(DemoBar, { model, actions }), h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}`, onClick },
+  // A click on the inert conversation arrives at the page. So does the end of a selection that began in the panel.
+  const onPointerDown = (/** @type {Event} */ event) => (isPressedBeside = event.target === event.currentTarget);
+  const onClick = (/** @type {Event} */ event) => cover === 'aside' && isPressedBeside && event.target === event.currentTarget && actions.set({ panel: null });
+  return [h(DemoBar, { model, actions }), h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}`, onPointerDown, onClick },
     h(Sidebar, { model, actions }),
     cover === 'nav' && h('button', { class: 'shade', 'aria-label': 'Hide the list', onClick: () => actions.set({ drawer: false }) }),
     h('main', { inert: Boolean(cover) },

@@ -181,6 +181,20 @@ class BrowserGesturesIT {
     assertThat(page.locator("textarea:focus")).hasValue("half a draft");
   }
 
+  @Test
+  void a_selection_that_ends_beside_a_panel_leaves_it_open() {
+    page = demo.member("sue");
+    page.setViewportSize(960, 540);
+    page.locator(".top .for-search").click();
+    Locator field = page.locator("aside input").first();
+    field.fill("door code");
+    field.hover();
+    page.mouse().down();
+    page.mouse().move(300, 100);
+    page.mouse().up();
+    assertThat(field).isFocused();
+  }
+
   private void assertCovers(Locator opener, String cover) {
     Locator focused = page.locator(cover + ":focus-within");
     opener.press("Enter");
