@@ -59,6 +59,7 @@ export function App({ model, actions }) {
       h('header', null,
         h('h2', null, title),
         h('button', { class: 'quiet', 'aria-label': 'Close', onClick: () => actions.set({ panel: null }) }, '×')),
+      h(Trouble, { model, actions, inPanel: true }),
       h(Panel, { model, actions })),
     model.dialog && h(Dialogs, { model, actions }))];
 }

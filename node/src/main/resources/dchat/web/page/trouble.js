@@ -4,6 +4,7 @@
 import { h } from '../preact.js';
 import { ExpiryNote } from '../accounts/expiry.js';
 import { UnsentNote } from '../composer/notes.js';
+import { coverOf } from './covers.js';
 import { copy } from './input.js';
 import { OfflineNote } from '../offline/note.js';
 import { PageBar } from '../paging/views.js';
@@ -16,10 +17,12 @@ const ONE_SERVER = 'This browser reaches only one of the chat’s servers. If th
 /** An election takes less than a second, so only longer interruptions are explained. */
 export const PATIENCE = 3000;
 
-/** @param {{model: import('../state/model.js').Model, actions: any}} props */
-export function Trouble({ model, actions }) {
+/** @param {{model: import('../state/model.js').Model, actions: any, inPanel?: boolean}} props */
+export function Trouble({ model, actions, inPanel = false }) {
+  // Behind a panel, nobody could see, hear or press these bars.
+  if (inPanel !== (coverOf(model) === 'aside')) return null;
   return h('div', { role: 'status', class: 'troubles' },
-    h(PageBar, { model, actions }),
+    !(inPanel && model.panel === 'pages') && h(PageBar, { model, actions }),
     model.proxyLogin ? h('p', { class: 'trouble' }, PROXY_LOGIN) : h(model.fallback ? OfflineNote : Outage, { model }),
     model.hidden.length > 0 && !model.hiddenSeen && model.link.phase !== 'offline' && h('p', { class: 'trouble note' },
       h('span', null, ONE_SERVER, links(model.hidden)),

@@ -195,6 +195,20 @@ class BrowserGesturesIT {
     assertThat(field).isFocused();
   }
 
+  @Test
+  void a_covering_panel_shows_the_bars_of_the_chat() {
+    page = demo.member("bea");
+    page.setViewportSize(390, 763);
+    DemoInBrowser.type(page, "/search door");
+    page.keyboard().press("Enter");
+    assertThat(page.locator("aside")).isVisible();
+    page.evaluate("location.hash = '#/message/999999'");
+    assertThat(page.locator("aside .trouble")).containsText("That message was deleted");
+    screenshot("bar");
+    page.getByLabel("Dismiss").click();
+    assertThat(page.locator(".trouble")).hasCount(0);
+  }
+
   private void assertCovers(Locator opener, String cover) {
     Locator focused = page.locator(cover + ":focus-within");
     opener.press("Enter");
