@@ -33,6 +33,7 @@ final class SchemaTables {
           "Reminder",
           "SessionsChange",
           "AccessChange",
+          "Erasure",
           "Typing",
           "ClusterState",
           "SessionEnded",

@@ -210,6 +210,7 @@ final class EventRing<F> {
     return event instanceof PersonalEvent.SessionsChanged
         || event instanceof PersonalEvent.RoleChanged
         || event instanceof PersonalEvent.PeopleChanged
+        || event instanceof PersonalEvent.MessagesErased
         || event instanceof PersonalEvent.AccessChanged;
   }
 

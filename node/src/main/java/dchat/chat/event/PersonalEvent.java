@@ -2,6 +2,7 @@ package dchat.chat.event;
 
 import dchat.chat.command.Conversation;
 import dchat.chat.command.Role;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -95,6 +96,23 @@ public sealed interface PersonalEvent extends Event {
     @Override
     public boolean concerns(long account) {
       return true;
+    }
+  }
+
+  /**
+   * Messages have expired, or a person was erased. Clients have to check their copies.
+   *
+   * @param messages the log indexes of those that are gone or have changed; empty if any may be
+   */
+  record MessagesErased(long index, Optional<List<Long>> messages) implements PersonalEvent {
+    @Override
+    public boolean concerns(long account) {
+      return true;
+    }
+
+    @Override
+    public int weight() {
+      return WEIGHT + 10 * messages.map(List::size).orElse(0);
     }
   }
 

@@ -6,7 +6,6 @@ import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Writes files, in the transaction of its connection. */
 public record FileTables(Statements sql) {
@@ -220,24 +219,19 @@ public record FileTables(Statements sql) {
    * Erases the files of messages that were stored before this time.
    *
    * @param max the number of files after which no further message is taken
-   * @return the log index of the last of these messages, if there is any
+   * @return the log indexes of these messages, in order
    */
-  public OptionalLong eraseBefore(long atMillis, int max) throws SQLException {
-    long last =
-        sql.first(
-                """
-                SELECT coalesce(max(message), 0) FROM (SELECT message FROM chat_file
-                  WHERE message > 0 AND at < ? ORDER BY message LIMIT ?) AS oldest
-                """,
-                row -> row.getLong(1),
-                atMillis,
-                max)
-            .orElseThrow();
-    if (last == 0) {
-      return OptionalLong.empty();
+  public List<Long> eraseBefore(long atMillis, int max) throws SQLException {
+    List<Long> messages =
+        sql.list(
+            "SELECT message FROM chat_file WHERE message > 0 AND at < ? ORDER BY message LIMIT ?",
+            row -> row.getLong(1),
+            atMillis,
+            max);
+    if (!messages.isEmpty()) {
+      erase(sql, "message BETWEEN 1 AND ? AND at < ?", messages.getLast(), atMillis);
     }
-    erase(sql, "message BETWEEN 1 AND ? AND at < ?", last, atMillis);
-    return OptionalLong.of(last);
+    return messages.stream().distinct().toList();
   }
 
   /**

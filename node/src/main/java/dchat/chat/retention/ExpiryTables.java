@@ -198,7 +198,9 @@ public class ExpiryTables {
   private Erased expireWithRoots(List<Event> due, String isOld, long index) throws SQLException {
     Erased erased = expire(due.stream().map(Event::index).toList(), isOld, index);
     List<Long> roots = due.stream().map(Event::thread).filter(root -> root > 0).toList();
-    return roots.isEmpty() ? erased : erased.and(expire(roots, isOld, index));
+    return roots.isEmpty()
+        ? erased
+        : erased.and(expire(roots, isOld, index)).and(new Erased(0, 0, roots));
   }
 
   /** Erases those of these events that meet the condition and have no replies. */
@@ -209,10 +211,18 @@ public class ExpiryTables {
             "SELECT log_index FROM chat_event WHERE log_index%s AND %s AND %s"
                 .formatted(among(events), isOld, IS_UNANSWERED),
             row -> row.getLong(1));
-    Erased erased = due.isEmpty() ? Erased.NOTHING : threads.erase(index, "log_index" + among(due));
+    if (due.isEmpty()) {
+      return Erased.NOTHING;
+    }
+    List<Long> changed = new ArrayList<>(due);
+    changed.addAll(
+        sql.list(
+            "SELECT log_index FROM chat_reference WHERE message" + among(due),
+            row -> row.getLong(1)));
+    Erased erased = threads.erase(index, "log_index" + among(due));
     return erased.events() == 0
         ? Erased.NOTHING
-        : erased.and(new Erased(0, Collections.max(events)));
+        : erased.and(new Erased(0, Collections.max(events), changed));
   }
 
   /** Takes direct conversations off the lists if nothing is left of them. */

@@ -243,6 +243,11 @@ public final class ChatJson {
           json.writeStringField("role", changed.role().code());
       case PersonalEvent.Reminded reminded ->
           json.writeNumberField("messageIndex", reminded.message());
+      case PersonalEvent.MessagesErased(long index, var messages) when messages.isPresent() -> {
+        long[] indexes = messages.get().stream().mapToLong(Long::longValue).toArray();
+        json.writeFieldName("messageIndexes");
+        json.writeArray(indexes, 0, indexes.length);
+      }
       default -> {}
     }
     json.writeEndObject();
@@ -257,6 +262,7 @@ public final class ChatJson {
       case PersonalEvent.SessionsChanged changed -> "session";
       case PersonalEvent.PeopleChanged changed -> "people";
       case PersonalEvent.AccessChanged changed -> "access";
+      case PersonalEvent.MessagesErased erased -> "erased";
       case PersonalEvent.Addressed addressed -> addressed.event().wireType();
       case PersonalEvent.HistoryChanged changed -> throw neverSent(changed);
       case PersonalEvent.Audited audited -> throw neverSent(audited);
