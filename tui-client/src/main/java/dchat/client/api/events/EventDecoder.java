@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Turns the frames of successive connections into events, and drops repeats. Not thread-safe. */
@@ -71,6 +72,7 @@ public final class EventDecoder {
               data,
               new StreamEvent.Reminded(
                   data.path("index").asLong(), data.path("messageIndex").asLong()));
+      case "erased" -> onPersonal(data, erased(data));
       case "people" -> onEvent(data, new StreamEvent.PeopleChanged());
       case "role" -> onEvent(data, new StreamEvent.RoleChanged(Json.text(data, "role")));
       default -> {
@@ -136,6 +138,12 @@ public final class EventDecoder {
         user,
         node.has("room") ? EventJson.conversation(node) : EventJson.direct(node, user, me),
         Optional.ofNullable(node.path("thread").textValue()));
+  }
+
+  private static StreamEvent erased(JsonNode node) {
+    return new StreamEvent.Erased(
+        Optional.ofNullable(node.get("messageIndexes"))
+            .map(all -> all.valueStream().map(JsonNode::asLong).collect(Collectors.toSet())));
   }
 
   /** Parses a moved read marker. */

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** An event of the chat, or a change of the {@link EventStream} itself. */
 public sealed interface StreamEvent {
@@ -62,6 +63,17 @@ public sealed interface StreamEvent {
 
   /** An owner has given the signed-in user another role, such as {@code moderator}. */
   record RoleChanged(String role) implements StreamEvent {}
+
+  /**
+   * Messages have expired, or a person was erased.
+   *
+   * @param messages the log indexes of those that are gone or have changed; empty if any may be
+   */
+  record Erased(Optional<Set<Long>> messages) implements StreamEvent {
+    public boolean affects(long index) {
+      return messages.map(some -> some.contains(index)).orElse(true);
+    }
+  }
 
   /** Somebody has another display name. */
   record PeopleChanged() implements StreamEvent {}

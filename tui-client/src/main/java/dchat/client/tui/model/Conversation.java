@@ -125,8 +125,10 @@ public record Conversation(
     return about.gone();
   }
 
+  /** Closes it, and keeps only what the reader has typed. */
   Conversation gone(String why) {
-    return about(new About(about.topic(), Optional.of(why), false, mayPost(), isPrivate()))
+    return about(new About("", Optional.of(why), false, mayPost(), isPrivate()))
+        .each(PlaceState::forgotten)
         .main(state -> state.reading(Reading.NONE));
   }
 

@@ -215,10 +215,14 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     return all(all.stream().filter(l -> !l.isLocal() || l.kind() != Line.Kind.NOTE).toList());
   }
 
+  /** Removes some notices of this program. */
+  public Lines withoutNotices(Predicate<Line> isStale) {
+    Predicate<Line> goes = line -> line.isLocal() && isStale.test(line);
+    return all.stream().anyMatch(goes) ? all(all.stream().filter(goes.negate()).toList()) : this;
+  }
+
   Lines withoutHints() {
-    return all.stream().anyMatch(Line::isHint)
-        ? all(all.stream().filter(line -> !line.isHint()).toList())
-        : this;
+    return withoutNotices(Line::isHint);
   }
 
   /** Returns whether there is room for another page of older messages. */

@@ -2,6 +2,7 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.common.Session;
+import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.outbox.Pending;
 import java.time.Instant;
@@ -326,6 +327,11 @@ public record Model(
 
   public Model note(Line.Kind kind, String text) {
     return changeShown(there -> there.with(Line.note(kind, now, text), true));
+  }
+
+  /** Adds a notice that quotes a message, so that it can be removed with that message. */
+  public Model noteAbout(ChatEvent message, Line.Kind kind, String text) {
+    return changeShown(there -> there.with(Excerpt.of(message).note(kind, now, text), true));
   }
 
   /** Returns whether the reader sees only the rooms that they were added to. */

@@ -110,6 +110,7 @@ final class Events {
             m -> Seen.isOnScreen(timeline, m, event))
         .then(m -> wrote ? OwnRooms.joinIfVisiting(m, conversation) : Step.of(m))
         .then(m -> RoomLookup.check(m, reappeared(model, event)))
+        .then(m -> Forgetting.onEvent(model, m, event))
         .then(m -> Posting.onEvent(m, event))
         .then(Outgoing::pump);
   }

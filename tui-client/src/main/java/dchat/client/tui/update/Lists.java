@@ -105,6 +105,11 @@ final class Lists {
         });
   }
 
+  /** Empties an open list, and reads it again as far as it was loaded. */
+  static Step readAgain(Model model, Mode.Choosing list) {
+    return restore(show(model, Mode.Choosing.loading(list.source())), list, Optional.empty());
+  }
+
   /** Asks again for an open list that no node has answered. */
   static Step retry(Model model) {
     return model.pane().mode() instanceof Mode.Choosing list

@@ -6,6 +6,7 @@ import dchat.client.api.messages.SavedCalls;
 import dchat.client.text.Formats;
 import dchat.client.text.TypedTime;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
@@ -66,7 +67,7 @@ final class Reminders {
 
   private static Model confirmed(Model model, ChatEvent message, Optional<Instant> at) {
     String done = at.map(time -> "reminder set for " + Formats.time(time)).orElse("no reminder");
-    return model.note(done + ": " + excerpt(model, message));
+    return model.noteAbout(message, Line.Kind.NOTE, done + ": " + excerpt(model, message));
   }
 
   private static Step store(Model model, ChatEvent message, Optional<Instant> at) {
@@ -89,7 +90,7 @@ final class Reminders {
 
   private static Step announce(Model model, ChatEvent message) {
     String words = "reminder: " + excerpt(model, message) + "; /activity lists it";
-    return Notifications.onReminder(model.warning(words), message);
+    return Notifications.onReminder(model.noteAbout(message, Line.Kind.WARNING, words), message);
   }
 
   private static Request.Message messageAt(long index) {

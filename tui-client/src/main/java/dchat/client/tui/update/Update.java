@@ -237,6 +237,7 @@ public final class Update {
       case StreamEvent.Typing(String user, ConversationId conversation, Optional<String> thread) ->
           Step.of(onTyping(model, user, new Place(conversation, thread)));
       case StreamEvent.PeopleChanged p -> People.read(model).then(Posting::recheck);
+      case StreamEvent.Erased erased -> Forgetting.onErased(model, erased);
       case StreamEvent.RoomChanged(ConversationId room) ->
           Lists.reload(Badges.stale(model), Source.Saved.class)
               .then(m -> RoomLookup.check(m, Stream.of(room).filter(m.chat()::has)));

@@ -1,0 +1,104 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.Excerpt;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.PlaceState;
+import dchat.client.tui.model.Quotes;
+import dchat.client.tui.model.Source;
+import dchat.client.tui.model.Step;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Drops the copies of messages that were deleted or erased, or that the reader has lost. */
+final class Forgetting {
+  private Forgetting() {}
+
+  static Step onEvent(Model before, Model after, ChatEvent event) {
+    Predicate<Excerpt> isThere = one -> one.conversation().equals(event.conversation());
+    return switch (event.type()) {
+      case ROOM_DELETE -> forget(before, after, isThere);
+      case MESSAGE_DELETE -> forget(before, after, isThere.and(one -> one.id().equals(event.id())));
+      default -> Step.of(after);
+    };
+  }
+
+  /** Loads the affected conversations again. Panes stay where they are. */
+  static Step onErased(Model model, StreamEvent.Erased erased) {
+    Model next = model;
+    if (model.chat().quotes().byLink().keySet().stream()
+        .anyMatch(to -> erased.affects(to.index()))) {
+      next = next.chat(next.chat().quotes(Quotes.NONE));
+    }
+    List<Conversation> all = model.chat().ids().stream().map(model.chat()::room).toList();
+    for (Conversation room : all) {
+      if (messages(room).anyMatch(line -> erased.affects(line.index()))) {
+        next =
+            Badges.stale(next.change(room.id(), old -> old.each(PlaceState::forgotten).reloaded()));
+        for (Pane pane : model.chat().panes().all()) {
+          if (pane.conversation().equals(room.id()) && pane.anchor().isPresent()) {
+            long index = Math.max(0, pane.anchor().get().index());
+            next = next.change(pane.place(), state -> state.loaded(lines -> lines.at(index)));
+          }
+        }
+      }
+    }
+    // The person may have written a room's topic.
+    Stream<ConversationId> rooms =
+        all.stream()
+            .filter(room -> erased.messages().isEmpty() && !room.topic().isEmpty())
+            .map(Conversation::id);
+    return forget(model, next, one -> erased.affects(one.index()))
+        .then(m -> RoomLookup.check(m, rooms));
+  }
+
+  private static Step forget(Model before, Model after, Predicate<Excerpt> isGone) {
+    Model next = after;
+    Predicate<Line> quotes = notice -> Excerpt.in(notice).filter(isGone).isPresent();
+    for (ConversationId id : after.chat().ids()) {
+      next = next.change(id, room -> room.each(s -> s.loaded(all -> all.withoutNotices(quotes))));
+    }
+    return switch (next.pane().mode()) {
+      case Mode.Choosing list
+          when list.source() instanceof Source.Forward(Line line, var comment, var from)
+              && isGone.test(Excerpt.of(from, line)) ->
+          closed(next);
+      case Mode.Choosing list
+          when list.loaded().entries().stream()
+              .flatMap(entry -> Excerpt.in(entry).stream())
+              .anyMatch(isGone) ->
+          Lists.readAgain(next, list);
+      case Mode.Preview page when sources(before, page).anyMatch(isGone) -> closed(next);
+      default -> Step.of(next);
+    };
+  }
+
+  private static Step closed(Model model) {
+    return Step.of(Prompts.back(model).note("that message is no longer available"));
+  }
+
+  /** Returns the loaded or linked messages that have a previewed file. */
+  private static Stream<Excerpt> sources(Model model, Mode.Preview page) {
+    Stream<Quotes.Original> here =
+        messages(model.chat().currentRoom())
+            .map(line -> new Quotes.Original(model.chat().current(), line));
+    Stream<Quotes.Original> linked =
+        model.chat().quotes().byLink().values().stream().flatMap(one -> one.original().stream());
+    return Stream.concat(here, linked)
+        .filter(one -> one.line().details().files().contains(page.file()))
+        .map(one -> Excerpt.of(one.conversation(), one.line()));
+  }
+
+  private static Stream<Line> messages(Conversation room) {
+    return room.places().values().stream()
+        .flatMap(state -> Stream.concat(state.lines().stream(), state.root().stream()))
+        .filter(line -> !line.isLocal());
+  }
+}
