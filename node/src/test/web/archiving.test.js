@@ -52,7 +52,7 @@ test('a page that has missed the archiving doesn’t take the room for deleted, 
   assert.ok(commands.some((command) => command.do === 'find-room' && command.chat === '#ops'));
   const [model, next] = update(missed, found('#ops', { name: 'ops' }));
   assert.match(obstacle(model, '#ops'), /is archived/);
-  assert.deepEqual([draftOf(model).text, next], ['half a', [{ do: 'load', chat: '#ops', newer: true }]]);
+  assert.deepEqual([draftOf(model).text, next], ['half a', [{ do: 'open', chat: '#ops' }]]);
 });
 
 test('commands for renaming and archiving work, or say why not', () => {

@@ -64,7 +64,7 @@ test('a reload waits for the reader, for what is only in memory, and for the new
   assert.equal(await tab.reloadsAfter(3, tab.listeners.visibilitychange), 0);
   for (const change of [
     { dialog: {} },
-    { reminder: {} },
+    { reminders: [{}] },
     { admin: 'admin' },
     { outbox: [{ stored: false }] },
     { drafts: { x: { files: [{}] } } },

@@ -82,7 +82,7 @@ test('a reminder notifies with its message, unless that is gone or notifications
   }
   const found = { ok: true, data: line(2) };
   const [notice, news] = await told(model, found);
-  assert.deepEqual([notice.index, notice.messageIndex], [9, 2]);
+  assert.deepEqual([notice.index, notice.message.index], [9, 2]);
   assert.match(notice.words, /^Reminder: .*bob in #general: line 2$/);
   assert.deepEqual([news.chat, news.id, news.reminder], ['#general', 'm2', 9]);
   assert.deepEqual(await told(model, { ok: false }), []);

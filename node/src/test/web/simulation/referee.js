@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { isLimited } from '../accounts/limited.js';
 import { MAX_LINES } from '../offline/copy.js';
 import { calls, chatOf, conversations, isBold, levelOf, mentionsInAll, numberOf } from '../state/model.js';
-import { MAIN, openThread } from '../state/panes.js';
+import { MAIN, chatOfDraft, linesIn, openThread } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';
 import { counts } from '../state/lines.js';
 import { viewOf } from '../threads/replies.js';
@@ -260,9 +260,26 @@ export class Referee {
     }
   }
 
+  /** Nothing is left of a room that is gone, and no draft quotes a deleted message. */
+  checkForgotten(model) {
+    for (const { key, topic } of Object.values(model.chats).filter(({ gone }) => gone)) {
+      this.count('room gone');
+      assert.deepEqual([topic, ...linesIn(model, key)], [''], `not forgotten: ${key}`);
+    }
+    for (const [key, { about }] of Object.entries(model.drafts)) {
+      if (about?.act !== 'reply' || !about.line.text) continue;
+      const { deleted, where } = this.node.messageAt(about.line.index) ?? {};
+      assert.ok(
+        !deleted && where?.readable && !model.chats[chatOfDraft(key)].gone,
+        `not forgotten: the quote in ${key}`,
+      );
+    }
+  }
+
   /** The page has each message as the node has it, and isn't waiting for anything. */
   checkMessages(model) {
     const main = model.pane;
+    this.checkForgotten(model);
     for (const chat of Object.values(model.chats).filter(({ gone }) => !gone)) {
       const where = chat.kind === 'direct' ? this.node.direct : this.node.named(chat.name);
       assert.ok(where?.readable, `stale room: ${chat.key}`);

@@ -26,7 +26,7 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   silent by pause, silent by quiet hours, post with replyTo, post with files, post with alsoInRoom, edit, delete, react,
   unreact, forwarded message, repeated request, rejection, retry, drop, rewrite, draft reloaded, outbox reloaded,
   opened at unread, thread opened at unread, link followed, marked unread, older page, flood,
-  arrival while idle, arrival while covered, limited, sleep, upload passed, end reached, scrolled without focus,
+  arrival while idle, arrival while covered, limited, room gone, sleep, upload passed, end reached, scrolled without focus,
   seen in time, read with a bar, bar followed, left on return, next unread here,
   place kept, place kept in a thread, returned from a jump, opened at first new, opened among new`.split(/,\s+/);
 const reached = {};

@@ -40,8 +40,8 @@ export async function openPage(seed, { origin = NODES[0], spread = 0, age = 40_0
   const connection = new Connection(world, () => {});
   const written = [];
 
-  function dispatch(message) {
-    const [next, commands] = update(model, { now: net.now, ...message });
+  function dispatch(message, own) {
+    const [next, commands] = update(model, { now: net.now, ...message }, own);
     model = next;
     commands.forEach(run);
   }

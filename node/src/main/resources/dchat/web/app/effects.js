@@ -15,7 +15,8 @@ import { conversationOf } from '../state/conversation.js';
 import { isOpen, openThread } from '../state/panes.js';
 import { PAGE, inLines, pageReader } from '../state/pages.js';
 import { pageReads } from '../paging/pages.js';
-import { announce } from '../reminders/announce.js';
+import { rechecker } from '../state/recheck.js';
+import { reminderEffects } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
 import { api } from '../api/calls.js';
 import { longBackoff } from '../api/retry.js';
@@ -129,12 +130,13 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
     },
 
     async search({ text, before }) {
+      const since = model().cursor;
       const answer = await get(api.search(text, before), { lane: 'search' });
       if (answer === OBSOLETE) return;
       const withMatches = (message, i) => ({ ...message, matches: { ...answer.data.matches?.[i], searched: message.text } });
       const found = answer.ok ? inLines(answer.data.messages.map(withMatches)) : [];
       const { prev: more, missingSince, stoppedEarly } = answer.data ?? {};
-      dispatch({ type: 'found', text, found, more, append: Boolean(before), problem: answer.reason, missingSince, stoppedEarly });
+      dispatch({ type: 'found', since, text, found, more, append: Boolean(before), problem: answer.reason, missingSince, stoppedEarly });
     },
 
     /** Unlike a page, a quote never comes from a lagging node, which may not know of the reader's removal. */
@@ -210,7 +212,8 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
     },
     focus: ({ pane }) => queueMicrotask(() => focusInput(pane)),
 
-    remind: (event) => announce(event, { model, ask: get, notice: (reminder) => set({ reminder }), notify: commands.notify }),
+    recheck: rechecker({ nodes, model, dispatch, load }, spread),
+    ...reminderEffects({ nodes, model, dispatch, load }, (news) => commands.notify(news)),
     notify: notifier(model, (chat, line) => {
       if (model().dialog?.kind === 'picture') set({ dialog: null });
       const panel = model().panelCovers ? null : model().panel;

@@ -9,6 +9,7 @@ import { withStart } from '../reading/screen.js';
 import { joined, withLocalSaved } from '../rooms/preferences.js';
 import { findMissing, goneWords, hasText, lost, placed, withConfirmation } from '../composer/writing.js';
 import { GENERAL, conversationOf, roomKey } from '../state/conversation.js';
+import { forget } from '../state/forget.js';
 import { recorded } from '../state/journal.js';
 import { asLine, changedBy, chatIn, isInRoom } from '../state/lines.js';
 import { isOpen, openThread, turned, withPane, withThread } from '../state/panes.js';
@@ -62,7 +63,7 @@ const HANDLERS = {
       ...(isNew && { owner: member ? user : `~${user}` }),
     };
     const [freed, earlier] = withNameFreed(model, room);
-    const [next, commands] = reloaded({ ...freed, chats: { ...freed.chats, [key]: chat } }, key);
+    const [next, commands] = reloaded({ ...freed, chats: { ...freed.chats, [key]: chat }, ...(!isNew && index && { preferencesAt: index }) }, key);
     // Nodes have refused markers while the room was deleted.
     const isRestored = known.gone && conversationId !== undefined && known.conversationId === conversationId;
     return recounted([next, [...earlier, ...commands, ...(isRestored ? unconfirmed(known, index) : []), ...(isNew ? [] : [{ do: 'rooms' }, { do: 'find-room', chat: key }])]]);
@@ -95,8 +96,13 @@ const HANDLERS = {
   dm_edit: revised,
   dm_reaction_add: withLines,
   dm_reaction_delete: withLines,
-  read: withChange,
-  preferences: (model, { index }) => [{ ...model, preferencesAt: index }, [RECOUNT, ...reloadPages(model)]],
+  erased: (model, { messageIndexes: indexes }) =>
+    [model, [{ do: 'recheck', indexes }, ...(indexes ? recountAfter(model, indexes) : [{ do: 'rooms' }, { do: 'people' }, { do: 'unread' }])]],
+  read(model, data, event) {
+    const [next, commands] = withChange(model, data, event);
+    return [next, [...commands, ...checkReminders(model)]];
+  },
+  preferences: (model, { index }) => [{ ...model, preferencesAt: index }, [RECOUNT, ...reloadPages(model), ...checkReminders(model)]],
   reminder: (model, event) => [model, [{ do: 'remind', ...event }, RECOUNT]],
   typing(model, event) {
     const user = event.from ?? event.user;
@@ -120,6 +126,13 @@ const HANDLERS = {
   access: (model) => [model, [{ do: 'policy' }]],
   'session-ended': (model, { detail }) => [model, [{ do: 'end-session', detail }]],
 };
+
+/** Another device may have read a reminder. @param {Model} model */
+const checkReminders = (model) => (model.reminders.length ? [{ do: 'check-reminders' }] : []);
+
+/** Unread messages expire, too. @param {Model} model @param {number[]} indexes */
+const recountAfter = (model, indexes) =>
+  (Object.values(model.chats).some((chat) => indexes.some((index) => chat.unreadIndexes.includes(index))) ? [{ do: 'unread' }] : []);
 
 /** Sends a marker again that no node has confirmed. @param {Chat} chat @param {number} upTo */
 const unconfirmed = ({ key, conversationId, seenTo }, upTo) =>
@@ -175,7 +188,8 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   // The account may have been limited. Search results are dropped, and saved messages are read again.
   const hasLostRoom = model.started && Object.values(model.chats).some(({ kind, key, gone, archived }) => kind === 'room' && !gone && !archived && !chats[key]);
   const lists = hasLostRoom && { search: { ...NO_SEARCH, text: model.search.text }, preferencesAt: cursor };
-  const fresh = { ...withoutThreads(model), ...lists, chats, marks, cursor, quotes: new Map(), journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
+  const kept = forget(model, (key) => key[0] === '#' && model.chats[key] && !model.chats[key].archived && !chats[key]);
+  const fresh = { ...withoutThreads(kept), ...lists, chats, marks, cursor, quotes: new Map(), journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
   const [counted] = unread ? withCounts(fresh, { cursor, ...unread }) : [fresh];
   const next = followRenames({ ...counted, started: true });
   const listed = placed(next.chats[next.pane.chat] ? next : withUnlisted(next, next.pane.chat, model));
@@ -284,11 +298,12 @@ function withRevisedLines(model, data, event) {
   return chat ? withChat(withLines(model, data, event), chat.key, { revision: (chat.revision ?? 0) + 1 }) : model;
 }
 
-/** Corrects a search result, or removes it if there is no text. @param {Model} model @param {Key} key @param {string} id @param {string} [text] @returns {Model} */
+/** Corrects a search result, or drops all copies of a message that has no text. @param {Model} model @param {Key} key @param {string} id @param {string} [text] @returns {Model} */
 function withHit(model, key, id, text) {
+  if (text === undefined) return forget(model, (chat, message) => chat === key && message.id === id);
   const isMeant = (/** @type {any} */ hit) => hit.id === id && key === chatIn(model, hit);
   if (!model.search.found?.some(isMeant)) return model;
-  const found = model.search.found.flatMap((hit) => (!isMeant(hit) ? hit : text === undefined ? [] : { ...hit, text }));
+  const found = model.search.found.map((hit) => (isMeant(hit) ? { ...hit, text } : hit));
   return { ...model, search: { ...model.search, found } };
 }
 

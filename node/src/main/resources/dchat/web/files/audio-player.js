@@ -7,6 +7,7 @@
 import { clean } from '../messages/text.js';
 import { iconButton } from '../page/icons.js';
 import { Component, h } from '../preact.js';
+import { messageWith } from '../state/forget.js';
 import { durationWords } from './duration.js';
 import { playback } from './playback.js';
 /** @import { Actions } from '../app/actions.js' */
@@ -41,7 +42,10 @@ export class AudioPlayer extends Component {
     const time = [currentTime, duration].filter(Number.isFinite).map(durationWords).join(' / ');
     const name = clean(file.name);
     const verb = current?.isPlaying() ? 'Pause' : 'Play';
-    const toggle = () => playback.toggle(file, actions);
+    const toggle = () => {
+      if (!current) actions.set({ playing: messageWith(actions.model(), file) });
+      playback.toggle(file, actions);
+    };
     if (compact) return iconButton(verb.toLowerCase(), `${verb} ${name}`, toggle);
     const received = current?.loading ? current.received : this.state.saved;
     const faster = () => (playback.element().playbackRate = playbackRate < 2 ? playbackRate + 0.5 : 1);

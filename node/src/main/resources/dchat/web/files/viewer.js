@@ -13,6 +13,7 @@ import { Component, h } from '../preact.js';
 import { faceOf, nameTag } from '../accounts/faces.js';
 import { clean, dayWords, timeOf } from '../messages/text.js';
 import { icon, iconButton } from '../page/icons.js';
+import { messageWith } from '../state/forget.js';
 import { openThread } from '../state/panes.js';
 import { isPicture, shapeOf, sizeWords } from './attachments.js';
 import { isVideo } from './formats.js';
@@ -73,8 +74,14 @@ export class Viewer extends Component {
     const next = this.neighbour(step);
     if (!next) return;
     this.file = next;
+    this.reportMessage();
     this.zoomTo(1);
     this.frame?.scrollTo(0, 0);
+  }
+
+  /** The dialog closes when its message is deleted or can no longer be read. */
+  reportMessage() {
+    this.props.actions.dialog({ line: messageWith(this.props.model, this.file) });
   }
 
   scrollsSideways = () => this.frame && this.frame.scrollWidth > this.frame.clientWidth;
@@ -130,6 +137,7 @@ export class Viewer extends Component {
   };
 
   componentDidMount() {
+    this.reportMessage();
     if (this.frame) panWithMouse(this.frame);
     this.frame?.addEventListener('touchstart', this.pinch, { passive: false });
     this.frame?.addEventListener('touchmove', this.pinch, { passive: false });

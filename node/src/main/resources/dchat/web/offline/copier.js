@@ -31,7 +31,7 @@ const REST = 5000;
 /** A tab that has received nothing for so long would replace the newer copy of another one. */
 const ASLEEP = 30_000;
 
-/** No event reports that a message has expired or was erased. */
+/** COMPAT(0.11.0): such a node doesn't report that a message has expired or was erased. */
 const READ_AGAIN = 6 * 3_600_000;
 
 /** After so long without events, everything is read again, too. A failover or a restart is shorter. */
@@ -89,7 +89,7 @@ export class Copier {
   }
 
   /** @param {Message} message */
-  follow({ type, events = [], change }) {
+  follow({ type, events = [], change, isAffected, isUrgent }) {
     const token = this.world.model().me?.token;
     if (token !== this.token) this.enter(token);
     this.isChanged ||= events.some(isLogged) || type === 'unread' || type === 'rooms' || Boolean(change?.data);
@@ -97,6 +97,10 @@ export class Copier {
       if (Date.now() - this.heardAt > LONG_ABSENCE) this.backAt = Date.now();
       this.heardAt = Date.now();
     }
+    if (type === 'erased' && !isUrgent) this.backAt = Date.now();
+    if (type === 'erased' && isUrgent)
+      for (const [key, part] of this.parts)
+        if (part.lines.some(isAffected)) this.parts.set(key, { ...part, isStale: true });
     if (type === 'cut') {
       if (this.cutAt < this.heardAt) this.save(true);
       this.cutAt = Date.now();

@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { effects } from './app/effects.js';
+import { update } from './app/update.js';
+import { Trouble } from './page/trouble.js';
+import { MEMBER, after, line, opened, receive, texts, typed, withLoader, wordsIn } from './sample.js';
+
+const FILE = { id: 'f', name: 'plan.png' };
+const SECRET = line(3, { room: 'ops', text: 'the secret', files: [FILE] });
+const REMOVAL = ['room_delete', { index: 9, id: 'room 9', room: 'ops' }];
+const DELETION = ['message_delete', { index: 9, room: 'ops', message: 'm3' }];
+
+/** Ann answers the secret in #ops, and has it wherever the page can keep a message. */
+function everywhere(open = '#ops') {
+  const model = after(
+    opened({ me: MEMBER }, ['chat', SECRET]),
+    { type: 'open', chat: '#ops' },
+    { type: 'about', about: { act: 'reply', line: SECRET } },
+    { type: 'attach', chat: '#ops', files: [{ id: 'own' }] },
+    typed('my answer', '#ops'),
+    { type: 'open', chat: open },
+  );
+  return {
+    ...model,
+    search: { ...model.search, text: 'the', found: [SECRET, line(2)] },
+    data: { '/v1/saved': { messages: [SECRET, line(2)] }, '/v1/activity': { items: [{ index: 3, message: SECRET }] } },
+    dialog: { kind: 'picture', file: FILE, line: SECRET },
+    reminders: [{ index: 4, message: SECRET, words: 'Reminder: the secret' }],
+    playing: SECRET,
+  };
+}
+
+function assertForgotten(model) {
+  // The journal is only replayed on later responses.
+  assert.doesNotMatch(JSON.stringify({ ...model, journal: null }), /secret|plan\.png/);
+  assert.deepEqual([model.drafts['#ops'].text, model.drafts['#ops'].files], ['my answer', [{ id: 'own' }]]);
+  assert.equal(model.drafts['#ops'].about.line.id, 'm3');
+  assert.deepEqual([model.search.found.length, model.data['/v1/saved'].messages.length], [1, 1]);
+}
+
+/** Runs the effects against a node that has these messages, and these unread items of Activity. */
+function pageWith(context, model, node) {
+  context.mock.timers.enable({ apis: ['setTimeout', 'Date'] });
+  globalThis.document = { hasFocus: () => false, hidden: true };
+  globalThis.navigator ??= {};
+  globalThis.window = {};
+  globalThis.localStorage = { getItem: () => null, setItem() {} };
+  const page = { model, paths: [] };
+  function answer(path) {
+    const [, index] = path.match(/^\/v1\/messages\/(\d+)/) ?? [];
+    const [, room] = path.match(/^\/v1\/rooms\/(\w+)\/messages/) ?? [];
+    if (index) return node.messages.find((one) => one.index === Number(index));
+    const messages = node.messages.filter((one) => !room || one.room === room);
+    return { messages, items: node.items ?? [], more: false, rooms: [], dms: [], cursor: 0 };
+  }
+  async function ask(method, path) {
+    page.paths.push(path);
+    const data = answer(path);
+    return node.isDown ? { status: 0, data: null } : { status: data ? 200 : 404, data: data ?? {} };
+  }
+  page.dispatch = (message, own) => {
+    const [next, commands] = update(page.model, message, own);
+    page.model = next;
+    commands.filter((one) => one.do !== 'unread').forEach(run);
+  };
+  const run = effects(withLoader({ nodes: { ask }, model: () => page.model, dispatch: page.dispatch }));
+  page.pass = async (seconds) => {
+    for (let second = 0; second < seconds; second++) {
+      context.mock.timers.tick(1000);
+      await new Promise(setImmediate);
+    }
+  };
+  page.receive = (type, data) => page.dispatch({ type: 'events', events: [{ type, id: data.index, data }] });
+  return page;
+}
+
+for (const open of ['#ops', '#general']) {
+  for (const event of [REMOVAL, DELETION])
+    test(`${event[0]} leaves only the reader's own words, with ${open} open`, () =>
+      assertForgotten(receive(everywhere(open), event)[0]));
+
+  for (const [name, data] of Object.entries({ expiry: { messageIndexes: [3] }, erasure: {} }))
+    test(`${name} leaves only the reader's own words, with ${open} open`, async (context) => {
+      const page = pageWith(context, everywhere(open), { messages: [line(2)] });
+      page.receive('erased', { index: 9, ...data });
+      await page.pass(30);
+      assertForgotten(page.model);
+    });
+}
+
+test('a response that a removal has overtaken brings nothing back', () => {
+  const [model] = receive(everywhere(), REMOVAL);
+  const messages = [SECRET, line(2)];
+  const saved = { type: 'loaded', path: '/v1/saved', answer: { ok: true, since: 3, data: { messages } } };
+  assertForgotten(after(model, saved, { type: 'found', text: 'the', found: messages, since: 3 }));
+});
+
+test('the expiry of other messages costs no request', async (context) => {
+  const page = pageWith(context, everywhere(), { messages: [] });
+  page.receive('erased', { index: 9, messageIndexes: [8] });
+  await page.pass(30);
+  assert.deepEqual(page.paths, []);
+});
+
+test('after missed events, only what a node refuses is dropped', async (context) => {
+  const node = { messages: [line(1), line(2), SECRET], isDown: true };
+  const page = pageWith(context, everywhere(), node);
+  const { chats, drafts, dialog } = page.model;
+  page.dispatch({ type: 'missed' });
+  await page.pass(15);
+  node.isDown = false;
+  await page.pass(30);
+  assert.equal(page.model.chats['#ops'].lines, chats['#ops'].lines);
+  assert.deepEqual([page.model.drafts, page.model.dialog], [drafts, dialog]);
+  node.messages.pop();
+  page.dispatch({ type: 'missed' });
+  await page.pass(30);
+  assert.deepEqual([texts(page.model, '#ops'), page.model.dialog], [[], null]);
+});
+
+test('reminders that are due together are all shown, until another device reads them', async (context) => {
+  const page = pageWith(context, opened({ me: MEMBER }), { messages: [line(1), line(2)], items: [{ index: 6 }] });
+  const bar = () => wordsIn(Trouble({ model: page.model, actions: {} }));
+  page.receive('reminder', { index: 5, messageIndex: 1 });
+  page.receive('reminder', { index: 6, messageIndex: 2 });
+  await page.pass(1);
+  assert.match(bar(), /line 1.*line 2/);
+  page.receive('preferences', { index: 7 });
+  await page.pass(5);
+  assert.match(bar(), /line 2/);
+  assert.doesNotMatch(bar(), /line 1/);
+});
