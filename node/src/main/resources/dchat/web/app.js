@@ -7,6 +7,7 @@ import { effects } from './app/effects.js';
 import { forget, forgetUnused, upload } from './files/files.js';
 import { closeCoversByKey } from './page/covers.js';
 import { watchDoubleClicks } from './page/double-click.js';
+import { playback } from './files/playback.js';
 import { settleFocus, watchFocus } from './page/focus.js';
 import { commandKey, isComposing, shortcutOf } from './page/input.js';
 import { Keeper, UNSAVED } from './storage/keeper.js';
@@ -124,6 +125,7 @@ function dispatch(message, handlers) {
     connection.widen();
     if (before.pane.chat !== model.pane.chat) world.markers.send();
     if (model.preferencesAt > before.preferencesAt) refresh(api.saved());
+    if (before.playing && !model.playing) playback.stop();
     if (isTimeToOffer(before, model)) model = { ...model, offersNotifications: true };
     // On a slow device, the next key comes before the next frame, and it already belongs to the new dialog or conversation.
     if (takesKeysElsewhere(before, model)) queueMicrotask(paint);

@@ -209,6 +209,7 @@ export class Connection {
     this.wasOnline = true;
     this.dispatch({ type: 'connected', node });
     this.connected(complete);
+    if (cursor && !response.headers.has('X-DChat-Replay')) this.dispatch({ type: 'missed' });
     await readEvents(response, (events) => {
       if (signal.aborted || this.tabs.follows || token !== this.model().me?.token) return;
       const before = this.model().cursor;

@@ -79,7 +79,7 @@ function pageActions(world) {
     readItem(index) {
       change(api.readActivity(index));
       closeNotifications(({ reminder }) => reminder === index);
-      if (model().reminder?.index === index) set({ reminder: null });
+      set({ reminders: model().reminders.filter((one) => one.index !== index) });
     },
     closeThread: () => dispatch({ type: 'thread' }),
     /** Asks first if that would clear a mention or a direct message, because it can't be undone. */

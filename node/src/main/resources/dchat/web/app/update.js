@@ -2,6 +2,7 @@
 /** What the reader's actions and the nodes' answers change. Pure, like events.js and writing.js. */
 
 import { onEvent, withoutKnown } from './events.js';
+import { forgetAfter } from '../state/forget.js';
 import { eventsAfter } from '../state/journal.js';
 import { counts, isInRoom, replayed } from '../state/lines.js';
 import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from '../state/model.js';
@@ -80,6 +81,9 @@ const HANDLERS = {
     // An invitation has already opened a dialog. Nobody who is writing wants one.
     return { ...model, membersOnly: true, dialog: model.dialog ?? (model.me?.ended ? null : { kind: 'sign-in' }) };
   },
+
+  /** The stream has resumed without the events that nodes don't store. */
+  missed: (model) => [model, [{ do: 'recheck', isMissed: true }]],
 
   cut: (model, { now }) =>
     model.link.phase === 'offline' ? model : { ...model, link: { ...model.link, phase: 'offline', since: now } },
@@ -183,7 +187,7 @@ const HANDLERS = {
   },
 
   /** While no node answers, a form stays on the screen with what was typed. */
-  loaded(model, { path, answer: { ok, data, passing, reason, isOlder, applied } }) {
+  loaded(model, { path, answer: { ok, data, passing, reason, isOlder, applied, since } }) {
     const known = model.data[path];
     // Without the list of people, nobody would be marked as external.
     const lacksPeople = path === PEOPLE && !ok;
@@ -193,7 +197,7 @@ const HANDLERS = {
     // Health isn't part of the log, and matters most when nodes lag.
     const keeps = known && !known.problem && (passing || lacksPeople || lacksGroups || (isOlder && path !== adminApi.health().path));
     const found = keeps ? { ...known, outdated: reason || 'The node is catching up.' } : ok ? data : { problem: reason };
-    const next = { ...model, data: { ...model.data, [path]: path === PAGES && found === data ? { ...data, asOf: applied } : found } };
+    const next = forgetAfter({ ...model, data: { ...model.data, [path]: path === PAGES && found === data ? { ...data, asOf: applied } : found } }, since);
     // A change of shift changes whose pages they are.
     if (path === GROUPS && JSON.stringify(found.groups) !== JSON.stringify(known?.groups)) return [next, reloadPages(next)];
     const readsGroups = path === PEOPLE && ok && (hasPaging(next) || pagingGroups(next).length > 0);
@@ -213,12 +217,12 @@ const HANDLERS = {
     dialog: dialog && !dialog.kind ? model.dialog && { ...model.dialog, ...dialog } : dialog,
   }),
 
-  found(model, { text, found, more, append, problem = '', missingSince, stoppedEarly }) {
+  found(model, { text, found, more, append, problem = '', missingSince, stoppedEarly, since }) {
     if (text !== model.search.text) return model;
     // The cursor stays, so that the reader can try again.
     if (append && problem) return { ...model, search: { ...model.search, problem, busy: false } };
     const all = append ? [...(model.search.found ?? []), ...found] : found;
-    return { ...model, search: { ...model.search, found: all, more, problem, busy: false, missingSince, stoppedEarly } };
+    return forgetAfter({ ...model, search: { ...model.search, found: all, more, problem, busy: false, missingSince, stoppedEarly } }, since);
   },
 
   search: (model, { text, more }) => {

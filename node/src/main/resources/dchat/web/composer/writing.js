@@ -6,8 +6,9 @@
  */
 
 import { isDeactivated } from '../accounts/directory.js';
-import { NOTHING_UNREAD, chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
+import { NOTHING_UNREAD, chatOf, reloaded, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf } from '../state/conversation.js';
+import { forget } from '../state/forget.js';
 import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, threadOf, threadOfDraft, threadPane, turned, withPane, withThread } from '../state/panes.js';
 import { caughtUp, withOverlooked } from '../reading/screen.js';
 import { followRenames, sharedId } from '../rooms/renaming.js';
@@ -112,14 +113,18 @@ export const unsentOf = (model) => [
 ];
 
 /**
- * Notes that the reader can't use a conversation any more. It disappears, unless the reader is there or has written there.
+ * Drops the messages of a conversation that the reader can't use any more. Its name stays if the reader is there or has
+ * written there.
  *
- * @param {Model} model @param {Key} key @param {string} gone the reason
+ * @param {Model} before @param {Key} key @param {string} gone the reason
  * @returns {Model}
  */
-export function lost(model, key, gone) {
+export function lost(before, key, gone) {
+  const model = forget(before, (chat) => chat === key);
   if (isOpen(model, key) || hasText(model, key)) {
-    return withChat(model, key, { gone, loading: false, ...NOTHING_UNREAD, typing: {} });
+    const [emptied] = reloaded(withChat(model, key, { gone: undefined }), key);
+    const next = isOpen(model, key) ? withThread(emptied, { gone: true, problem: gone }) : emptied;
+    return withChat(next, key, { gone, topic: '', edit: undefined, ...NOTHING_UNREAD, typing: {} });
   }
   const { [key]: removed, ...chats } = model.chats;
   return { ...model, chats };
@@ -153,8 +158,9 @@ export function placed(model) {
       ? { ...line, state: /** @type {const} */ ('rejected'), reason: 'You wrote this for a different chat, which was at this address before.' }
       : line);
   const keys = new Set([...Object.keys(model.drafts).map(chatOfDraft), ...outbox.filter(isText).map((line) => line.chat)]);
-  return [...keys].filter((key) => !model.chats[key]).reduce(
+  const all = [...keys].filter((key) => !model.chats[key]).reduce(
     (next, key) => withChat(next, key, conversationOf(key).kind === 'room' ? { gone: goneWords(key) } : {}), { ...model, outbox });
+  return forget(all, (chat) => all.chats[chat]?.gone);
 }
 
 /** What is under way for earlier messages, by their ids. @param {Outgoing[]} outbox */
@@ -250,7 +256,7 @@ export const WRITING = {
     const line = about && { id: shown.id, user: shown.user, text: shown.text };
     const next = about?.act === 'edit'
       ? { ...draft, text: line.text, about: { act: about.act, line }, aside: draft.text }
-      : { ...draft, about: about && { act: about.act, line } };
+      : { ...draft, about: about && { act: about.act, line: { ...line, index: shown.index } } };
     return [withDraft(model, chat, pane, next), [{ do: 'focus', pane }]];
   },
 
@@ -371,11 +377,11 @@ export const WRITING = {
     function find(wanted) {
       const found = linesIn(model, chat).find((other) => other.id === wanted);
       // The replies of a closed thread aren't loaded.
-      if (!found && wanted && thread && thread !== openThread(model)?.id) return { id: wanted, user: '', text: '' };
+      if (!found && wanted && thread && thread !== openThread(model)?.id) return { id: wanted, index: undefined, user: '', text: '' };
       return found?.deleted ? undefined : found;
     }
     const [target, answered] = [find(line.target), find(line.replyTo ?? (present.about?.act === 'reply' ? present.about.line.id : undefined))];
-    const about = answered && { act: /** @type {const} */ ('reply'), line: { id: answered.id, user: answered.user, text: answered.text } };
+    const about = answered && { act: /** @type {const} */ ('reply'), line: { id: answered.id, index: answered.index, user: answered.user, text: answered.text } };
     const draft = target
       ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text: target.text } }, aside: before, files }
       : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files, ...(about && { about }) }, files);

@@ -21,12 +21,12 @@ const IDLE = 30_000;
 const FIRST_PAUSE = 10 * 60_000;
 
 /** Whether a reload would lose nothing. Forms and large files exist only in memory. @param {Model} model */
-function canReload({ dialog, admin, panel, reminder, drafts, outbox, pane }) {
+function canReload({ dialog, admin, panel, reminders, drafts, outbox, pane }) {
   const { held, thread } = pane;
   const isUnsaved =
     [...Object.values(drafts), ...outbox].some(({ files }) => files?.length) ||
     outbox.some(({ stored }) => stored === false);
-  const isInUse = dialog || admin || reminder || panel === 'search';
+  const isInUse = dialog || admin || reminders.length || panel === 'search';
   return !isInUse && !isUnsaved && !held && (!thread || (thread.atEnd && !thread.held));
 }
 

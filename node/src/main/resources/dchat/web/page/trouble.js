@@ -14,6 +14,11 @@ import { PROXY_LOGIN } from '../api/nodes.js';
 const ONE_SERVER = 'This browser reaches only one of the chat’s servers. If that one fails, you will be offline while the chat keeps running. '
   + 'Ask the administrator. The browser probably doesn’t trust the other servers’ certificates: ';
 
+/** @typedef {import('../state/model.js').Model['reminders']} Reminders */
+
+/** More would cover a phone's conversation, so they follow when these are closed. */
+const MAX_REMINDERS = 3;
+
 /** An election takes less than a second, so only longer interruptions are explained. */
 export const PATIENCE = 3000;
 
@@ -30,15 +35,15 @@ export function Trouble({ model, actions, inPanel = false }) {
     model.problem && !model.dialog && h('p', { class: 'trouble' }, h('span', null, model.problem), dismiss(() => actions.set({ problem: '' }))),
     h(UnsentNote, { model, actions }),
     h(ExpiryNote, { model, actions }),
-    model.reminder && reminderNote(model.reminder, actions),
+    model.reminders.slice(0, MAX_REMINDERS).map((reminder) => reminderNote(reminder, model.reminders, actions)),
     model.notice && h('p', { class: 'trouble note' }, h('span', null, model.notice), dismiss(() => actions.set({ notice: '' }))));
 }
 
-/** @param {{index: number, messageIndex: number, words: string}} reminder @param {any} actions */
-const reminderNote = ({ index, messageIndex, words }, actions) =>
-  h('p', { class: 'trouble note' },
-    h('a', { href: `#/message/${messageIndex}`, onClick: () => actions.readItem(index) }, words),
-    dismiss(() => actions.set({ reminder: null })));
+/** @param {Reminders[number]} reminder @param {Reminders} all @param {any} actions */
+const reminderNote = ({ index, message, words }, all, actions) =>
+  h('p', { key: index, class: 'trouble note' },
+    h('a', { href: `#/message/${message.index}`, onClick: () => actions.readItem(index) }, words),
+    dismiss(() => actions.set({ reminders: all.filter((one) => one.index !== index) })));
 
 /** @param {() => void} act */
 const dismiss = (act) => h('button', { class: 'quiet', 'aria-label': 'Dismiss', onClick: act }, '×');

@@ -11,7 +11,7 @@
 import { api } from '../api/calls.js';
 import { roomKey } from '../state/conversation.js';
 import { isOpen, turned } from '../state/panes.js';
-import { NOTHING_UNREAD, aboutRoom, chatOf, isOther, withChat } from '../state/model.js';
+import { NOTHING_UNREAD, aboutRoom, chatOf, isOther, reloaded, withChat } from '../state/model.js';
 import { goneWords, hasText, lost } from '../composer/writing.js';
 import { followRenames } from './renaming.js';
 import { homeOf } from '../accounts/limited.js';
@@ -39,10 +39,7 @@ export function roomFound(model, asked, room) {
   const named = followRenames(withChat(asked === key ? model : { ...model, chats: others }, key, about));
   const next = withArchived(named, key, Boolean(room.archived));
   if (before.loading || !isOpen(next, key)) return [next, []];
-  // Messages may have been written between the last one here and the archiving.
-  return before.gone && next.chats[key].lines.length
-    ? [withChat(next, key, { live: false }), [{ do: 'load', chat: key, newer: true }]]
-    : [next, [{ do: 'open', chat: key }]];
+  return before.gone ? reloaded(next, key) : [next, [{ do: 'open', chat: key }]];
 }
 
 /** Leaves a room that was only remembered from the last visit. @param {Model} model @param {Key} asked @returns {Result} */
