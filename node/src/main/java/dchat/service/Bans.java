@@ -42,6 +42,14 @@ final class Bans {
         .map(ban -> new Refusal(Refusal.Reason.BANNED, explain(ban, atMillis)));
   }
 
+  /** Returns the refusal for a guest whose name is banned everywhere. */
+  static Optional<Refusal> refusalOfGuest(Moderation moderation, String name, long atMillis) {
+    return moderation
+        .restriction(isGuest(name), Optional.empty(), atMillis)
+        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
+        .map(ban -> new Refusal(Refusal.Reason.BANNED, explain(ban, atMillis)));
+  }
+
   private static boolean isOfThisMachine(InetAddress address) {
     try {
       return NetworkInterface.getByInetAddress(address) != null;

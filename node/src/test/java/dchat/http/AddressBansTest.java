@@ -113,6 +113,30 @@ class AddressBansTest extends HttpTest {
     }
   }
 
+  @Test
+  void a_ban_ends_the_stream_of_that_guest_and_a_mute_does_not() throws Exception {
+    try (EventReader gus = node.events("/v1/events?guest=Gus");
+        EventReader pat = node.events("/v1/events?guest=pat")) {
+      assertThat(gus.nextChange().type()).isEqualTo("snapshot");
+      assertThat(pat.nextChange().type()).isEqualTo("snapshot");
+
+      restrictGuest("gus", Restriction.Kind.BAN);
+      restrictGuest("pat", Restriction.Kind.MUTE);
+      chat.post("mona", "general", "hello");
+
+      assertThat(gus.nextChange().data().path("code").asText()).isEqualTo("banned");
+      assertThat(pat.nextChange().type()).isEqualTo("chat");
+    }
+    assertThat(Person.ask(node, "GET", "/v1/events?guest=gus&follow=false", "").code())
+        .isEqualTo("banned");
+  }
+
+  private void restrictGuest(String name, Restriction.Kind kind) {
+    var guest = Restriction.Subject.guest(name);
+    chat.apply(
+        new Restrict(PopulatedChat.ADMINISTRATOR, name, kind, guest, Optional.empty(), "", 0));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "10.77.0.0/16, contains your own address",

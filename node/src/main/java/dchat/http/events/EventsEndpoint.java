@@ -23,6 +23,7 @@ import dchat.http.message.Numbers;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
+import dchat.http.message.Valid;
 import dchat.service.Caller;
 import dchat.service.Services;
 import java.net.InetAddress;
@@ -104,9 +105,20 @@ public final class EventsEndpoint {
     if (address.filter(a -> streams.of(a) >= mostPerAddress).isPresent()) {
       throw AddressCounts.tooMany("event streams").asException();
     }
-    QueryParameters parameters = request.parameters("after", "follow", "scope", "also");
+    QueryParameters parameters = request.parameters("after", "follow", "scope", "also", "guest");
+    Optional<String> guest =
+        parameters
+            .text("guest")
+            .map(name -> Valid.name("guest", name))
+            .filter(name -> reader.isEmpty());
+    Supplier<Optional<Problem>> ban = banOf(address, Caller.idOf(reader), guest);
+    Optional<Problem> refusal = ban.get();
+    if (refusal.isPresent()) {
+      throw refusal.get().asException();
+    }
     EventStream.Range range = range(request, parameters, Caller.idOf(reader).orElse(0));
-    HttpResponse response = response(stream(range, scope(parameters, reader), reader, address));
+    HttpResponse response =
+        response(stream(range, scope(parameters, reader), reader, address, ban));
     // A node that catches up may install a snapshot, which skips the events that aren't stored.
     boolean isComplete =
         !services.consensus().status().progress().isCatchingUp()
@@ -120,8 +132,8 @@ public final class EventsEndpoint {
       EventStream.Range range,
       StreamScope scope,
       Optional<Caller> caller,
-      Optional<InetAddress> address) {
-    Supplier<Optional<Problem>> ban = banOf(address, Caller.idOf(caller));
+      Optional<InetAddress> address,
+      Supplier<Optional<Problem>> ban) {
     return new EventStream(
         range,
         feed,
@@ -146,7 +158,7 @@ public final class EventsEndpoint {
             .entering(() -> count(address)));
   }
 
-  /** Returns why a guest's stream must end: guests may no longer read, or the address is banned. */
+  /** Returns why a guest's stream must end: guests may no longer read, or this one is banned. */
   private Optional<Problem> refusalOfGuests(Supplier<Optional<Problem>> ban) {
     return services.policy().guestsMayRead()
         ? ban.get()
@@ -154,17 +166,20 @@ public final class EventsEndpoint {
   }
 
   /**
-   * Returns whether the address is banned. Looks only after the bans have changed, because each
-   * stream asks before each event.
+   * Returns whether the address or the guest's name is banned. Looks only after the bans have
+   * changed, because each stream asks before each event.
    */
-  private Supplier<Optional<Problem>> banOf(Optional<InetAddress> address, OptionalLong reader) {
+  private Supplier<Optional<Problem>> banOf(
+      Optional<InetAddress> address, OptionalLong reader, Optional<String> guest) {
     var checked = new AtomicReference<Moderation>();
     return () -> {
       Moderation now = services.chat().get().moderation();
       if (now == checked.get()) {
         return Optional.empty();
       }
-      Optional<Problem> refusal = bans.refusal(address, reader);
+      Optional<Problem> refusal =
+          bans.refusal(address, reader)
+              .or(() -> guest.flatMap(services::refusalOfGuest).map(Rejections::of));
       if (refusal.isEmpty()) {
         checked.set(now);
       }

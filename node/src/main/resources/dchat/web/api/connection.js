@@ -22,7 +22,10 @@ const LEFT = 'left';
 const STOPPING = -1;
 
 /** The position is in a header, so that the URL and its cached preflight stay valid. @param {import('../state/model.js').Model} model */
-const streamPath = (model) => `/v1/events${query(model.me?.token ? { scope: 'joined', also: visitedRooms(model).join() } : {})}`;
+const streamPath = (model, guest = guestOf(model)) => `/v1/events${query(model.me?.token ? { scope: 'joined', also: visitedRooms(model).join() } : { guest })}`;
+
+/** A ban of this name ends the stream. @param {import('../state/model.js').Model} model */
+const guestOf = ({ me }) => (me && !me.token && !me.ended ? me.name : '');
 
 export class Connection {
   /**
@@ -59,6 +62,9 @@ export class Connection {
     this.stream = new AbortController();
     /** The rooms that the stream includes although they aren't joined. @type {string[]} */
     this.also = [];
+    this.guest = '';
+    /** COMPAT(0.11.0): the nodes that refuse a guest's name. @type {Set<string>} */
+    this.older = new Set();
     nodes.onLeave = () => {
       this.leftAt = Date.now();
       this.stream.abort(LEFT);
@@ -103,8 +109,9 @@ export class Connection {
     this.stream.abort();
   }
 
-  /** Resumes with a wider stream if the reader has opened a room that it leaves out. */
+  /** Resumes with another stream if the reader has opened a room that it leaves out, or has another name. */
   widen() {
+    if (this.guest !== guestOf(this.model()) && this.model().cursor && !this.tabs.follows) this.stream.abort();
     const also = this.tabs.follows ? this.tabs.also : this.also;
     if (!this.model().cursor || visitedRooms(this.model()).every((room) => also.includes(room))) return;
     this.tabs.follow(false);
@@ -186,7 +193,9 @@ export class Connection {
     const { standby } = this.nodes;
     const isStandby = standby.isAt(node);
     if (isStandby) standby.reset();
-    const response = await fetch(node + streamPath(this.model()), {
+    this.guest = guestOf(this.model());
+    const guest = this.older.has(node) ? '' : this.guest;
+    const response = await fetch(node + streamPath(this.model(), guest), {
       headers: { ...(token && { Authorization: `Bearer ${token}` }), ...(cursor && { 'Last-Event-ID': String(cursor) }) },
       signal,
       // With no-store, Chromium ignores the cached preflight. Without it, several tabs may wait for one cache entry.
@@ -196,6 +205,10 @@ export class Connection {
     if (isProxyLogin(response)) {
       this.dispatch({ type: 'set', change: { proxyLogin: true } });
       return 0;
+    }
+    if (response.status === 400 && guest) {
+      this.older.add(node);
+      return null;
     }
     if (!response.ok) {
       const problem = await response.json().catch(() => null);

@@ -124,7 +124,9 @@ const HANDLERS = {
   }, rights(model)],
   people: (model) => [model, [{ do: 'people' }, ...rights(model)]],
   access: (model) => [model, [{ do: 'policy' }]],
-  'session-ended': (model, { detail }) => [model, [{ do: 'end-session', detail }]],
+  // A banned guest keeps the name, so that the next stream is refused.
+  'session-ended': (model, { code, detail }) =>
+    [model, [code === 'banned' && !model.me?.token ? { do: 'restart' } : { do: 'end-session', detail }]],
 };
 
 /** Another device may have read a reminder. @param {Model} model */

@@ -5,7 +5,7 @@ import { onEvent, withoutKnown } from './events.js';
 import { forgetAfter } from '../state/forget.js';
 import { eventsAfter } from '../state/journal.js';
 import { counts, isInRoom, replayed } from '../state/lines.js';
-import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from '../state/model.js';
+import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast, withoutSecrets } from '../state/model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
 import { conversationOf, isGroup, keyIn, roomKey } from '../state/conversation.js';
 import { MAIN, isOpen, openThread, turned, withPane } from '../state/panes.js';
@@ -77,7 +77,7 @@ const HANDLERS = {
     // Another chat at the same address has never known this session.
     const other = cluster && model.cluster && cluster !== model.cluster;
     if (model.me?.token) return [model, [{ do: 'end-session', detail: other ? '' : detail }]];
-    if (banned) return { ...model, notice: detail };
+    if (banned) return { ...withoutSecrets(model), notice: detail, dialog: model.dialog?.line ? null : model.dialog, link: { ...model.link, phase: 'connecting' } };
     // An invitation has already opened a dialog. Nobody who is writing wants one.
     return { ...model, membersOnly: true, dialog: model.dialog ?? (model.me?.ended ? null : { kind: 'sign-in' }) };
   },

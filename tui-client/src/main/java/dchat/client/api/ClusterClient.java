@@ -92,6 +92,11 @@ public final class ClusterClient implements AutoCloseable {
     transport.use(next);
   }
 
+  /** Sets the name of the reader for streams that begin without a session. */
+  public void useGuestName(Optional<String> name) {
+    transport.guest.set(name);
+  }
+
   /** Returns the session in use. */
   public Optional<Session> session() {
     return transport.session();

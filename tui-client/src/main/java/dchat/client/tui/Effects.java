@@ -87,6 +87,7 @@ final class Effects implements AutoCloseable {
     this.codes = new CodeEffects(new DeviceCodes(client, ACCOUNT_BUDGET), post);
     this.unsent = new Unsent(client, session.outbox());
     client.followStream();
+    client.useGuestName(session.name());
     this.stream = client.library().ownEvents(this::streamed);
   }
 
@@ -139,7 +140,10 @@ final class Effects implements AutoCloseable {
       case Cmd.Query<?> query -> queries.execute(() -> query(query));
       case Cmd.StartOver s -> stream.startOver();
       case Cmd.Recall r -> {}
-      case Cmd.Remember(String name) -> threads.execute(() -> session.names().write(name));
+      case Cmd.Remember(String name) -> {
+        stream.rename(name);
+        threads.execute(() -> session.names().write(name));
+      }
       case Cmd.Extra extra -> threads.execute(() -> session.host().run(extra));
       case Cmd.Bell b -> {}
       case Cmd.Notify(String title, String text, Optional<String> own) ->

@@ -30,6 +30,10 @@ public final class Transport {
   private final AtomicReference<Optional<Session>> session =
       new AtomicReference<>(Optional.empty());
   private final AtomicReference<Optional<String>> chat = new AtomicReference<>(Optional.empty());
+
+  /** The name that an event stream without a session states, so that a ban can end it. */
+  public final AtomicReference<Optional<String>> guest = new AtomicReference<>(Optional.empty());
+
   private volatile boolean unencryptedPasswords;
   private volatile Optional<Home> home = Optional.empty();
 
