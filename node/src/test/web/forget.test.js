@@ -63,7 +63,7 @@ function pageWith(context, model, node) {
     page.model = next;
     commands.filter((one) => one.do !== 'unread').forEach(run);
   };
-  const run = effects(withLoader({ nodes: { ask }, model: () => page.model, dispatch: page.dispatch }));
+  const run = effects(withLoader({ nodes: { ask, isBusy: () => false }, model: () => page.model, dispatch: page.dispatch }));
   page.pass = async (seconds) => {
     for (let second = 0; second < seconds; second++) {
       context.mock.timers.tick(1000);

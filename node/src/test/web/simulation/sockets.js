@@ -92,7 +92,9 @@ export class Sockets extends Network {
       const answer = () => {
         if (!this.sockets.has(socket) || socket.isDead || node.state.frozen || (node.state.deaf && !isStream)) return;
         const response = this.respond(node, { method, path, body, isStream });
-        if (isStream && response.ok) return resolve({ ...response, body: this.events(socket) });
+        // A node that has been running has the latest events in memory.
+        const replay = new Headers([...response.headers, ['X-DChat-Replay', 'complete']]);
+        if (isStream && response.ok) return resolve({ ...response, headers: replay, body: this.events(socket) });
         signal.removeEventListener('abort', socket.close);
         if (isStream && node.state.stopping) this.sockets.delete(socket);
         socket.idleSince = this.now;

@@ -75,6 +75,7 @@ export function rechecker(world, spread) {
 
   function run() {
     if (!due) return;
+    if (!due.isUrgent && world.nodes.isBusy()) return void setTimeout(run, PAUSE);
     const { indexes, isAll, isUrgent } = due;
     [due, checkedAt] = [null, Date.now()];
     /** @type {IsAffected} */ const isAffected = ({ index }) => isAll || !index || indexes.has(index);
