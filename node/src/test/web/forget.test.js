@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { effects } from './app/effects.js';
 import { update } from './app/update.js';
 import { Trouble } from './page/trouble.js';
+import { withChat } from './state/model.js';
 import { MEMBER, after, line, opened, receive, texts, typed, withLoader, wordsIn } from './sample.js';
 
 const FILE = { id: 'f', name: 'plan.png' };
@@ -56,14 +57,18 @@ function pageWith(context, model, node) {
   async function ask(method, path) {
     page.paths.push(path);
     const data = answer(path);
-    return node.isDown ? { status: 0, data: null } : { status: data ? 200 : 404, data: data ?? {} };
+    return node.isDown
+      ? { status: 0, data: null }
+      : { status: data ? 200 : 404, data: data ?? {}, applied: node.applied };
   }
   page.dispatch = (message, own) => {
     const [next, commands] = update(page.model, message, own);
     page.model = next;
     commands.filter((one) => one.do !== 'unread').forEach(run);
   };
-  const run = effects(withLoader({ nodes: { ask, isBusy: () => false }, model: () => page.model, dispatch: page.dispatch }));
+  const run = effects(
+    withLoader({ nodes: { ask, isBusy: () => false }, model: () => page.model, dispatch: page.dispatch }),
+  );
   page.pass = async (seconds) => {
     for (let second = 0; second < seconds; second++) {
       context.mock.timers.tick(1000);
@@ -116,6 +121,16 @@ test('after missed events, only what a node refuses is dropped', async (context)
   page.dispatch({ type: 'missed' });
   await page.pass(30);
   assert.deepEqual([texts(page.model, '#ops'), page.model.dialog], [[], null]);
+});
+
+test('a node that lags behind a loaded message has no say about it', async (context) => {
+  const ahead = line(50);
+  const before = opened({ me: MEMBER });
+  const model = { ...withChat(before, '#general', { lines: [ahead] }), dialog: { kind: 'report', line: ahead } };
+  const page = pageWith(context, model, { messages: [], applied: 49 });
+  page.dispatch({ type: 'missed' });
+  await page.pass(30);
+  assert.deepEqual([page.model.chats['#general'].lines, page.model.dialog], [[ahead], model.dialog]);
 });
 
 test('reminders that are due together are all shown, until another device reads them', async (context) => {

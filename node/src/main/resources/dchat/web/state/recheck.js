@@ -79,9 +79,9 @@ export function rechecker(world, spread) {
     const { indexes, isAll, isUrgent } = due;
     [due, checkedAt] = [null, Date.now()];
     /** @type {IsAffected} */ const isAffected = ({ index }) => isAll || !index || indexes.has(index);
-    /** Resolves to null if no node can tell yet. @param {Call} call */
-    async function read(call) {
-      const answer = await readPage(call);
+    /** Resolves to null if no node can tell yet. A loaded message may be ahead of the stream. @param {Call} call */
+    async function read(call, before = 0) {
+      const answer = await readPage(call, before);
       if (!answer?.passing && !answer?.isBehind) return answer;
       recheck({ indexes: isAll ? undefined : [...indexes], isMissed: true });
       return null;
@@ -90,7 +90,8 @@ export function rechecker(world, spread) {
     /** @param {Key} chat @param {Line[]} lines @param {(range: object) => Call} call */
     async function checkPane(chat, lines, call) {
       for (let left = lines.filter(isAffected); left.length;) {
-        const answer = await read(call({ limit: 200, before: left[left.length - 1].index + 1 }));
+        const before = left[left.length - 1].index + 1;
+        const answer = await read(call({ limit: 200, before }), before);
         if (!answer) return;
         const { messages = [], root, more = false } = answer.ok ? answer.data : {};
         const fresh = inLines(root ? [root, ...messages] : messages);
@@ -108,7 +109,7 @@ export function rechecker(world, spread) {
 
     /** @param {ReturnType<typeof singleCopies>[number]} copy */
     async function checkCopy({ chat, message: { id, index, files } }) {
-      const answer = index ? await read(api.message(index)) : { ok: false, data: null };
+      const answer = index ? await read(api.message(index), index + 1) : { ok: false, data: null };
       const now = answer?.ok ? asLine(answer.data) : null;
       if (answer && (!now || now.deleted || (files && !now.files))) dispatch({ type: 'forget', chat, id }, HANDLERS);
     }
