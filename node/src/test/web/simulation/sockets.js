@@ -92,9 +92,10 @@ export class Sockets extends Network {
       const answer = () => {
         if (!this.sockets.has(socket) || socket.isDead || node.state.frozen || (node.state.deaf && !isStream)) return;
         const response = this.respond(node, { method, path, body, isStream });
-        // A node that has been running has the latest events in memory.
-        const replay = new Headers([...response.headers, ['X-DChat-Replay', 'complete']]);
-        if (isStream && response.ok) return resolve({ ...response, headers: replay, body: this.events(socket) });
+        // A node that has been running has the latest events in memory, unless it is catching up.
+        const headers = new Headers(response.headers);
+        if (!node.state.behind) headers.set('X-DChat-Replay', 'complete');
+        if (isStream && response.ok) return resolve({ ...response, headers, body: this.events(socket) });
         signal.removeEventListener('abort', socket.close);
         if (isStream && node.state.stopping) this.sockets.delete(socket);
         socket.idleSince = this.now;
