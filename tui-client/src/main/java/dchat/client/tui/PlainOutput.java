@@ -26,6 +26,7 @@ import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.Viewport;
 import java.io.PrintWriter;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,6 +53,10 @@ final class PlainOutput {
   private final Set<Line> printedNotes = Collections.newSetFromMap(new IdentityHashMap<>());
   private final SequencedSet<Long> printedLines = new LinkedHashSet<>();
   private final SequencedSet<Long> printedInThread = new LinkedHashSet<>();
+
+  /** Conversations whose next page only replaces messages after an erasure. */
+  private final Set<ConversationId> reloading = new HashSet<>();
+
   private String externals = "";
   private Link.Health health = Link.Health.CONNECTING;
   private OptionalLong lastChosen = OptionalLong.empty();
@@ -75,12 +80,19 @@ final class PlainOutput {
             .skip(skip)
             .forEach(this::print);
         announcesUnread = snapshot.unread().isPresent();
+        reloading.clear();
       }
+      case Msg.Streamed(StreamEvent.Erased erased) ->
+          model.chat().ids().stream()
+              .filter(
+                  id -> model.chat().room(id).messages().anyMatch(m -> erased.affects(m.index())))
+              .forEach(reloading::add);
       case Msg.Replied(
               Request.Page(ConversationId conversation, Part part, OptionalLong id),
               Outcome.Done<?>(MessagePage page),
               var next)
-          when isUnlisted(model, conversation)
+          when !reloading.remove(conversation)
+              && isUnlisted(model, conversation)
               && (part instanceof Part.Newest || part instanceof Part.Before) ->
           page.lines().stream()
               .skip(Math.max(0, page.lines().size() - RECENT_LINES))

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A conversation from the reader's view: a room, or the direct messages with some people.
@@ -123,6 +124,13 @@ public record Conversation(
   /** Returns why nobody can write here any more. */
   public Optional<String> gone() {
     return about.gone();
+  }
+
+  /** Returns the loaded messages, also those of threads. */
+  public Stream<Line> messages() {
+    return places.values().stream()
+        .flatMap(state -> Stream.concat(state.lines().stream(), state.root().stream()))
+        .filter(line -> !line.isLocal());
   }
 
   /** Closes it, and keeps only what the reader has typed. */

@@ -39,7 +39,7 @@ final class Forgetting {
     }
     List<Conversation> all = model.chat().ids().stream().map(model.chat()::room).toList();
     for (Conversation room : all) {
-      if (messages(room).anyMatch(line -> erased.affects(line.index()))) {
+      if (room.messages().anyMatch(line -> erased.affects(line.index()))) {
         next =
             Badges.stale(next.change(room.id(), old -> old.each(PlaceState::forgotten).reloaded()));
         for (Pane pane : model.chat().panes().all()) {
@@ -87,18 +87,15 @@ final class Forgetting {
   /** Returns the loaded or linked messages that have a previewed file. */
   private static Stream<Excerpt> sources(Model model, Mode.Preview page) {
     Stream<Quotes.Original> here =
-        messages(model.chat().currentRoom())
+        model
+            .chat()
+            .currentRoom()
+            .messages()
             .map(line -> new Quotes.Original(model.chat().current(), line));
     Stream<Quotes.Original> linked =
         model.chat().quotes().byLink().values().stream().flatMap(one -> one.original().stream());
     return Stream.concat(here, linked)
         .filter(one -> one.line().details().files().contains(page.file()))
         .map(one -> Excerpt.of(one.conversation(), one.line()));
-  }
-
-  private static Stream<Line> messages(Conversation room) {
-    return room.places().values().stream()
-        .flatMap(state -> Stream.concat(state.lines().stream(), state.root().stream()))
-        .filter(line -> !line.isLocal());
   }
 }

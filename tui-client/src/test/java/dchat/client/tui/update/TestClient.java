@@ -398,7 +398,7 @@ public final class TestClient {
         .toList();
   }
 
-  <R extends Request<?>> List<R> requests(Class<R> kind) {
+  public <R extends Request<?>> List<R> requests(Class<R> kind) {
     return requests().stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
