@@ -289,6 +289,18 @@ public final class CommandBatch {
     events.add(new AuditLog(tables.sql()).record(author, act, now));
   }
 
+  /** Records an action that older rules leave out. Its command contains no address. */
+  public void audit(Account by, AuditLog.Act act, Moment now) throws SQLException {
+    if (ruleSet.auditsInFull()) {
+      audit(new AuditLog.Author(by.id(), by.name(), ""), act, now);
+    }
+  }
+
+  /** Returns only the number of a deleted account, whose erasure may have passed the audit log. */
+  public String auditedName(long id) {
+    return account(id).map(Account::name).orElse("account " + id);
+  }
+
   /** Records that any earlier event may have been erased or hidden, or can be read again. */
   public void historyChanged(Moment now) {
     events.add(new PersonalEvent.HistoryChanged(now.index(), now.index() - 1));

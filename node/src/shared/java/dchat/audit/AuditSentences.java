@@ -32,6 +32,7 @@ public final class AuditSentences {
           entry("reactivate", e -> e.didTo("reactivated")),
           entry("set-display-name", e -> e.didTo("changed the display name of")),
           entry("remove-display-name", e -> e.didTo("removed the display name of")),
+          entry("remove-picture", e -> e.didTo("removed the avatar of")),
           entry("remove-status", e -> e.didTo("cleared the status of")),
           entry("policy", e -> e.did(PolicyChanges.inWords(e.target))),
           entry("confirm-time", e -> e.didTo("confirmed the time")),
@@ -80,10 +81,11 @@ public final class AuditSentences {
           entry(
               "import-account",
               e -> e.didTo("gave the imported messages of " + orErased(e.reason) + " to")),
+          entry("delete-message", e -> e.didTo("deleted a message of") + " in " + room(e.reason)),
           entry("close-report", e -> e.did("closed a report in " + room(e.target))),
           entry("erase-account", e -> e.didTo("deleted the")),
           entry("erase-guest", e -> e.didTo("erased the messages of")),
-          entry("export", e -> e.didTo("exported")),
+          entry("export", e -> e.didTo(e.target.endsWith(" data") ? "exported" : "exported the data of")),
           entry("backup", e -> e.didTo("downloaded a backup from")),
           entry("members", e -> e.didTo("changed the nodes:")));
 

@@ -29,6 +29,9 @@ final class RoomChanges {
       case "default=false" -> "removed " + room + " from the default rooms";
       case "posting=everybody" -> "let everybody post in " + room;
       case "posting=some" -> "let only some post in " + room;
+      case "pins-restricted=true" -> "let only moderators pin in " + room;
+      case "pins-restricted=false" -> "let everybody pin in " + room;
+      case "topic=changed" -> "changed the topic of " + room;
       case "owner=changed" -> "gave " + room + " another owner";
       case "slow-mode=0" -> "turned off the slow mode of " + room;
       case "retention=policy" -> "let " + room + " keep messages as long as the policy says";

@@ -2,6 +2,7 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
@@ -251,6 +252,52 @@ class RoutePermissionsTest extends HttpTest {
       GET /v1/audit | 401 403 403 200 200 403 403 401 401
       """;
 
+  /**
+   * Requests that make a row of {@link #EXPECTED} change something. The last one stands for the
+   * row; "..." is the row itself.
+   */
+  private static final String EFFECTIVE =
+      """
+      PUT /v1/rooms/{room}/pinning | PUT /v1/rooms/{room}/pinning {"restricted":true}
+      POST /v1/rooms/{room}/restore | DELETE /v1/rooms/{room} | ...
+      PATCH /v1/rooms/{room} {"default" | PATCH /v1/rooms/{room} {"default":true} | ...
+      DELETE /v1/accounts/{target}/display-name | PUT /v1/accounts/{target}/display-name {"displayName":"Rude"} | ...
+      DELETE /v1/accounts/{target}/status | as-target PUT /v1/accounts/me/status {"text":"rude"} | ...
+      DELETE /v1/accounts/{target}/sessions | DELETE /v1/accounts/{target}/sessions/{session}
+      DELETE /v1/accounts/{target}/deactivation | PUT /v1/accounts/{target}/deactivation | ...
+      DELETE /v1/accounts/{target}/limited | PUT /v1/accounts/{target}/limited {"rooms":["{room}"]} | ...
+      POST /v1/bots/ | POST /v1/bots {"name":"bot{id}"} | POST /v1/bots/bot{id}
+      PATCH /v1/groups/ | PUT /v1/groups/{id} {"members":["bob"]} | ...
+      PUT /v1/groups/{id}/paging | PUT /v1/groups/{id} {"members":["bob"]} | ...
+      DELETE /v1/groups/ | PUT /v1/groups/{id} {"members":["bob"]} | PUT /v1/groups/{id}/paging | ...
+      DELETE /v1/restrictions/ | PUT /v1/restrictions/{id} {"kind":"mute","account":"{target}"} | ...
+      DELETE /v1/reports/ | PUT /v1/reports/{id} {"room":"{room}","message":"{message}"} | ...
+      DELETE /v1/invitations | POST /v1/invitations {"uses":1} | DELETE /v1/invitations
+      POST /v1/hooks {"name":"hook{id}","room":"{private}"} | as-rita PUT /v1/rooms/{private}/members/olga | ...
+      POST /v1/hooks/ | POST /v1/hooks {"name":"hook{id}","room":"{room}"} | POST /v1/hooks/hook{id}
+      PATCH /v1/hooks/ | POST /v1/hooks {"name":"hook{id}","room":"{room}","to":"http://127.0.0.1:1","word":"!go"} | PATCH /v1/hooks/hook{id} {"limited":true}
+      DELETE /v1/hooks/ | POST /v1/hooks {"name":"hook{id}","room":"{room}"} | DELETE /v1/hooks/hook{id}
+      POST /v1/imports/C{id}/end | PUT /v1/imports/C{id} {"room":"imported{id}"} | ...
+      PATCH /v1/imports/ | PUT /v1/imports/C{id} {"room":"imported{id}"} | POST /v1/imports/C{id}/end | PATCH /v1/imports/C{id} {"archived":true}
+      POST /v1/imports/slack/people | POST /v1/imports/slack/people {"people":[{"id":"slack.U1","account":"bob"}]}
+      """;
+
+  /** The rows of {@link #EXPECTED} that leave no entry here, and why. */
+  private static final Map<String, String> EXEMPT =
+      Map.of(
+          "PUT /v1/imports/C{id} ",
+          "nobody sees the room until the end of its import, which is audited",
+          "POST /v1/imports/C{id}/messages",
+          "a step of an import; the messages are marked as imported",
+          "POST /v1/imports/slack/direct-messages",
+          "an entry would tell moderators who writes to whom; the choice of accounts is audited",
+          "POST /v1/clock/confirm",
+          "changes something only after a jump of the time, and is audited then",
+          "DELETE /v1/sso/links/",
+          "changes something only with a provider, and is audited then",
+          "DELETE /v1/accounts/{target}/totp",
+          "changes something only with a second factor, and is audited then");
+
   private final DescribedAnswers description = new DescribedAnswers();
 
   /** What is wrong with answers, by request. */
@@ -260,7 +307,7 @@ class RoutePermissionsTest extends HttpTest {
 
   @BeforeEach
   void open() throws Exception {
-    start();
+    start("hooks.allowed-targets = [\"http://127.0.0.1:1\"]");
     chat = new PopulatedChat(node);
     for (String name : List.of("olga", "member", "rita", "mona", "muted", "banned", "out", "bob")) {
       chat.join(name);
@@ -288,6 +335,50 @@ class RoutePermissionsTest extends HttpTest {
     }
     assertThat(unexpected).isEmpty();
     assertThat(mistakes).as("differs from openapi.yaml").isEmpty();
+  }
+
+  @Test
+  void each_write_or_export_that_members_may_not_do_is_audited() {
+    List<String> unaudited = new ArrayList<>();
+    for (String line : EXPECTED.lines().toList()) {
+      String row = line.split(" \\| ")[0];
+      List<String> statuses = List.of(line.split(" \\| ")[1].split(" "));
+      boolean isPrivilege =
+          statuses.get(PEOPLE.indexOf("member")).equals("403")
+              && !statuses.get(PEOPLE.indexOf("olga")).equals("403");
+      if (isPrivilege
+          && (!row.startsWith("GET") || row.endsWith("/export"))
+          && EXEMPT.keySet().stream().noneMatch(row::startsWith)
+          && !isAudited(row)) {
+        unaudited.add(row);
+      }
+    }
+    assertThat(unaudited).isEmpty();
+  }
+
+  private boolean isAudited(String row) {
+    String steps =
+        EFFECTIVE
+            .lines()
+            .map(line -> line.split(" \\| ", 2))
+            .filter(line -> row.startsWith(line[0]))
+            .map(line -> line[1].replace("...", row))
+            .findFirst()
+            .orElse(row);
+    long before = 0;
+    for (String step : filled(steps.replace("as-target", "as-{target}"), "olga").split(" \\| ")) {
+      String[] parts = (step.startsWith("as-") ? step.substring(3) : "olga " + step).split(" ", 4);
+      before = newestEntry().path("index").asLong();
+      HttpFixture.Reply reply =
+          chat.ask(parts[0], parts[1], parts[2], parts.length == 4 ? parts[3] : "");
+      assertThat(reply.status()).as(step + ": " + reply.body()).isLessThan(300);
+    }
+    JsonNode entry = newestEntry();
+    return entry.path("index").asLong() > before && entry.path("actor").asText().equals("olga");
+  }
+
+  private JsonNode newestEntry() {
+    return chat.ask("olga", "GET", "/v1/audit?limit=1", "").json().path("entries").path(0);
   }
 
   /** Ignoring a misspelt parameter or field could do something else than the client wants. */
@@ -346,14 +437,14 @@ class RoutePermissionsTest extends HttpTest {
                         + "|.* /v1/(cluster/.*|accounts/me.*|session|files/.*)"));
   }
 
-  /** Sends the request for a new room that Rita owns and in which Bob has posted. */
-  private int status(String person, String[] request) {
-    String all = String.join(" ", request);
+  /** Fills in a new room that Rita owns and in which Bob has posted. */
+  private String filled(String all, String person) {
+    String target = "target" + chat.id();
     String room = "room" + chat.id();
     String hidden = "hidden" + chat.id();
-    String target = "target" + chat.id();
     chat.createRoom("rita", room);
     String secret = "";
+    String session = "";
     String message = chat.post("bob", room, "hello");
     if (all.contains("{private}")) {
       chat.createPrivateRoom("rita", hidden);
@@ -361,16 +452,21 @@ class RoutePermissionsTest extends HttpTest {
     }
     if (all.contains("{target}")) {
       chat.join(target);
+      session = Long.toString(chat.session(target).session());
     }
-    String filled =
-        all.replace("{room}", room)
-            .replace("{private}", hidden)
-            .replace("{target}", target)
-            .replace("{message}", message)
-            .replace("{secret}", secret)
-            .replace("👍", "%F0%9F%91%8D")
-            .replace("{me}", person)
-            .replace("{id}", chat.id());
+    return all.replace("{room}", room)
+        .replace("{private}", hidden)
+        .replace("{target}", target)
+        .replace("{message}", message)
+        .replace("{secret}", secret)
+        .replace("{session}", session)
+        .replace("👍", "%F0%9F%91%8D")
+        .replace("{me}", person)
+        .replace("{id}", chat.id());
+  }
+
+  private int status(String person, String[] request) {
+    String filled = filled(String.join(" ", request), person);
     String[] parts = filled.split(" ", 3);
     HttpFixture.Reply reply =
         chat.ask(person, parts[0], parts[1], parts.length == 3 ? parts[2] : "");

@@ -87,5 +87,19 @@ public sealed interface ModerationCommand extends LogCommand {
 
   /** Adds an action outside of the chat to the audit log, such as a backup. */
   @Stored(name = "note", format = 4)
-  record Note(Origin origin, String action, String target) implements ModerationCommand, ByOwner {}
+  record Note(Origin origin, String action, String target) implements ModerationCommand, ByOwner {
+    private static final String ACCOUNT = "account ";
+
+    /** Returns the target for an account. The rule adds the name, so that erasure finds it. */
+    public static String targetOf(long account) {
+      return ACCOUNT + account;
+    }
+
+    /** Returns the account that is the target, or 0. */
+    public long account() {
+      return target.matches(ACCOUNT + "\\d{1,18}")
+          ? Long.parseLong(target.substring(ACCOUNT.length()))
+          : 0;
+    }
+  }
 }

@@ -165,13 +165,16 @@ public class RoomRules {
           Room changed = batch.room(command.room()).orElseThrow().about(command.topic());
           forgetTopics(changed, now);
           tables.setTopic(changed);
+          Account by = batch.account(author).orElseThrow();
+          batch.audit(
+              by, AuditLog.Act.of("room", changed.name() + " topic=changed").in(changed), now);
           batch.change(changed);
           batch.addEvent(
               new ChatEvent(
                   now.index(),
                   ChatEvent.Type.ROOM_TOPIC,
                   command.id(),
-                  batch.account(author).orElseThrow().name(),
+                  by.name(),
                   changed.name(),
                   Optional.of(command.topic()),
                   now.atMillis(),

@@ -23,6 +23,7 @@ import dchat.chat.file.FileTables.Stored;
 import dchat.chat.message.AttachedFile;
 import dchat.chat.message.Draft;
 import dchat.chat.message.PostingRules;
+import dchat.chat.moderation.AuditLog;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -137,6 +138,10 @@ public class FileRules {
       if (file.isEmpty() || !file.get().isFree() || !tables.isComplete(file.get())) {
         return new Rejected(Reason.UNKNOWN_FILE);
       }
+    }
+    Optional<Account> other = batch.account(command.account()).filter(a -> a.id() != author.id());
+    if (other.isPresent()) {
+      batch.audit(author, AuditLog.Act.on(other.get(), "remove-picture", ""), now);
     }
     tables.setPicture(command.account(), file);
     batch.tell(new PersonalEvent.PeopleChanged(now.index()));

@@ -18,4 +18,9 @@ public class Rules090 extends RuleSet {
   public boolean keepsLimitedFromPrograms() {
     return false;
   }
+
+  @Override
+  public boolean auditsInFull() {
+    return false;
+  }
 }

@@ -23,6 +23,7 @@ import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.message.MessageTables.Message;
+import dchat.chat.moderation.AuditLog;
 import dchat.chat.thread.ReplyRules;
 import dchat.chat.thread.ThreadTables;
 import java.sql.SQLException;
@@ -64,12 +65,27 @@ public class MessageRules {
     if (message.text().isEmpty()) {
       return new Accepted(message.index(), true);
     }
+    if (!message.isOf(author)) {
+      batch.audit(author, deletion(message, room.get()), now);
+    }
     tables.deleteText(message.index());
     batch.tables().hooks().forgetThread(message.index());
     if (batch.tables().threads().summary(message.index(), 0).state().isPresent()) {
       batch.tables().threads().recount(message.index(), room.get().createdIndex(), now.index());
     }
     return deleted(new Change(author, Place.of(room.get()), message, now), rootOf(message));
+  }
+
+  /** Only the room's former members may learn who wrote while it was private. */
+  private AuditLog.Act deletion(Message message, Room room) throws SQLException {
+    boolean isSecret =
+        room.isPrivate() || batch.tables().rooms().isSecret(Place.of(room), message.index());
+    return new AuditLog.Act(
+        "delete-message",
+        message.account(),
+        message.account() == 0 ? "~" + message.author() : batch.auditedName(message.account()),
+        room.name(),
+        Optional.of(room).filter(any -> isSecret));
   }
 
   /** Succeeds if the message is already deleted, because the request may be a repetition. */
@@ -131,7 +147,7 @@ public class MessageRules {
       case React react ->
           change(react, react.messageId(), author, now, change -> react(react, change));
       case Pin pin -> change(pin, pin.messageId(), author, now, change -> pin(pin, change));
-      case RestrictPins restrict -> restrictPins(restrict, now.index());
+      case RestrictPins restrict -> restrictPins(restrict, author, now);
     };
   }
 
@@ -229,14 +245,20 @@ public class MessageRules {
         .isEmpty();
   }
 
-  private ChatResult restrictPins(RestrictPins command, long index) throws SQLException {
+  private ChatResult restrictPins(RestrictPins command, Account by, Moment now)
+      throws SQLException {
     Optional<Room> room = command.conversation().room().flatMap(batch::room);
-    return room.isEmpty()
-        ? new Rejected(Reason.UNKNOWN_ROOM)
-        : new Accepted(
-            index,
-            !tables.mark(
-                room.get().createdIndex(), RestrictPins.MARK, command.restricted(), index));
+    if (room.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ROOM);
+    }
+    boolean changed =
+        tables.mark(
+            room.get().createdIndex(), RestrictPins.MARK, command.restricted(), now.index());
+    if (changed) {
+      String change = room.get().name() + " pins-restricted=" + command.restricted();
+      batch.audit(by, AuditLog.Act.of("room", change).in(room.get()), now);
+    }
+    return new Accepted(now.index(), !changed);
   }
 
   /**

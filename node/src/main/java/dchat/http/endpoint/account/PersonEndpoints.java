@@ -20,6 +20,7 @@ import dchat.chat.account.Session;
 import dchat.chat.attention.QuietHours;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.RetentionCommand;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
@@ -127,10 +128,8 @@ public final class PersonEndpoints extends Endpoint {
     boolean own = by.member().isPresent() && by.id() == person.account();
     if (!own) {
       require(Role.OWNER, by);
-    }
-    if (by.member().isEmpty()) {
-      // Without the name, which an erasure has to remove everywhere.
-      proposals.note(request, "export", "a person's data");
+      String target = person.account() == 0 ? name : Note.targetOf(person.account());
+      services.consensus().submitAndForget(new Note(by.origin(), "export", target));
     }
     // Owners see no more than elsewhere. Administrators could read a backup anyway.
     return export(person, own ? OptionalLong.empty() : by.account());
