@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { PEOPLE, POLICY, shownName, statusOf } from './accounts/directory.js';
+import { PEOPLE, POLICY, kindOf, shownName, statusOf } from './accounts/directory.js';
 import { expiryOf } from './accounts/status-dialog.js';
 import { AT, opened } from './sample.js';
 
@@ -20,7 +20,17 @@ test('a status expires by the calendar of the device, also when the clocks chang
   assert.equal(expiry('week', '2026-10-25T12:00Z'), '2026-10-25T23:00:00.000Z');
 });
 
-test('where guests can’t write, a name without an account is a bot', () => {
-  const shown = (guests) => shownName({ ...opened(), data: { [POLICY]: { guests } } }, 'alerts', false);
+test('the node’s word decides how an author is shown, whatever the policy says', () => {
+  const model = { ...opened(), data: { [POLICY]: { guests: 'deny' } } };
+  const shown = (authorKind) => shownName(model, 'eve', kindOf(model, { authorKind }));
+  assert.deepEqual(['member', 'guest', 'webhook', 'gone'].map(shown), ['eve', '~eve', 'eve (bot)', 'eve (deleted)']);
+});
+
+test('without it, a name without an account is a bot where guests can’t write', () => {
+  const shown = (guests) => {
+    const model = { ...opened(), data: { [POLICY]: { guests } } };
+    return shownName(model, 'alerts', kindOf(model, {}));
+  };
+  assert.equal(kindOf(opened(), { gone: true }), 'gone');
   assert.deepEqual(['allow', 'deny'].map(shown), ['~alerts', 'alerts (bot)']);
 });

@@ -229,7 +229,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
       if (entry.kind() == LogEntry.Kind.COMMAND
           && batch.reaches(LogCommand.formatOf(entry.payload()))) {
         rules = new Rules(batch);
-        rules.upgradedFrom(before);
+        rules.upgradedFrom(before, now);
       }
       results.add(apply(entry, now, batch, rules, failing));
     }

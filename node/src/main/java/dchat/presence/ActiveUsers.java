@@ -22,7 +22,11 @@ public final class ActiveUsers implements ChatListener {
   private static final int EVENTS_LOOKED_BACK = 2_000;
 
   /** An author and the time of the last message. */
-  public record Speaker(String name, boolean member, long atMillis) {}
+  public record Speaker(String name, ChatEvent.Standing standing, long atMillis) {
+    public boolean member() {
+      return standing.hasAccount();
+    }
+  }
 
   private final PublicHistory queries;
   private final Map<String, Speaker> speakers =
@@ -79,8 +83,6 @@ public final class ActiveUsers implements ChatListener {
   }
 
   private void note(ChatEvent line) {
-    speakers.put(
-        line.user(),
-        new Speaker(line.user(), line.standing() == ChatEvent.Standing.MEMBER, line.atMillis()));
+    speakers.put(line.user(), new Speaker(line.user(), line.standing(), line.atMillis()));
   }
 }

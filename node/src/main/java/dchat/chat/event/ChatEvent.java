@@ -7,6 +7,7 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.SessionRef;
 import dchat.chat.message.MessageDetails;
 import dchat.chat.thread.Threading;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -19,7 +20,7 @@ import java.util.OptionalLong;
  * @param text of the message, empty if it was deleted; or the topic, the id of a deleted message,
  *     an emoji or a JSON object with changes
  * @param atMillis milliseconds since 1970 by the leader's clock
- * @param standing whether {@code user} had an account when the event was read
+ * @param standing the kind of author that {@code user} was when the event was read
  * @param details replies, edits and reactions
  * @param roomId only if the event adds or changes a room, until that room is erased
  */
@@ -36,14 +37,29 @@ public record ChatEvent(
     OptionalLong roomId)
     implements Event {
 
-  /** Whether the author has an account. */
+  /** The kind of author. Only messages tell bots from members, and webhooks from guests. */
   public enum Standing {
     /** Has no account. */
     GUEST,
+    /** Has no account either, and posts under its own name or another free one. */
+    WEBHOOK,
     /** Owns the account of this name. */
     MEMBER,
+    /** The same with the role of a bot. */
+    BOT,
     /** Owned an account that was deleted. */
     GONE;
+
+    private final String code = name().toLowerCase(Locale.ROOT);
+
+    /** Returns the name in the API. */
+    public String code() {
+      return code;
+    }
+
+    public boolean hasAccount() {
+      return this == MEMBER || this == BOT;
+    }
 
     public static Standing of(Optional<SessionRef> session) {
       return session.isPresent() ? MEMBER : GUEST;

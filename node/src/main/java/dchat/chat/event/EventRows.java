@@ -61,13 +61,28 @@ public final class EventRows {
 
   private EventRows() {}
 
+  /**
+   * Returns SQL for the name of a {@link ChatEvent.Standing}.
+   *
+   * @param account of the author; null or 0 for none
+   * @param message its log index
+   */
+  public static String standing(String account, String message) {
+    return """
+    coalesce((SELECT CASE WHEN who.deleted_at IS NOT NULL AND who.name <> '%s' THEN 'GONE'
+          WHEN EXISTS (SELECT 1 FROM chat_role o WHERE o.account = who.id AND o.role = 'bot') THEN 'BOT'
+          ELSE 'MEMBER' END FROM chat_account who WHERE who.id = %s),
+        (SELECT 'WEBHOOK' FROM chat_mark w WHERE w.name = 'webhook' AND w.target = %s), 'GUEST')\
+    """
+        .formatted(ChatSyntax.CLUSTER_SENDER, account, message);
+  }
+
   /** Ids, names and emoji have no space and no comma. */
   private static String select(
       String room, String conversation, String text, String message, String thread) {
     return """
     SELECT log_index, type, id, author, %s, %s, %s,
-      at, account, (SELECT deleted_at IS NULL OR name = '%s' FROM chat_account
-        WHERE chat_account.id = account),
+      at, account, %s,
       (SELECT m.id || ' ' || m.author || ' ' || coalesce(substr(m.text, 1, %d), '')
         FROM chat_reference r JOIN chat_event m ON m.log_index = r.message
         WHERE r.log_index = chat_event.log_index AND %s),
@@ -81,7 +96,7 @@ public final class EventRows {
           || ' ' || f.name, '\n' ORDER BY f.place)
         FROM chat_file f WHERE f.message = chat_event.log_index),
       (SELECT string_agg(k.name, ',' ORDER BY k.name) FROM chat_mark k
-        WHERE k.target = chat_event.log_index),
+        WHERE k.target = chat_event.log_index AND k.name <> 'webhook'),
       (SELECT n.text FROM chat_mention n WHERE n.message = %s),
       coalesce((SELECT y.cause FROM chat_activity y WHERE y.message = %s AND y.account = :me),
         CASE WHEN %s THEN 'thread' END),
@@ -91,7 +106,7 @@ public final class EventRows {
             room,
             Conversations.participantsOf(conversation),
             text,
-            ChatSyntax.CLUSTER_SENDER,
+            standing("chat_event.account", "chat_event.log_index"),
             MessageDetails.Quote.MAX_CHARACTERS,
             Visibility.readableMessage("m"),
             message,
@@ -149,10 +164,9 @@ public final class EventRows {
   }
 
   private static ChatEvent.Standing standing(ResultSet row) throws SQLException {
-    boolean exists = row.getBoolean(10);
-    if (row.wasNull()) {
-      return ChatEvent.Standing.GUEST;
-    }
-    return exists ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GONE;
+    var standing = ChatEvent.Standing.valueOf(row.getString(10));
+    return standing.hasAccount() && !row.getString(2).equals(ChatEvent.Type.CHAT.wireName())
+        ? ChatEvent.Standing.MEMBER
+        : standing;
   }
 }

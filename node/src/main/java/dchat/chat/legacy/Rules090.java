@@ -23,4 +23,9 @@ public class Rules090 extends RuleSet {
   public boolean auditsInFull() {
     return false;
   }
+
+  @Override
+  public boolean marksWebhookMessages() {
+    return false;
+  }
 }

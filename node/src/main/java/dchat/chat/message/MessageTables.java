@@ -4,6 +4,7 @@ import dchat.chat.Schema;
 import dchat.chat.account.Account;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Visibility;
+import dchat.chat.event.EventRows;
 import dchat.chat.file.FileTables;
 import dchat.chat.thread.FollowerTables;
 import dchat.storage.Statements;
@@ -12,6 +13,8 @@ import java.util.Optional;
 
 /** Finds and changes messages, in the transaction of its connection. */
 public record MessageTables(Statements sql) {
+  /** The mark of messages that a webhook has posted. */
+  private static final String WEBHOOK = "webhook";
 
   /**
    * A message in any conversation.
@@ -49,7 +52,35 @@ public record MessageTables(Statements sql) {
   /** Deletes the text of a message in a room, including earlier versions. */
   void deleteText(long message) throws SQLException {
     sql.update("UPDATE chat_event SET text = NULL WHERE log_index = ?", message);
+    boolean isOfWebhook = isMarked(message, WEBHOOK);
     forgetChanges(message);
+    if (isOfWebhook) {
+      markAsOfWebhook(message);
+    }
+  }
+
+  void markAsOfWebhook(long message) throws SQLException {
+    mark(message, WEBHOOK, true, message);
+  }
+
+  /**
+   * COMPAT(0.11.0): its rules stored the messages of webhooks like those of guests. This marks the
+   * ones under the name of a webhook, or all of them if guests can't write.
+   *
+   * @return false if there are none
+   */
+  public boolean markEarlierOfWebhooks(boolean guestsMayWrite) throws SQLException {
+    return sql.update(
+            """
+            INSERT INTO chat_mark (name, target, log_index)
+            SELECT CAST(? AS TEXT), log_index, log_index FROM chat_event
+            WHERE account IS NULL AND type = 'chat' AND NOT %s %s
+            """
+                .formatted(
+                    EventRows.IS_IMPORTED,
+                    guestsMayWrite ? "AND author IN (SELECT name FROM chat_hook)" : ""),
+            WEBHOOK)
+        > 0;
   }
 
   private void forgetChanges(long message) throws SQLException {

@@ -11,6 +11,7 @@ import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.Conversation.InRoom;
 import dchat.chat.command.Conversation.With;
+import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
 import dchat.chat.command.ThreadRef;
@@ -19,6 +20,7 @@ import dchat.chat.conversation.PosterRules;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.event.ChatEvent.Standing;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.message.MessageTables.Message;
 import dchat.chat.thread.ReplyRules;
@@ -75,6 +77,7 @@ public class PostingRules {
             ? Optional.of(Reason.ROOM_ARCHIVED)
             : batch.permissions().restriction(program, Optional.of(room.name()), now.atMillis()),
         Optional.empty(),
+        batch.ruleSet().marksWebhookMessages() ? Standing.WEBHOOK : Standing.GUEST,
         now);
   }
 
@@ -85,6 +88,13 @@ public class PostingRules {
    * @param limit is reported only if its conversation and its quote exist
    */
   ChatResult store(Draft draft, Optional<Reason> refusal, Optional<Reason> limit, Moment now)
+      throws SQLException {
+    boolean isBot = batch.moderation().role(draft.account()) == Role.BOT;
+    return store(draft, refusal, limit, isBot ? Standing.BOT : Standing.of(draft.session()), now);
+  }
+
+  private ChatResult store(
+      Draft draft, Optional<Reason> refusal, Optional<Reason> limit, Standing author, Moment now)
       throws SQLException {
     Optional<Place> place = batch.place(draft.where(), draft.account());
     Optional<Reason> unreachable =
@@ -119,7 +129,7 @@ public class PostingRules {
                             .map(in -> Reason.UNKNOWN_THREAD)),
             now.index(),
             () -> {
-              add(draft, place, quoted, now);
+              add(draft, author, place, quoted, now);
               if (root.isPresent()) {
                 replies.posted(root.get(), draft.thread().orElseThrow().alsoInRoom(), now.index());
               }
@@ -146,7 +156,8 @@ public class PostingRules {
   }
 
   /** A direct conversation that isn't known begins with this message. */
-  private void add(Draft draft, Optional<Place> known, Optional<Message> quoted, Moment now)
+  private void add(
+      Draft draft, Standing author, Optional<Place> known, Optional<Message> quoted, Moment now)
       throws SQLException {
     Place place =
         known.isPresent()
@@ -157,6 +168,9 @@ public class PostingRules {
         && !batch.tables().directs().isListed(place)) {
       // A limited account sees its new partners from now on.
       batch.tell(new PersonalEvent.PeopleChanged(now.index(), place.readers()));
+    }
+    if (author == Standing.WEBHOOK) {
+      batch.tables().messages().markAsOfWebhook(now.index());
     }
     MessageDetails details = MessageDetails.NONE;
     if (quoted.isPresent()) {
@@ -172,7 +186,7 @@ public class PostingRules {
             place.where(),
             Optional.of(draft.shownText()),
             now.atMillis(),
-            ChatEvent.Standing.of(draft.session()),
+            author,
             details.with(draft.files())),
         place,
         draft.session());

@@ -100,6 +100,10 @@ public final class PolicyRules {
   public void replaceRole(Account account, Role role, Moment now) throws SQLException {
     Role before = batch.moderation().role(account.id());
     set(account, role);
+    if ((before == Role.BOT) != (role == Role.BOT)) {
+      // Its messages have another kind of author now.
+      batch.markStale(now);
+    }
     if (!role.includes(before)) {
       accountRules.revokePreparedAccess(account, now);
     }

@@ -1,5 +1,8 @@
 package dchat.chat.moderation;
 
+import java.util.Optional;
+import dchat.chat.event.EventRows;
+import dchat.chat.event.ChatEvent.Standing;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.PublicHistory;
@@ -37,6 +40,7 @@ public final class ReportHistory {
    * @param by the name of the person who reported the message
    * @param room the creation index of its room
    * @param roomName empty if the room is private and the reader isn't a member, or if it is erased
+   * @param standing empty if the reader may not learn the author
    * @param text what the message said when it was reported; empty if it was already deleted
    */
   public record Report(
@@ -47,6 +51,7 @@ public final class ReportHistory {
       String roomName,
       String message,
       String author,
+      Optional<Standing> standing,
       String text,
       String reason) {}
 
@@ -68,6 +73,8 @@ public final class ReportHistory {
                         + IS_WITHHELD
                         + " OR "
                         + HAS_HIDDEN_EDIT
+                        + ", "
+                        + EventRows.standing("coalesce(r.account, e.account)", "x.message_index")
                         + " FROM chat_report x"
                         // Reports from earlier versions contain no message.
                         + " LEFT JOIN chat_reported r ON r.report = x.id"
@@ -90,6 +97,7 @@ public final class ReportHistory {
         row.getString(5),
         row.getString(6),
         isWithheld ? "" : row.getString(7),
+        isWithheld ? Optional.empty() : Optional.of(Standing.valueOf(row.getString(11))),
         isWithheld ? "" : row.getString(8),
         row.getString(9));
   }

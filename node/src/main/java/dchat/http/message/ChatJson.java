@@ -88,6 +88,7 @@ public final class ChatJson {
         if (event.isDirect()) {
           json.writeStringField("id", event.id());
         }
+        json.writeStringField("authorKind", event.standing().code());
         writeDetails(json, event.details());
         writeMentioned(json, event.details().mentioned());
       }
@@ -116,8 +117,8 @@ public final class ChatJson {
     json.writeStringField("id", event.id());
     json.writeStringField("at", Json.time(event.atMillis()));
     switch (event.standing()) {
-      case GUEST -> {}
-      case MEMBER -> json.writeBooleanField("member", true);
+      case GUEST, WEBHOOK -> {}
+      case MEMBER, BOT -> json.writeBooleanField("member", true);
       case GONE -> json.writeBooleanField("gone", true);
     }
     json.writeEndObject();

@@ -48,17 +48,30 @@ export function statusOf(model, name) {
   return status?.until && Date.parse(status.until) <= model.now ? undefined : status;
 }
 
-/** Where guests can't write, a name without an account belongs to a webhook. @param {Model} model */
+/** @param {Model} model */
 export const guestsWrite = (model) => !model.membersOnly && (model.data[POLICY]?.guests ?? 'allow') === 'allow';
+
+/** @typedef {'member' | 'bot' | 'guest' | 'webhook' | 'gone'} AuthorKind */
+
+/** @param {Model} model @param {{authorKind?: AuthorKind, member?: boolean, gone?: boolean, from?: string}} message @returns {AuthorKind} */
+export const kindOf = (model, { authorKind, member, gone, from }) =>
+  // COMPAT(0.11.0): its nodes don't state the kind. Where guests can't write, a name without an account is probably a webhook's.
+  authorKind ?? (member || from ? 'member' : gone ? 'gone' : guestsWrite(model) ? 'guest' : 'webhook');
+
+/** @type {Record<string, string | undefined>} */
+export const LABELS = { bot: 'bot', webhook: 'bot', gone: 'deleted' };
+
+/** @param {AuthorKind | boolean} kind true for a member, false for a guest */
+export const hasAccount = (kind) => kind === true || kind === 'member' || kind === 'bot';
 
 /**
  * Returns what others see: the display name if there is one, with the account if somebody else has a similar name. Guests
  * are marked, because anyone may use their names.
  *
- * @param {Model} model @param {string} name @param {boolean} [member]
+ * @param {Model} model @param {string} name @param {AuthorKind | boolean} [kind]
  */
-export function shownName(model, name, member = true) {
-  if (!member) return guestsWrite(model) ? `~${name}` : `${name} (bot)`;
+export function shownName(model, name, kind = true) {
+  if (!hasAccount(kind)) return LABELS[`${kind}`] ? `${name} (${LABELS[`${kind}`]})` : `~${name}`;
   const { displayName, mistakable } = personOf(model, name) ?? {};
   return displayName && mistakable ? `${displayName} @${name}` : displayName ?? name;
 }

@@ -1,12 +1,13 @@
 // @ts-check
 /** How people look: their picture, or the first letters of their name, and the name in its colour. */
 
-import { guestsWrite, personOf, pictureOf, shownName, statusOf } from './directory.js';
+import { LABELS, hasAccount, personOf, pictureOf, shownName, statusOf } from './directory.js';
 import { Component, h } from '../preact.js';
 import { clean, dayOf, dayIn, hueOf, initialsOf, timeOf } from '../messages/text.js';
 import { isLimited } from './limited.js';
 
 /** @typedef {import('../state/model.js').Model} Model */
+/** @import { AuthorKind } from './directory.js' */
 
 /** @param {Model} model @param {string} name @param {boolean} member @param {any} actions @param {boolean} [large] */
 export const faceOf = (model, name, member, actions, large) =>
@@ -15,11 +16,17 @@ export const faceOf = (model, name, member, actions, large) =>
 /** @param {Model} model @param {string} name */
 const externalTag = (model, name) => isLimited(model, name) && name !== model.me?.name && [' ', h('small', { class: 'external' }, 'external')];
 
-/** The name of a person as others see it. The account is in the tooltip. @param {Model} model @param {string} name @param {boolean} [member] */
-export const nameTag = (model, name, member = true) =>
-  member || guestsWrite(model)
-    ? h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest or a webhook` }, h('bdi', { translate: false }, shownName(model, name, member)), member && externalTag(model, name))
-    : h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: `${name}, a webhook` }, h('bdi', { translate: false }, name), ' ', h('small', { class: 'bot' }, 'bot'));
+/** @type {Record<string, string | undefined>} */
+const TITLES = { false: 'a guest', guest: 'a guest', webhook: 'a webhook', gone: 'a deleted account' };
+
+/** The name of a person as others see it. The account is in the tooltip. @param {Model} model @param {string} name @param {AuthorKind | boolean} [kind] */
+export function nameTag(model, name, kind = true) {
+  const [member, label] = [hasAccount(kind), LABELS[`${kind}`]];
+  return h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, ${TITLES[`${kind}`]}` },
+    h('bdi', { translate: false }, label && !member ? name : shownName(model, name, kind)),
+    label && [' ', h('small', { class: 'bot' }, label)],
+    member && externalTag(model, name));
+}
 
 /** "On holiday (expires tomorrow, 09:00)". Midnight is the end of the day before. @param {import('./directory.js').Status} status @param {number} now */
 export function statusWords({ text, until }, now) {
@@ -34,12 +41,12 @@ export function statusTag(model, name) {
   return status && h('small', { class: 'status', title: statusWords(status, model.now) }, h('bdi', null, clean(status.text)));
 }
 
-/** The same in a list, where the account stands beside it. @param {Model} model @param {string} name @param {boolean} [member] */
-export function nameWithAccount(model, name, member = true) {
-  const displayName = member && personOf(model, name)?.displayName;
+/** The same in a list, where the account stands beside it. @param {Model} model @param {string} name @param {AuthorKind | boolean} [kind] */
+export function nameWithAccount(model, name, kind = true) {
+  const displayName = hasAccount(kind) && personOf(model, name)?.displayName;
   return displayName
     ? h('span', { class: 'names-of' }, h('b', { class: 'name', style: { '--hue': hueOf(name) } }, h('bdi', { translate: false }, displayName), externalTag(model, name)), ' ', h('small', { translate: false }, name))
-    : nameTag(model, name, member);
+    : nameTag(model, name, kind);
 }
 
 /** Each picture is loaded once, however often it is shown. @type {Map<string, Promise<string>>} */

@@ -3,11 +3,13 @@
  * Messages that people have reported.
  *
  * @import { Props } from './parts.js'
- * @typedef {{id: string, at: string, by: string, room: string, message: string, author: string, text: string, reason: string}} Report
+ * @typedef {{id: string, at: string, by: string, room: string, message: string, author: string, text: string, reason: string}} Reported
+ * @typedef {Reported & {authorKind?: import('../accounts/directory.js').AuthorKind}} Report
  */
 
 import { h } from '../preact.js';
-import { shownName } from '../accounts/directory.js';
+import { hasAccount, shownName } from '../accounts/directory.js';
+import { nameTag } from '../accounts/faces.js';
 import { adminApi } from '../api/admin-calls.js';
 import { api } from '../api/calls.js';
 import { clean } from '../messages/text.js';
@@ -16,8 +18,12 @@ import { changeButton } from './changes.js';
 import { dayAndTime, link, list, loaded, note, opener, row } from './parts.js';
 
 /** @param {Props} props @param {Report} report */
-function entry(props, { id, at, by, room, message, author, text, reason }) {
+function entry(props, { id, at, by, room, message, author, authorKind, text, reason }) {
   const { model } = props;
+  const isAccount = authorKind && hasAccount(authorKind);
+  const name = nameTag(model, author, authorKind);
+  // COMPAT(0.11.0): its nodes don't state the kind, so the moderator has to say whom to ban.
+  const who = authorKind && (isAccount ? author : `~${author}`);
   const question = {
     title: 'Delete this message?',
     words: 'It disappears for everyone. The report stays until you close it.',
@@ -32,13 +38,13 @@ function entry(props, { id, at, by, room, message, author, text, reason }) {
   return row(
     id,
     [
-      link(`people/${author}`, h('b', { translate: false }, shownName(model, author))),
+      isAccount ? link(`people/${author}`, name) : name,
       ` in ${room ? `#${room}` : 'a private or erased room'}`,
       h('blockquote', { dir: 'auto' }, clean(text)),
     ],
     [`Reported by ${shownName(model, by)} ${dayAndTime(at, model.now)}: `, h('bdi', null, reason || 'no reason given')],
     room && opener(props, 'Delete the message …', deletion(), { class: 'danger' }),
-    opener(props, 'Ban or mute …', { kind: 'new-ban', who: author }),
+    authorKind !== 'gone' && opener(props, 'Ban or mute …', { kind: 'new-ban', who }),
     changeButton(props, 'Close', (send) => send(adminApi.closeReport(id))),
   );
 }

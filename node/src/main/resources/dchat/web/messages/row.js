@@ -9,7 +9,7 @@
 import { Files } from '../files/attachments.js';
 import { content } from './content.js';
 import { DeedBar, deedsFor } from './deeds.js';
-import { PEOPLE, POLICY, shownName, statusOf } from '../accounts/directory.js';
+import { PEOPLE, POLICY, hasAccount, kindOf, shownName, statusOf } from '../accounts/directory.js';
 import { faceOf, nameTag, statusTag } from '../accounts/faces.js';
 import { h } from '../preact.js';
 import { linkedMessages, ownText } from './linked.js';
@@ -53,6 +53,7 @@ const isBeingEdited = (line, model) =>
 const continues = (line, before) =>
   before.user === line.user &&
   before.member === line.member &&
+  before.authorKind === line.authorKind &&
   Date.parse(line.at) - Date.parse(before.at) < TOGETHER &&
   (line.member || !(before.text + line.text).includes('\n'));
 
@@ -91,7 +92,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       'div',
       { class: 'head' },
       follows
-        ? h('span', { class: 'unseen' }, nameTag(model, line.user, Boolean(line.member)))
+        ? h('span', { class: 'unseen' }, nameTag(model, line.user, kindOf(model, line)))
         : author(line, model, actions),
       h('time', { dateTime: line.at, title: momentOf(line.at) }, timeOf(line.at)),
       !follows && line.member && statusTag(model, line.user),
@@ -155,15 +156,14 @@ function reactions(line, model, actions) {
 }
 
 /** @param {Line} line @param {Model} model @param {Actions} actions */
-function author({ user, member = false }, model, actions) {
-  const name = [faceOf(model, user, member, actions), nameTag(model, user, member)];
+function author(line, model, actions) {
+  const [{ user }, authorKind] = [line, kindOf(model, line)];
+  const member = hasAccount(authorKind);
+  const name = [faceOf(model, user, member, actions), nameTag(model, user, authorKind)];
+  const profile = { kind: 'person', name: user, member, authorKind };
   const opens = model.me?.token && !(member && user === model.me.name);
   // The Tab key would stop at each message. It gets to the same dialog under People.
   return opens
-    ? h(
-        'button',
-        { class: 'who', tabIndex: -1, onClick: () => actions.dialog({ kind: 'person', name: user, member }) },
-        name,
-      )
+    ? h('button', { class: 'who', tabIndex: -1, onClick: () => actions.dialog(profile) }, name)
     : h('span', { class: 'who' }, name);
 }

@@ -49,7 +49,7 @@ final class Results {
   }
 
   static ObjectNode message(View view, ChatEvent message, boolean whole) {
-    String guest = message.standing() == ChatEvent.Standing.GUEST ? "~" : "";
+    String guest = message.standing().isUnregistered() ? "~" : "";
     String text = message.type() == ChatEvent.Type.CHAT ? message.text() : message.deed();
     ObjectNode json = object().put("in", message.conversation().label());
     json.put("from", guest + message.user()).put("at", time(message.at())).put("text", text);
@@ -57,7 +57,7 @@ final class Results {
       json.put("text", text.substring(0, text.offsetByCodePoints(0, EXCERPT_CHARS)));
       json.put("truncated", true);
     }
-    if (message.standing() == ChatEvent.Standing.MEMBER) {
+    if (guest.isEmpty() && message.standing() != ChatEvent.Standing.GONE) {
       Optional.ofNullable(view.people().displayNames().get(message.user()))
           .ifPresent(shown -> json.put("displayName", shown.name()));
       if (view.people().limited().containsKey(message.user())) {

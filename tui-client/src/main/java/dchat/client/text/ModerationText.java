@@ -1,5 +1,6 @@
 package dchat.client.text;
 
+import dchat.client.api.messages.ChatEvent.Standing;
 import dchat.client.api.admin.PolicyCalls.Policy;
 import dchat.client.api.moderation.ModerationCalls.Active;
 import dchat.client.api.moderation.ModerationCalls.Report;
@@ -77,7 +78,9 @@ public final class ModerationText {
 
   private static String report(Report one) {
     String room = one.room().isEmpty() ? "in a private or erased room" : "#" + one.room();
+    String author =
+        Standing.of(one.authorKind()).orElse(Standing.MEMBER).label(one.author(), one.author());
     return "%s  %s %s: %s  (reported by %s%s)"
-        .formatted(one.id(), room, one.author(), one.text(), one.by(), reason(one.reason()));
+        .formatted(one.id(), room, author, one.text(), one.by(), reason(one.reason()));
   }
 }

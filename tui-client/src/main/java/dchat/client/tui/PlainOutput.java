@@ -240,12 +240,7 @@ final class PlainOutput {
   }
 
   private static ChatEvent event(ConversationId conversation, Line line) {
-    ChatEvent.Standing standing =
-        switch (line.kind()) {
-          case CHAT_OF_GUEST -> ChatEvent.Standing.GUEST;
-          case CHAT_OF_GONE -> ChatEvent.Standing.GONE;
-          default -> ChatEvent.Standing.MEMBER;
-        };
+    ChatEvent.Standing standing = line.standing();
     return new ChatEvent(
         line.index(),
         ChatEvent.Type.CHAT,

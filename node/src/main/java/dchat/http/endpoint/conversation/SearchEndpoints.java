@@ -114,6 +114,7 @@ public final class SearchEndpoints extends Endpoint {
     for (ActiveUsers.Speaker speaker : speakers) {
       ObjectNode one = spoke.addObject();
       one.put("user", speaker.name()).put("at", Json.time(speaker.atMillis()));
+      one.put("authorKind", speaker.standing().code());
       if (speaker.member()) {
         one.put("member", true);
       }

@@ -69,7 +69,7 @@ public final class ReportEndpoints extends Endpoint {
   }
 
   private static ObjectNode json(ReportHistory.Report report) {
-    return Json.object()
+    ObjectNode json = Json.object()
         .put("id", report.id())
         .put("at", Json.time(report.atMillis()))
         .put("by", report.by())
@@ -78,6 +78,8 @@ public final class ReportEndpoints extends Endpoint {
         .put("author", report.author())
         .put("text", report.text())
         .put("reason", report.reason());
+    report.standing().ifPresent(standing -> json.put("authorKind", standing.code()));
+    return json;
   }
 
   private HttpResponse report(Request request, Caller member, String id) {

@@ -1,7 +1,6 @@
 package dchat.client.api.accounts;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.EventJson;
 import dchat.client.api.transport.Json;
 import java.time.Instant;
@@ -33,7 +32,7 @@ public record ActivePeople(
     for (JsonNode speaker : node.path("spoke")) {
       String user = Json.text(speaker, "user");
       spoke.put(user, Json.instant(speaker, "at"));
-      if (EventJson.standing(speaker) == ChatEvent.Standing.GUEST) {
+      if (EventJson.standing(speaker).isUnregistered()) {
         guests.add(user);
       }
     }

@@ -91,13 +91,42 @@ public record ChatEvent(
     }
   }
 
-  /** Whether a user has an account. */
+  /** The kind of author. */
   public enum Standing {
     GUEST,
+    WEBHOOK,
     /** Owns the account of that name. */
     MEMBER,
+    /** The same with the role of a bot. */
+    BOT,
     /** Had an account that was deleted. Its name may belong to someone else now. */
-    GONE
+    GONE;
+
+    /** Returns the kind with this name in the API. */
+    public static Optional<Standing> of(String code) {
+      return Stream.of(values()).filter(kind -> kind.name().equalsIgnoreCase(code)).findAny();
+    }
+
+    /** Returns whether anybody might have used the name. */
+    public boolean isUnregistered() {
+      return this == GUEST || this == WEBHOOK;
+    }
+
+    /**
+     * Returns a name with its kind. Real names can't begin with a tilde, so guests can't
+     * impersonate members.
+     *
+     * @param displayName that of the account with this name
+     */
+    public String label(String name, String displayName) {
+      return switch (this) {
+        case GUEST -> "~" + name;
+        case WEBHOOK -> "~" + name + " (bot)";
+        case MEMBER -> displayName;
+        case BOT -> displayName + " (bot)";
+        case GONE -> name + " (deleted)";
+      };
+    }
   }
 
   /** Creates an event without a permanent id. */

@@ -53,7 +53,7 @@ public final class EventJson {
                     conversation,
                     Json.text(node, type.idField()),
                     Json.instant(node, "at"),
-                    direct ? ChatEvent.Standing.MEMBER : standing(node),
+                    standing(node),
                     details,
                     Json.number(node, "conversationId")));
   }
@@ -104,9 +104,11 @@ public final class EventJson {
   }
 
   public static ChatEvent.Standing standing(JsonNode node) {
-    return node.path("gone").asBoolean()
-        ? ChatEvent.Standing.GONE
-        : node.path("member").asBoolean() ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GUEST;
+    // Events other than messages have only the flags. COMPAT(0.11.0): so do its messages.
+    boolean isMember = node.path("member").asBoolean() || node.has("from");
+    var byFlags = isMember ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GUEST;
+    return ChatEvent.Standing.of(node.path("authorKind").asText())
+        .orElse(node.path("gone").asBoolean() ? ChatEvent.Standing.GONE : byFlags);
   }
 
   /** Returns the room, or the direct conversation with the user if there is none. */

@@ -70,8 +70,7 @@ public final class EventChanges {
         .change(
             new Place(conversation, line.root().map(ThreadRoot::id)),
             there -> line.root().isPresent() ? there.with(line, true) : there)
-        .presence(
-            chat.presence().spoke(line.user(), line.kind() == Line.Kind.CHAT_OF_GUEST, line.at()));
+        .presence(chat.presence().spoke(line.user(), line.standing().isUnregistered(), line.at()));
   }
 
   /** Counts a message that has just arrived, if it is somebody else's. */

@@ -43,6 +43,8 @@ public record Line(
     CHAT,
     /** A message from someone without an account, whose name anyone may use. */
     CHAT_OF_GUEST,
+    CHAT_OF_WEBHOOK,
+    CHAT_OF_BOT,
     /** Its author's account was deleted. */
     CHAT_OF_GONE,
     EVENT,
@@ -73,25 +75,30 @@ public record Line(
   private static Kind kind(ChatEvent.Standing standing) {
     return switch (standing) {
       case GUEST -> Kind.CHAT_OF_GUEST;
+      case WEBHOOK -> Kind.CHAT_OF_WEBHOOK;
       case MEMBER -> Kind.CHAT;
+      case BOT -> Kind.CHAT_OF_BOT;
       case GONE -> Kind.CHAT_OF_GONE;
     };
   }
 
-  /**
-   * Returns how a guest's name is shown. Real names can't begin like this, so guests can't
-   * impersonate members.
-   */
+  /** Returns how a guest's name is shown. */
   public static String guest(String name) {
-    return "~" + name;
+    return ChatEvent.Standing.GUEST.label(name, name);
   }
 
   /** Returns the author's name as it is shown. */
   public String author(DisplayNames names) {
+    return standing().label(user, names.of(user));
+  }
+
+  public ChatEvent.Standing standing() {
     return switch (kind) {
-      case CHAT_OF_GUEST -> guest(user);
-      case CHAT_OF_GONE -> user + " (deleted)";
-      default -> names.of(user);
+      case CHAT_OF_GUEST -> ChatEvent.Standing.GUEST;
+      case CHAT_OF_WEBHOOK -> ChatEvent.Standing.WEBHOOK;
+      case CHAT_OF_BOT -> ChatEvent.Standing.BOT;
+      case CHAT_OF_GONE -> ChatEvent.Standing.GONE;
+      default -> ChatEvent.Standing.MEMBER;
     };
   }
 
@@ -115,7 +122,7 @@ public record Line(
 
   /** Returns whether it is a message. */
   public boolean isSaid() {
-    return kind == Kind.CHAT || kind == Kind.CHAT_OF_GUEST || kind == Kind.CHAT_OF_GONE;
+    return kind == kind(standing());
   }
 
   public boolean isTakenBack() {

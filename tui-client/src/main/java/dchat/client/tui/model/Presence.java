@@ -117,7 +117,7 @@ public record Presence(
   }
 
   Presence spoke(ChatEvent event) {
-    return spoke(event.user(), event.standing() == ChatEvent.Standing.GUEST, event.at());
+    return spoke(event.user(), event.standing().isUnregistered(), event.at());
   }
 
   Presence spoke(String user, boolean guest, Instant at) {

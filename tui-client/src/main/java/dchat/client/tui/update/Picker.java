@@ -326,7 +326,8 @@ final class Picker {
   }
 
   private static boolean isOwn(Model model, Line line) {
-    return line.kind() == Line.Kind.CHAT && model.me().filter(line.user()::equals).isPresent();
+    return (line.kind() == Line.Kind.CHAT || line.kind() == Line.Kind.CHAT_OF_BOT)
+        && model.me().filter(line.user()::equals).isPresent();
   }
 
   Model delete(Model model, Line line) {

@@ -12,7 +12,6 @@ import dchat.client.tui.model.Choices.Choice;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Entry;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Source;
@@ -160,11 +159,7 @@ final class EntryRows {
   }
 
   private String author(ChatEvent message) {
-    return switch (message.standing()) {
-      case MEMBER -> names.of(message.user());
-      case GUEST -> Line.guest(message.user());
-      case GONE -> message.user() + " (deleted)";
-    };
+    return message.standing().label(message.user(), names.of(message.user()));
   }
 
   private String where(ChatEvent message, boolean isInThread) {
@@ -202,7 +197,10 @@ final class EntryRows {
             List.of(
                 new Row.Span(head, isChosen ? Tone.SELECTED : Tone.QUIET),
                 new Row.Span(
-                    line.standing() == ChatEvent.Standing.MEMBER ? author(line) : line.user(),
+                    line.standing() == ChatEvent.Standing.MEMBER
+                            || line.standing() == ChatEvent.Standing.BOT
+                        ? names.of(line.user())
+                        : line.user(),
                     Tone.of(line.user())))));
     List<SharedFile> files = line.details().files();
     if (!SharedFile.isOnlyNames(line.text(), files)) {

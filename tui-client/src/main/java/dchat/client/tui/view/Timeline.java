@@ -178,7 +178,7 @@ public final class Timeline {
     Line line = look.line();
     int width = look.width();
     return switch (line.kind()) {
-      case CHAT, CHAT_OF_GUEST, CHAT_OF_GONE -> {
+      case CHAT, CHAT_OF_GUEST, CHAT_OF_WEBHOOK, CHAT_OF_BOT, CHAT_OF_GONE -> {
         boolean gone = line.kind() == Line.Kind.CHAT_OF_GONE;
         boolean own = !gone && model.me().filter(line.user()::equals).isPresent();
         DisplayNames names = model.chat().displayNames();
