@@ -74,13 +74,13 @@ const Restrictions = ({ all, model, actions }) =>
 /** A person, with more for moderators. */
 export const PERSON_DIALOG = {
   /** @param {any} props */
-  person: ({ actions, model, name, member, ...state }) => [
+  person: ({ actions, model, name, member, authorKind = member, ...state }) => [
     h('div', { class: 'with-face' },
       faceOf(model, name, member, actions, true),
-      h('h2', null, nameWithAccount(model, name, member))),
+      h('h2', null, nameWithAccount(model, name, authorKind))),
     member && h(Status, { name, model }),
     member && model.personal && h(LocalTime, { name, model, actions }),
-    !member && h(WithoutAccount, { name, model, actions }),
+    !member && h(WithoutAccount, { name, authorKind, model, actions }),
     member && model.me?.token && name !== model.me.name && h('p', { class: 'buttons' },
       actions.current() !== directKey(name) &&
         h('button', { class: 'main', autofocus: true, onClick: () => { actions.dialog(null); actions.open(directKey(name)); } }, `Write to ${personOf(model, name)?.displayName ?? name}`),
@@ -91,7 +91,7 @@ export const PERSON_DIALOG = {
         h('button', { onClick: () => actions.dialog({ kind: 'account' }) }, 'Edit your profile'),
         h('button', { onClick: () => { actions.dialog(null); actions.open(directKey(name)); } }, 'Write a note to yourself')),
     ],
-    isModerator(model) && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, state }),
+    isModerator(model) && authorKind !== 'gone' && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, state }),
   ],
 
   /** A mention has lost the account's capitals, and may name a group. @param {any} props @returns {any} */
@@ -130,18 +130,17 @@ export function Status({ name, model }) {
 const capitalized = (word) => word[0].toUpperCase() + word.slice(1);
 
 /**
- * Messages of webhooks look like those of guests. Only moderators may list the webhooks.
+ * Only moderators may list the webhooks.
  *
- * @param {{name: string, model: import('../state/model.js').Model, actions: any}} props
+ * @param {{name: string, authorKind: unknown, model: import('../state/model.js').Model, actions: any}} props
  */
-function WithoutAccount({ name, model, actions }) {
-  const byPolicy = h(Remote, { key: 'policy', model, actions, call: api.policy(), show: ({ guests }) => h('p', { class: 'faint' }, guests === 'allow'
-    ? 'A guest or a webhook. No account has this name.'
-    : 'A program that posts through a webhook, or a guest from the time when guests could write here.') });
-  if (!isModerator(model)) return byPolicy;
-  return h(Remote, { key: 'hooks', model, actions, call: api.hooks(), show: ({ hooks }) => {
+function WithoutAccount({ name, authorKind, model, actions }) {
+  const note = (/** @type {string} */ words) => h('p', { class: 'faint' }, words);
+  if (authorKind !== 'webhook') return note(authorKind === 'gone' ? 'This account was deleted.' : 'A guest without an account.');
+  const words = 'A webhook: a program posts under this name.';
+  return !isModerator(model) ? note(words) : h(Remote, { model, actions, call: api.hooks(), show: ({ hooks }) => {
     const hook = hooks.find((/** @type {{name: string}} */ one) => one.name.toLowerCase() === name.toLowerCase());
-    return hook ? h('p', { class: 'faint' }, `A webhook: a program posts under this name. Added by ${hook.by}.`) : byPolicy;
+    return note(hook ? `${words} Added by ${hook.by}.` : words);
   } });
 }
 

@@ -8,7 +8,7 @@
  * @typedef {{index: number, cause: string, read: boolean, message: any}} Item
  */
 
-import { shownName, titleOf } from '../accounts/directory.js';
+import { kindOf, shownName, titleOf } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { previewOf } from '../messages/preview.js';
 import { dayWords, momentOf, oneLine, timeOf } from '../messages/text.js';
@@ -62,11 +62,7 @@ function row({ index, cause, read, message }, model, actions) {
     if (cause === 'added') actions.open(chat.key);
     else actions.jump(message);
   }
-  const author = shownName(
-    model,
-    message.from ?? message.user,
-    Boolean(message.from || message.member || cause === 'added'),
-  );
+  const author = shownName(model, message.from ?? message.user, cause === 'added' || kindOf(model, message));
   const { at, quote, root, text } = message;
   const asked = (cause === 'reply' ? quote : root)?.text;
   return h(

@@ -1,6 +1,7 @@
 // @ts-check
 /** What stands beside a conversation: people and pinned messages. */
 
+import { hasAccount, kindOf } from '../accounts/directory.js';
 import { h } from '../preact.js';
 import { faceOf, nameWithAccount } from '../accounts/faces.js';
 import { Pages, Remote } from '../page/forms.js';
@@ -21,7 +22,7 @@ export function PeoplePanel({ model, actions }) {
     h('h3', null, `Here now, ${here.length + others.length}`),
     h('ul', null,
       here.map(row),
-      others.map(({ user, member = false }) => h('li', { key: `~${user}` }, person(user, member, model, actions)))),
+      others.map((one) => h('li', { key: `~${one.user}` }, person(one.user, kindOf(model, one), model, actions)))),
     h('p', { class: 'faint' }, 'People who have used the chat in the last five minutes.'),
     idle.size > 0 && [h('h3', null, `Idle, ${idle.size}`), h('ul', null, [...idle].map(row))],
     isModerator(model)
@@ -30,12 +31,13 @@ export function PeoplePanel({ model, actions }) {
 }
 
 /** A name that opens the person's dialog. */
-function person(name, member, model, actions) {
+function person(name, authorKind, model, actions) {
+  const member = hasAccount(authorKind);
   const { me } = model;
   const face = faceOf(model, name, member, actions);
-  const label = nameWithAccount(model, name, member);
+  const label = nameWithAccount(model, name, authorKind);
   return name !== me?.name
-    ? h('button', { onClick: () => actions.dialog({ kind: 'person', name, member }) }, face, label)
+    ? h('button', { onClick: () => actions.dialog({ kind: 'person', name, member, authorKind }) }, face, label)
     : h('span', null, face, label, h('small', null, ' you'));
 }
 

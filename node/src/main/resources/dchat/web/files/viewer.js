@@ -9,6 +9,7 @@
  * @typedef {{x: number, y: number}} Point
  */
 
+import { kindOf } from '../accounts/directory.js';
 import { Component, h } from '../preact.js';
 import { faceOf, nameTag } from '../accounts/faces.js';
 import { clean, dayWords, timeOf } from '../messages/text.js';
@@ -192,7 +193,7 @@ export class Viewer extends Component {
             h(
               'p',
               null,
-              nameTag(model, line.user, Boolean(line.member)),
+              nameTag(model, line.user, kindOf(model, line)),
               h('small', null, ` ${dayWords(line.at, model.now)}, ${timeOf(line.at)}`),
             ),
           h(

@@ -1,7 +1,7 @@
 // @ts-check
 /** Forwards a message as a link, which shows it only to those who can read the original, or as a copy of its text. */
 
-import { shownName, titleOf } from '../accounts/directory.js';
+import { kindOf, shownName, titleOf } from '../accounts/directory.js';
 import { externalsIn } from '../accounts/limited.js';
 import { Externals } from '../composer/notes.js';
 import { obstacle } from '../composer/writing.js';
@@ -17,10 +17,11 @@ import { oneLine, parts, writable } from './text.js';
 /** @import { Chat, Line, Model } from '../state/model.js' */
 
 /** A word joiner after each at sign keeps the copy from notifying anybody again. @param {Line} line @param {Model} model */
-function quotedCopy({ text, user, member }, model) {
+function quotedCopy(line, model) {
+  const { text, user } = line;
   // Quote marks would become part of the code.
   const body = parts(text).some(({ kind }) => kind === 'block') ? text : text.replace(/^/gm, '> ');
-  return `> Forwarded from ${shownName(model, user, Boolean(member))}:\n${body}`.replace(
+  return `> Forwarded from ${shownName(model, user, kindOf(model, line))}:\n${body}`.replace(
     /(?<![A-Za-z0-9])@\u2060?/g,
     '@\u2060',
   );

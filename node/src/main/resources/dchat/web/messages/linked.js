@@ -6,7 +6,7 @@
  * @import { Line, Model } from '../state/model.js'
  */
 
-import { titleOf } from '../accounts/directory.js';
+import { kindOf, titleOf } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
 import { Files, isOnlyNames } from '../files/attachments.js';
 import { h } from '../preact.js';
@@ -57,7 +57,7 @@ export const linkedMessages = (message, model, actions) =>
       h(
         'a',
         { href },
-        nameTag(model, line.user, Boolean(line.member)),
+        nameTag(model, line.user, kindOf(model, line)),
         h('small', null, ` ${about.filter(Boolean).join(' · ')}`),
         !isForward && h('p', { dir: 'auto' }, firstLines(captionOf(line))),
       ),

@@ -5,6 +5,7 @@
  * @typedef {{model: import('../state/model.js').Model, actions: Actions}} Props
  */
 
+import { kindOf } from '../accounts/directory.js';
 import { h } from '../preact.js';
 import { nameTag } from '../accounts/faces.js';
 import { api } from '../api/calls.js';
@@ -38,7 +39,7 @@ export function SavedPanel({ model, actions }) {
 /** @param {Props & {message: any}} props */
 function Entry({ message, model, actions }) {
   const chat = conversationOf(keyIn(message, model.me?.name));
-  const { at, from, user, member, id, text, remindAt } = message;
+  const { at, from, user, id, text, remindAt } = message;
   const remove = () => actions.change(api.setSaved(chat.key, id, false), api.saved());
   const remind = () => actions.dialog({ kind: 'remind', chat: chat.key, line: message });
   return h(
@@ -47,7 +48,7 @@ function Entry({ message, model, actions }) {
     h(
       'button',
       { class: 'hit', onClick: () => actions.jump(message) },
-      h('span', { class: 'place' }, nameTag(model, from ?? user, Boolean(from || member)), placeOf(message, model)),
+      h('span', { class: 'place' }, nameTag(model, from ?? user, kindOf(model, message)), placeOf(message, model)),
       h('span', { class: 'what', dir: 'auto' }, oneLine(text)),
       h('small', { title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`),
     ),

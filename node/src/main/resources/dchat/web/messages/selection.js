@@ -5,7 +5,7 @@
  * @import { Line, Model } from '../state/model.js'
  */
 
-import { shownName } from '../accounts/directory.js';
+import { kindOf, shownName } from '../accounts/directory.js';
 import { copyOf, escaped, quoted, rangeOf } from './copy.js';
 import { clean, momentOf } from './text.js';
 
@@ -30,7 +30,11 @@ export function copyMessages(event, list, lines, model) {
   const isTranscript = rows.length > 1 || Boolean(name && copyOf(name, range).words);
   const copies = rows.flatMap(({ body, line }) => {
     if (!isTranscript) return partsOf(body, range, '.typed, .forwarded > [dir], .excerpt pre', true);
-    const author = shownName(model, line?.user ?? model.me?.name ?? '', Boolean(line ? line.member : model.me?.token));
+    const author = shownName(
+      model,
+      line?.user ?? model.me?.name ?? '',
+      line ? kindOf(model, line) : Boolean(model.me?.token),
+    );
     const when = line ? momentOf(line.at) : 'not sent yet';
     const head = { text: `\n${author} (${when})`, html: `<br><b>${escaped(author)}</b> (${escaped(when)})` };
     return [head, ...entryOf(body, range, line)];

@@ -5,8 +5,8 @@
  * @import { Chat, Line, Model } from '../state/model.js'
  */
 
-import { shownName } from '../accounts/directory.js';
 import { previewOf } from '../messages/preview.js';
+import { kindOf, shownName } from '../accounts/directory.js';
 import { callIn } from '../paging/pages.js';
 import { endFrom } from '../reminders/times.js';
 import { levelOf } from '../state/model.js';
@@ -56,7 +56,7 @@ export function isQuiet({ quietHours: quiet, now }, chat) {
  */
 export function notification(model, chat, line, calls) {
   const call = callIn(model, line);
-  const { user, member, text, mentions, id, index, thread, cause } = { ...line, ...call };
+  const { user, text, mentions, id, index, thread, cause } = { ...line, ...call };
   const level = levelOf(model, chat);
   const isWanted = level !== 'nothing' && (calls || cause || (level === 'all' && chat.joined !== false));
   const isSilent = line.round || (line.pageNotice && !line.alsoInRoom);
@@ -65,8 +65,8 @@ export function notification(model, chat, line, calls) {
     {
       do: 'notify',
       chat: chat.key,
-      user: shownName(model, user, Boolean(member)),
       text: previewOf({ text, mentions, cause }, model.me?.name),
+      user: shownName(model, user, kindOf(model, { ...line, ...call })),
       id,
       index,
       ...(thread && { thread }),

@@ -109,6 +109,6 @@ export function callIn(model, line) {
   if (!line.paged || page?.state !== 'waiting' || page.id > line.index) return null;
   // A round's own text names nothing.
   const source = line.round ? (listed(model).find(({ id }) => id === page.id)?.message ?? line.root) : line;
-  const { user, member, text } = /** @type {Line} */ (source);
-  return { page: page.id, user, member, text };
+  const { user, member, authorKind, text } = /** @type {Line} */ (source);
+  return { page: page.id, user, member, authorKind, text };
 }

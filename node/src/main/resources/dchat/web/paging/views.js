@@ -8,7 +8,7 @@
  * @typedef {{model: Model, actions: Actions}} Props
  */
 
-import { shownName } from '../accounts/directory.js';
+import { kindOf, shownName } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
 import { isLimited } from '../accounts/limited.js';
 import { api } from '../api/calls.js';
@@ -88,7 +88,7 @@ function row({ model, actions }, page) {
       h('bdi', { translate: false }, chatIn(model, message)),
       h('time', { dateTime: at, title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`),
     ),
-    nameTag(model, message.user, Boolean(message.member)),
+    nameTag(model, message.user, kindOf(model, message)),
     h('span', { class: 'said', dir: 'auto' }, oneLine(message.text)),
   );
   const state = h('p', null, pageTag(model, pageOf(model, message)), takeButton({ model, actions }, page));

@@ -1,8 +1,8 @@
 // @ts-check
 /** Tells the reader of a reminder whose time has come. */
 
-import { shownName, titleOf } from '../accounts/directory.js';
 import { sessionClient } from '../api/client.js';
+import { kindOf, shownName, titleOf } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { oneLine } from '../messages/text.js';
 import { isPaused } from '../notifications/levels.js';
@@ -22,9 +22,9 @@ import { forgetAfter } from '../state/forget.js';
 export async function announce({ index: reminder, messageIndex }, { model, ask, notice, notify }) {
   const { ok, data } = await ask(api.message(messageIndex), { after: reminder });
   if (!ok || isPaused(model())) return;
-  const { id, index, text, thread, from, member } = data;
+  const { id, index, text, thread, from } = data;
   const chat = keyIn(data, model().me?.name);
-  const user = shownName(model(), from ?? data.user, Boolean(from || member));
+  const user = shownName(model(), from ?? data.user, kindOf(model(), data));
   const words = `Reminder: ${user} in ${titleOf(model(), conversationOf(chat))}: ${oneLine(text).slice(0, 200)}`;
   notice({ index: reminder, message: data, words });
   notify({ chat, user, text, id, index, thread, reminder });

@@ -2,7 +2,7 @@
 /** One message in a list of results. A click opens it in its conversation. */
 
 import { h } from '../preact.js';
-import { titleOf } from '../accounts/directory.js';
+import { kindOf, titleOf } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
 import { Thumbnails, isOnlyNames } from '../files/attachments.js';
 import { withForwardLabel } from '../messages/links.js';
@@ -32,7 +32,7 @@ export function hit(message, model, actions) {
   const { at, text, files = [], matches } = message;
   // After an edit, the positions belong to another text.
   const inText = (matches?.searched === text && matches.text) || [];
-  const author = nameTag(model, message.user, Boolean(message.member));
+  const author = nameTag(model, message.user, kindOf(model, message));
   const place = h('span', null, author, placeOf(message, model));
   const time = h('time', { dateTime: at, title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`);
   const names = files.map((/** @type {{name: string}} */ { name }, /** @type {number} */ i) =>

@@ -14,7 +14,7 @@ import { conversationOf, keyIn } from './conversation.js';
 import { eventsAfter } from './journal.js';
 
 /** What remains of a deleted message. */
-const IN_STUB = /^(index|id|user|at|room|member|replyTo|quote|thread|alsoInRoom|root|following|state)$/;
+const IN_STUB = /^(index|id|user|at|room|member|authorKind|replyTo|quote|thread|alsoInRoom|root|following|state)$/;
 const IN_SUMMARY = /^(replies|lastReply|lastReplyAt|repliedBy|threadVersion|newReplies|page)$/;
 
 /** @param {Model} model @param {any} event */

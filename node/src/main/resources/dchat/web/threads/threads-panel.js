@@ -8,7 +8,7 @@
  * @typedef {{root: any, unread: number, mentions: number, orMore?: boolean}} Entry
  */
 
-import { titleOf } from '../accounts/directory.js';
+import { kindOf, titleOf } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
 import { api } from '../api/calls.js';
 import { oneLine } from '../messages/text.js';
@@ -54,7 +54,7 @@ function row({ root, unread, mentions }, model, actions) {
       h('bdi', { translate: false }, titleOf(model, chat)),
       isFresh && h('span', null, mentions > 0 && 'Mentions you ', badge(unread)),
     ),
-    nameTag(model, root.from ?? root.user, Boolean(root.from || root.member)),
+    nameTag(model, root.from ?? root.user, kindOf(model, root)),
     h('span', { class: 'said', dir: 'auto' }, root.deleted ? h('em', null, 'deleted') : oneLine(root.text)),
     h('span', { class: 'replies' }, summaryParts(root, model, actions)?.slice(0, -1)),
   );
