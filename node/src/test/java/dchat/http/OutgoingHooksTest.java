@@ -214,13 +214,14 @@ class OutgoingHooksTest extends HttpTest {
   }
 
   @Test
-  void a_failing_program_is_reported_once_and_redirects_are_not_followed() {
+  void a_failing_program_is_reported_each_time_and_redirects_are_not_followed() {
     add(origin());
     chat.post("bob", "ops", "!deploy 302");
     chat.post("bob", "ops", "!deploy 500 broken");
     chat.post("bob", "ops", "!deploy 200 works");
     awaitAnswers(
         "deploy didn't answer: it redirects to another address (HTTP 302), which isn't followed.",
+        "deploy didn't answer: its status was HTTP 500.",
         "works");
     assertThat(received).extracting(Received::path).containsExactly("/", "/", "/");
   }

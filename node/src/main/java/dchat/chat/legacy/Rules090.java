@@ -28,4 +28,9 @@ public class Rules090 extends RuleSet {
   public boolean marksWebhookMessages() {
     return false;
   }
+
+  @Override
+  public boolean reportsEachFailedCall() {
+    return false;
+  }
 }

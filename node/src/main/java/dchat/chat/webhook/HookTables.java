@@ -296,6 +296,18 @@ public record HookTables(Statements sql) {
         atMillis);
   }
 
+  long countRecent(Hook hook, Delivery delivery, long atMillis) throws SQLException {
+    return sql.first(
+            "SELECT count(*) FROM chat_hook_delivery WHERE hook = ? AND content = ? AND at > ? AND"
+                + " at <= ?",
+            row -> row.getLong(1),
+            hook.key(),
+            delivery.content(),
+            atMillis - REPEATED_WITHIN_MILLIS,
+            atMillis)
+        .orElseThrow();
+  }
+
   void delivered(Hook hook, Delivery delivery, Moment now) throws SQLException {
     sql.update(
         "DELETE FROM chat_hook_delivery WHERE at <= ?", now.atMillis() - REPEATED_WITHIN_MILLIS);

@@ -156,16 +156,29 @@ class HookCallRulesTest {
   }
 
   @Test
-  void failures_appear_only_every_few_minutes() throws Exception {
-    for (int i = 0; i < 3; i++) {
-      long message = people.accepted(people.post("bob", "ops", "!deploy api"));
-      people.accepted(end(message, "no answer " + i, true));
+  void each_sender_learns_of_each_failure_up_to_a_limit() throws Exception {
+    for (int i = 1; i <= 7; i++) {
+      fail("bob", "bob " + i + ".");
     }
+    fail("mona", "mona.");
     people.now += 6 * MINUTE;
-    long message = people.accepted(people.post("bob", "ops", "!deploy api"));
-    people.accepted(end(message, "no answer later", true));
-    assertThat(answers()).containsExactly("no answer 0", "no answer later");
+    fail("bob", "bob later.");
+    assertThat(answers())
+        .containsExactly(
+            "bob 1.",
+            "bob 2.",
+            "bob 3.",
+            "bob 4.",
+            "bob 5. Further failures of your calls may not be shown for 5 minutes.",
+            "mona.",
+            "bob later.");
+    assertThat(node.chatEvents.getLast().details().about().orElseThrow().user()).isEqualTo("bob");
     assertThat(waiting("deploy")).isEmpty();
+  }
+
+  private void fail(String sender, String notice) throws Exception {
+    long message = people.accepted(people.post(sender, "ops", "!deploy api"));
+    people.accepted(end(message, notice, true));
   }
 
   @Test
