@@ -169,6 +169,7 @@ final class EventRing<F> {
           other instanceof PersonalEvent.MarkerMoved
               || other instanceof PersonalEvent.PreferencesChanged
               || other instanceof PersonalEvent.SessionsChanged
+              || other instanceof PersonalEvent.ReportsChanged
               || other instanceof PersonalEvent.Audited;
     };
   }
@@ -211,6 +212,7 @@ final class EventRing<F> {
         || event instanceof PersonalEvent.RoleChanged
         || event instanceof PersonalEvent.PeopleChanged
         || event instanceof PersonalEvent.MessagesErased
+        || event instanceof PersonalEvent.ReportsChanged
         || event instanceof PersonalEvent.AccessChanged;
   }
 

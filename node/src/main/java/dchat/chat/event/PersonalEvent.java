@@ -91,6 +91,18 @@ public sealed interface PersonalEvent extends Event {
     }
   }
 
+  /**
+   * A report was added or closed.
+   *
+   * @param readers who may read it
+   */
+  record ReportsChanged(long index, boolean added, Set<Long> readers) implements PersonalEvent {
+    @Override
+    public boolean concerns(long account) {
+      return readers.contains(account);
+    }
+  }
+
   /** Permissions have changed. All event streams must check whether they may continue. */
   record AccessChanged(long index) implements PersonalEvent {
     @Override

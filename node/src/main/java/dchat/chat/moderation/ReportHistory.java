@@ -1,14 +1,15 @@
 package dchat.chat.moderation;
 
-import java.util.Optional;
-import dchat.chat.event.EventRows;
-import dchat.chat.event.ChatEvent.Standing;
 import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.command.Restriction.Subject;
 import dchat.chat.conversation.Visibility;
+import dchat.chat.event.ChatEvent.Standing;
+import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads reported messages. All methods block on the disk. */
 public final class ReportHistory {
@@ -42,6 +43,8 @@ public final class ReportHistory {
    * @param roomName empty if the room is private and the reader isn't a member, or if it is erased
    * @param standing empty if the reader may not learn the author
    * @param text what the message said when it was reported; empty if it was already deleted
+   * @param account the author's; 0 for none
+   * @param isDeleted whether the message is deleted or erased now
    */
   public record Report(
       String id,
@@ -53,7 +56,17 @@ public final class ReportHistory {
       String author,
       Optional<Standing> standing,
       String text,
-      String reason) {}
+      String reason,
+      long account,
+      boolean isDeleted) {
+
+    /** Returns whether a restriction of this subject applies to the author. */
+    public boolean isBy(Subject subject) {
+      return subject.account() == account
+          && (account != 0
+              || subject.type() == Subject.Type.GUEST && subject.value().equalsIgnoreCase(author));
+    }
+  }
 
   /**
    * Returns the open reports, oldest first, but not those about the reader's own messages.
@@ -75,6 +88,7 @@ public final class ReportHistory {
                         + HAS_HIDDEN_EDIT
                         + ", "
                         + EventRows.standing("coalesce(r.account, e.account)", "x.message_index")
+                        + ", coalesce(r.account, e.account, 0), e.text IS NULL"
                         + " FROM chat_report x"
                         // Reports from earlier versions contain no message.
                         + " LEFT JOIN chat_reported r ON r.report = x.id"
@@ -99,6 +113,8 @@ public final class ReportHistory {
         isWithheld ? "" : row.getString(7),
         isWithheld ? Optional.empty() : Optional.of(Standing.valueOf(row.getString(11))),
         isWithheld ? "" : row.getString(8),
-        row.getString(9));
+        row.getString(9),
+        row.getLong(12),
+        row.getBoolean(13));
   }
 }

@@ -13,9 +13,12 @@ import dchat.chat.command.ModerationCommand.Report;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
+import dchat.chat.event.PersonalEvent;
 import dchat.chat.message.MessageTables.Message;
 import java.sql.SQLException;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The rules for reports. The author of a message never learns that somebody has reported it, not
@@ -49,8 +52,18 @@ public class ReportRules {
             && tables.add(command, reporter, room.get(), message.get(), now);
     if (isNew) {
       keep(command.id(), message.get());
+      announce(true, room, message.get().account(), now);
     }
     return new Accepted(now.index(), !isNew);
+  }
+
+  /** Notifies the moderators and the room's owner, but never the author. */
+  private void announce(boolean added, Optional<Room> room, long author, Moment now) {
+    Set<Long> readers = new HashSet<>(batch.moderation().roles().keySet());
+    readers.removeIf(account -> !batch.moderation().role(account).includes(Role.MODERATOR));
+    room.flatMap(Room::owner).ifPresent(owner -> owner.account().ifPresent(readers::add));
+    readers.remove(author);
+    batch.tell(new PersonalEvent.ReportsChanged(now.index(), added, Set.copyOf(readers)));
   }
 
   protected void keep(String report, Message message) throws SQLException {
@@ -72,6 +85,7 @@ public class ReportRules {
       return new Accepted(now.index(), true);
     }
     tables.delete(command.id());
+    announce(false, room, report.get().author(), now);
     batch.audit(
         actor,
         visible

@@ -249,6 +249,7 @@ public final class ChatJson {
         json.writeFieldName("messageIndexes");
         json.writeArray(indexes, 0, indexes.length);
       }
+      case PersonalEvent.ReportsChanged changed -> json.writeBooleanField("added", changed.added());
       default -> {}
     }
     json.writeEndObject();
@@ -262,6 +263,7 @@ public final class ChatJson {
       case PersonalEvent.RoleChanged changed -> "role";
       case PersonalEvent.SessionsChanged changed -> "session";
       case PersonalEvent.PeopleChanged changed -> "people";
+      case PersonalEvent.ReportsChanged changed -> "reports";
       case PersonalEvent.AccessChanged changed -> "access";
       case PersonalEvent.MessagesErased erased -> "erased";
       case PersonalEvent.Addressed addressed -> addressed.event().wireType();

@@ -96,7 +96,8 @@ export class Admin extends Component {
       this.title?.focus();
     }
     const isBack = (model.link.phase === 'live' && before.link.phase !== 'live') || (model.visible && !before.visible);
-    if (isBack || (before.dialog && before.dialog.kind !== model.dialog?.kind)) this.refresh();
+    const hasClosedDialog = before.dialog && before.dialog.kind !== model.dialog?.kind;
+    if (isBack || hasClosedDialog || before.reportsAt !== model.reportsAt) this.refresh();
   }
 
   render() {

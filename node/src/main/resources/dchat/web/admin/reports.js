@@ -4,7 +4,7 @@
  *
  * @import { Props } from './parts.js'
  * @typedef {{id: string, at: string, by: string, room: string, message: string, author: string, text: string, reason: string}} Reported
- * @typedef {Reported & {authorKind?: import('../accounts/directory.js').AuthorKind}} Report
+ * @typedef {Reported & {authorKind?: import('../accounts/directory.js').AuthorKind, deleted?: boolean, restriction?: string}} Report
  */
 
 import { h } from '../preact.js';
@@ -13,12 +13,14 @@ import { nameTag } from '../accounts/faces.js';
 import { adminApi } from '../api/admin-calls.js';
 import { api } from '../api/calls.js';
 import { clean } from '../messages/text.js';
+import { Remote } from '../page/forms.js';
+import { badge } from '../page/icons.js';
 import { roomKey } from '../state/conversation.js';
 import { changeButton } from './changes.js';
-import { dayAndTime, link, list, loaded, note, opener, row } from './parts.js';
+import { dayAndTime, link, list, loaded, note, opener, row, tag } from './parts.js';
 
 /** @param {Props} props @param {Report} report */
-function entry(props, { id, at, by, room, message, author, authorKind, text, reason }) {
+function entry(props, { id, at, by, room, message, author, authorKind, text, reason, deleted, restriction }) {
   const { model } = props;
   const isAccount = authorKind && hasAccount(authorKind);
   const name = nameTag(model, author, authorKind);
@@ -40,14 +42,34 @@ function entry(props, { id, at, by, room, message, author, authorKind, text, rea
     [
       isAccount ? link(`people/${author}`, name) : name,
       ` in ${room ? `#${room}` : 'a private or erased room'}`,
+      deleted && [' ', tag('message deleted')],
+      restriction && [' ', tag(restriction === 'ban' ? 'banned' : 'muted')],
       h('blockquote', { dir: 'auto' }, clean(text)),
     ],
     [`Reported by ${shownName(model, by)} ${dayAndTime(at, model.now)}: `, h('bdi', null, reason || 'no reason given')],
-    room && opener(props, 'Delete the message …', deletion(), { class: 'danger' }),
+    room && !deleted && opener(props, 'Delete the message …', deletion(), { class: 'danger' }),
     authorKind !== 'gone' && opener(props, 'Ban or mute …', { kind: 'new-ban', who }),
     changeButton(props, 'Close', (send) => send(adminApi.closeReport(id))),
   );
 }
+
+/** Shows nothing while it loads, because it is part of a button. */
+class Waiting extends Remote {
+  render() {
+    return this.props.show(this.props.model.data[this.props.call.path]?.reports?.length ?? 0);
+  }
+}
+
+/** The number of open reports. Their events aren't stored, so a new connection reads it again. @param {Props['model']} model @param {unknown} actions */
+export const reportsBadge = (model, actions) =>
+  h(Waiting, {
+    key: `${model.link.phase === 'live'}`,
+    model,
+    actions,
+    call: adminApi.reports(),
+    revision: model.reportsAt,
+    show: badge,
+  });
 
 /** @param {Props} props */
 export const Reports = (props) => [

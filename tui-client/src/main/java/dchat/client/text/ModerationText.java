@@ -1,7 +1,7 @@
 package dchat.client.text;
 
-import dchat.client.api.messages.ChatEvent.Standing;
 import dchat.client.api.admin.PolicyCalls.Policy;
+import dchat.client.api.messages.ChatEvent.Standing;
 import dchat.client.api.moderation.ModerationCalls.Active;
 import dchat.client.api.moderation.ModerationCalls.Report;
 import dchat.client.api.moderation.ModerationCalls.Reports;
@@ -80,7 +80,17 @@ public final class ModerationText {
     String room = one.room().isEmpty() ? "in a private or erased room" : "#" + one.room();
     String author =
         Standing.of(one.authorKind()).orElse(Standing.MEMBER).label(one.author(), one.author());
-    return "%s  %s %s: %s  (reported by %s%s)"
-        .formatted(one.id(), room, author, one.text(), one.by(), reason(one.reason()));
+    return "%s  %s %s: %s  (reported by %s%s)%s"
+        .formatted(
+            one.id(), room, author, one.text(), one.by(), reason(one.reason()), handling(one));
+  }
+
+  private static String handling(Report one) {
+    return (one.deleted() ? " [message deleted]" : "")
+        + switch (one.restriction()) {
+          case "ban" -> " [banned]";
+          case "mute" -> " [muted]";
+          default -> "";
+        };
   }
 }

@@ -21,6 +21,7 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -57,7 +58,7 @@ public final class ReportEndpoints extends Endpoint {
     ChatView chat = services.chat().get();
     return reports.stream()
         .filter(report -> mayRead(by, report, chat))
-        .map(ReportEndpoints::json)
+        .map(report -> json(report, chat))
         .toList();
   }
 
@@ -68,18 +69,25 @@ public final class ReportEndpoints extends Endpoint {
             .isPresent();
   }
 
-  private static ObjectNode json(ReportHistory.Report report) {
-    ObjectNode json = Json.object()
-        .put("id", report.id())
-        .put("at", Json.time(report.atMillis()))
-        .put("by", report.by())
-        .put("room", report.roomName())
-        .put("message", report.message())
-        .put("author", report.author())
-        .put("text", report.text())
-        .put("reason", report.reason());
-    report.standing().ifPresent(standing -> json.put("authorKind", standing.code()));
-    return json;
+  private ObjectNode json(ReportHistory.Report report, ChatView chat) {
+    ObjectNode json =
+        Json.object()
+            .put("id", report.id())
+            .put("at", Json.time(report.atMillis()))
+            .put("by", report.by())
+            .put("room", report.roomName())
+            .put("message", report.message())
+            .put("author", report.author())
+            .put("text", report.text())
+            .put("reason", report.reason());
+    if (report.standing().isPresent()) {
+      json.put("authorKind", report.standing().get().code());
+      Optional<String> room = Optional.of(report.roomName()).filter(name -> !name.isEmpty());
+      chat.moderation()
+          .restriction(report::isBy, room, services.clock().millis())
+          .ifPresent(restriction -> json.put("restriction", restriction.kind().code()));
+    }
+    return json.put("deleted", report.isDeleted());
   }
 
   private HttpResponse report(Request request, Caller member, String id) {

@@ -29,7 +29,15 @@ public final class ModerationCalls {
    * @param room empty for a private or erased room
    */
   public record Report(
-      String id, String room, String author, String authorKind, String text, String by, String reason) {}
+      String id,
+      String room,
+      String author,
+      String authorKind,
+      String text,
+      String by,
+      String reason,
+      boolean deleted,
+      String restriction) {}
 
   public record Reports(List<Report> reports) {}
 
