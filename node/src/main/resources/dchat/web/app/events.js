@@ -1,7 +1,7 @@
 // @ts-check
 /** What an event from a node changes. Pure: returns the next model and the commands to run. */
 
-import { MOST_LINES, MOST_LINES_IN_BACKGROUND, NO_SEARCH, aboutRoom, chatOf, isFollowed, newChat, numberOf, reloaded, withChat, withoutThreads } from '../state/model.js';
+import { MOST_LINES, MOST_LINES_IN_BACKGROUND, NO_SEARCH, aboutRoom, chatOf, isFollowed, isModerator, newChat, numberOf, reloaded, withChat, withoutThreads } from '../state/model.js';
 import { quotesAfter } from '../messages/quotes.js';
 import { roleWords } from '../messages/text.js';
 import { RECOUNT, countedHere, withArrival, withChange, withCounts } from '../reading/counts.js';
@@ -123,6 +123,7 @@ const HANDLERS = {
     data: { ...model.data, [api.me().path]: { ...model.data[api.me().path], role } },
   }, rights(model)],
   people: (model) => [model, [{ do: 'people' }, ...rights(model)]],
+  reports: (model, { index, added }) => ({ ...model, reportsAt: index, ...(added && isModerator(model) && { notice: 'A message was reported. See Admin > Reports.' }) }),
   access: (model) => [model, [{ do: 'policy' }]],
   // A banned guest keeps the name, so that the next stream is refused.
   'session-ended': (model, { code, detail }) =>

@@ -6,9 +6,10 @@ import { Composer } from '../composer/composer.js';
 import { AudioPlayer } from '../files/audio-player.js';
 import { titleOf } from '../accounts/directory.js';
 import { calls, chatOf, hasUnread, isModerator, mentionsInAll, showsCluster } from '../state/model.js';
-import { badge, icon, iconButton } from '../page/icons.js';
+import { badge, icon } from '../page/icons.js';
 import { Dialogs } from './dialogs.js';
 import { Admin } from '../admin/admin.js';
+import { reportsBadge } from '../admin/reports.js';
 import { ThreadPane } from '../threads/thread-pane.js';
 import { ActivityPanel } from '../activity/activity-panel.js';
 import { ThreadsPanel } from '../threads/threads-panel.js';
@@ -112,12 +113,12 @@ function Header({ model, actions, chat }) {
     words ? h('button', { class: 'topic', title: words, onClick: about }, words) : h('span', { class: 'topic' }),
     model.narrow && h(AudioPlayer, { compact: true, actions }),
     // The role may arrive late. This button then moves only what is to its left.
-    isModerator(model) && h('button', { class: 'quiet tool', title: 'Administration', onClick: administer }, icon('manage'), h('span', { class: 'label' }, 'Admin')),
+    isModerator(model) && h('button', { class: 'quiet tool', title: 'Administration', onClick: administer }, icon('manage'), h('span', { class: 'label' }, 'Admin'), reportsBadge(model, actions)),
     h('button', { class: 'quiet tool', title: chat.kind === 'room' ? 'Topic, members, notifications, leave, rename, archive' : 'Star, notifications, leave', 'aria-label': `About ${chat.key}`, onClick: about }, icon('info'), h('span', { class: 'label' }, 'About')),
     toggle('search', 'Search', 'search'),
     toggle('pins', 'Pinned', 'pin'),
     toggle('people', 'People', 'people'),
     model.personal && toggle('activity', 'Activity', 'bell', mentionsInAll(model)),
     showsCluster(model) && toggle('cluster', 'Cluster', 'cluster'),
-    model.narrow && iconButton('more', 'Menu', more));
+    model.narrow && h('button', { class: 'quiet', title: 'Menu', 'aria-label': 'Menu', onClick: more }, icon('more'), isModerator(model) && reportsBadge(model, actions)));
 }

@@ -74,6 +74,8 @@ public final class EventDecoder {
                   data.path("index").asLong(), data.path("messageIndex").asLong()));
       case "erased" -> onPersonal(data, erased(data));
       case "people" -> onEvent(data, new StreamEvent.PeopleChanged());
+      case "reports" ->
+          onEvent(data, new StreamEvent.ReportsChanged(data.path("added").asBoolean()));
       case "role" -> onEvent(data, new StreamEvent.RoleChanged(Json.text(data, "role")));
       default -> {
         if (Records.isRecord(frame.event(), data)

@@ -78,6 +78,9 @@ public sealed interface StreamEvent {
   /** Somebody has another display name. */
   record PeopleChanged() implements StreamEvent {}
 
+  /** A report that the reader may read was added or closed. */
+  record ReportsChanged(boolean added) implements StreamEvent {}
+
   /** A setting of a room has changed, such as whether it is private. The event doesn't name it. */
   record RoomChanged(ConversationId room) implements StreamEvent {}
 

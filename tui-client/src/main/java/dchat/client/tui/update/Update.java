@@ -238,6 +238,8 @@ public final class Update {
           Step.of(onTyping(model, user, new Place(conversation, thread)));
       case StreamEvent.PeopleChanged p -> People.read(model).then(Posting::recheck);
       case StreamEvent.Erased erased -> Forgetting.onErased(model, erased);
+      case StreamEvent.ReportsChanged(boolean added) ->
+          Step.of(added ? model.note("a message was reported: /reports shows it") : model);
       case StreamEvent.RoomChanged(ConversationId room) ->
           Lists.reload(Badges.stale(model), Source.Saved.class)
               .then(m -> RoomLookup.check(m, Stream.of(room).filter(m.chat()::has)));

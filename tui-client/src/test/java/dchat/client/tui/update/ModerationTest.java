@@ -207,6 +207,12 @@ class ModerationTest {
   }
 
   @Test
+  void a_new_report_is_announced() {
+    c.stream(new StreamEvent.ReportsChanged(true));
+    assertThat(c.lastNote()).isEqualTo("a message was reported: /reports shows it");
+  }
+
+  @Test
   void a_new_moderator_learns_what_the_role_is_good_for() {
     c.stream(new StreamEvent.RoleChanged("moderator"));
     assertThat(c.lastNote()).isEqualTo("your role is now: moderator");
