@@ -38,7 +38,10 @@ public final class AuditSentences {
           entry("confirm-time", e -> e.didTo("confirmed the time")),
           entry(
               "invite",
-              e -> e.didTo("created an invitation").replace("for 1 people", "for 1 person")),
+              e ->
+                  e.didTo("created an invitation")
+                      .replace("for 1 people", "for 1 person")
+                      .replace("for 1 limited accounts", "for 1 limited account")),
           entry("revoke-invitation", e -> e.did("revoked an invitation")),
           entry("group-add", e -> e.didTo("created the group") + ": " + e.reason),
           entry("group-change", e -> e.didTo("changed the group") + ": " + e.reason),
@@ -83,9 +86,16 @@ public final class AuditSentences {
               e -> e.didTo("gave the imported messages of " + orErased(e.reason) + " to")),
           entry("delete-message", e -> e.didTo("deleted a message of") + " in " + room(e.reason)),
           entry("close-report", e -> e.did("closed a report in " + room(e.target))),
-          entry("erase-account", e -> e.didTo("deleted the")),
+          entry(
+              "erase-account",
+              e ->
+                  e.reason.isEmpty()
+                      ? e.didTo("deleted the")
+                      : e.didTo("erased the") + " " + e.reason),
           entry("erase-guest", e -> e.didTo("erased the messages of")),
-          entry("export", e -> e.didTo(e.target.endsWith(" data") ? "exported" : "exported the data of")),
+          entry(
+              "export",
+              e -> e.didTo(e.target.endsWith(" data") ? "exported" : "exported the data of")),
           entry("backup", e -> e.didTo("downloaded a backup from")),
           entry("members", e -> e.didTo("changed the nodes:")));
 
@@ -99,7 +109,10 @@ public final class AuditSentences {
     }
 
     String because() {
-      return reason.isEmpty() ? "" : ", because: " + reason;
+      // A restriction without a reason has only its duration, in parentheses.
+      return reason.isEmpty()
+          ? ""
+          : (reason.matches("\\([^()]*\\)") ? " " : ", because: ") + reason;
     }
 
     String remark() {

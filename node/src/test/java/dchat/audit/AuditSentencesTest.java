@@ -48,6 +48,7 @@ class AuditSentencesTest {
           register    | ann                 | invited by mia | ann registered (invited by mia)
           role        | bob                 | owner | ann made bob an owner
           invite      | for 1 people        | ""    | ann created an invitation for 1 person
+          invite      | for 1 limited accounts | "" | ann created an invitation for 1 limited account
           hook-add    | alerts for ops      | ""    | ann created the webhook alerts for #ops
           ban         | ~gus in ops         | spam  | ann banned ~gus in #ops, because: spam
           room-restore | ops as sre         | ""    | ann restored #ops as #sre

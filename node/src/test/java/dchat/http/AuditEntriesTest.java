@@ -10,7 +10,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the audit log says, and to whom. {@link RoutePermissionsTest} checks that it is complete. */
+/**
+ * What the audit log says, and to whom. {@link RoutePermissionsTest} checks that it is complete.
+ */
 class AuditEntriesTest extends HttpTest {
   private PopulatedChat chat;
 
@@ -84,9 +86,26 @@ class AuditEntriesTest extends HttpTest {
   @Test
   void a_new_password_is_recorded() {
     chat.apply(
-        new ChangePassword("p1", chat.session("dan"), chat.account("dan"), "phc", Optional.empty()));
+        new ChangePassword(
+            "p1", chat.session("dan"), chat.account("dan"), "phc", Optional.empty()));
 
     assertThat(sentences("olga", "password")).containsExactly("dan chose a new password");
+  }
+
+  @Test
+  void entries_say_how_long_something_lasts() {
+    send("mona", "PUT", "/v1/restrictions/a", "{\"kind\":\"mute\",\"guest\":\"gus\"}");
+    send(
+        "mona",
+        "PUT",
+        "/v1/restrictions/b",
+        "{\"kind\":\"mute\",\"guest\":\"gus\",\"duration\":\"1d\"}");
+    send("olga", "DELETE", "/v1/accounts/dan?messages=erase", "");
+
+    assertThat(sentences("olga", "muted"))
+        .containsExactly("mona muted ~gus (for 1d)", "mona muted ~gus");
+    assertThat(sentences("olga", "erased"))
+        .containsExactly("olga erased the account " + chat.account("dan") + " for good");
   }
 
   private List<String> sentences(String reader, String word) {

@@ -32,6 +32,12 @@ public record AuditLog(Statements sql) {
       return new Act(action, account.id(), account.name(), reason, Optional.empty());
     }
 
+    /** Appends words to the reason. */
+    public Act noting(String words) {
+      String both = reason.isEmpty() || words.isEmpty() ? reason + words : reason + " " + words;
+      return new Act(action, subject, target, both, room);
+    }
+
     /** Records an action in a room. If the room is private, only its members see the entry. */
     public Act in(Room where) {
       return new Act(action, subject, target, reason, Optional.of(where).filter(Room::isPrivate));

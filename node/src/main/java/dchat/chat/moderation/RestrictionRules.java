@@ -75,7 +75,7 @@ public class RestrictionRules {
     tables.save(restriction);
     recordStart(command, now);
     batch.change(batch.moderation().with(restriction));
-    batch.audit(actor, act(command.kind().code(), restriction), now);
+    batch.audit(actor, act(command.kind().code(), restriction).noting(duration(command)), now);
     if (command.kind() == Restriction.Kind.BAN) {
       remove(actor, restriction, now);
     }
@@ -84,6 +84,16 @@ public class RestrictionRules {
       signIns.silence(account.get(), restriction.room().flatMap(batch::room), now);
     }
     return new Accepted(now.index(), false);
+  }
+
+  /** Returns nothing for a permanent restriction. */
+  private String duration(Restrict command) {
+    long minutes = Math.ceilDiv(command.durationMillis(), 60_000);
+    if (minutes == 0 || !batch.ruleSet().auditsInFull()) {
+      return "";
+    }
+    String hours = minutes % 1_440 == 0 ? minutes / 1_440 + "d" : minutes / 60 + "h";
+    return "(for " + (minutes % 60 == 0 ? hours : minutes + "m") + ")";
   }
 
   protected void recordStart(Restrict command, Moment now) throws SQLException {
