@@ -62,7 +62,14 @@ class ChatStateMachineTest {
     assertThat(node.chatEvents)
         .containsExactly(
             new ChatEvent(
-                1, ChatEvent.Type.CHAT, "1", "ann", "general", Optional.of("hello"), T0 + 1));
+                1,
+                ChatEvent.Type.CHAT,
+                "1",
+                "ann",
+                "general",
+                Optional.of("hello"),
+                T0 + 1,
+                ChatEvent.Standing.UNKNOWN));
   }
 
   @Test

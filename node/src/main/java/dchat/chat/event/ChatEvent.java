@@ -43,6 +43,8 @@ public record ChatEvent(
     GUEST,
     /** Has no account either, and posts under its own name or another free one. */
     WEBHOOK,
+    /** One of these two. Up to 0.11.0, their messages were stored alike. */
+    UNKNOWN,
     /** Owns the account of this name. */
     MEMBER,
     /** The same with the role of a bot. */
@@ -52,9 +54,9 @@ public record ChatEvent(
 
     private final String code = name().toLowerCase(Locale.ROOT);
 
-    /** Returns the name in the API. */
-    public String code() {
-      return code;
+    /** Returns the name in the API, which states no kind that it doesn't know. */
+    public Optional<String> code() {
+      return this == UNKNOWN ? Optional.empty() : Optional.of(code);
     }
 
     public boolean hasAccount() {

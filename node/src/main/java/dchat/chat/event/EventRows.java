@@ -3,6 +3,7 @@ package dchat.chat.event;
 import dchat.chat.attention.Mentioned;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.LogCommand;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.message.MessageDetails;
@@ -72,9 +73,13 @@ public final class EventRows {
     coalesce((SELECT CASE WHEN who.deleted_at IS NOT NULL AND who.name <> '%s' THEN 'GONE'
           WHEN EXISTS (SELECT 1 FROM chat_role o WHERE o.account = who.id AND o.role = 'bot') THEN 'BOT'
           ELSE 'MEMBER' END FROM chat_account who WHERE who.id = %s),
-        (SELECT 'WEBHOOK' FROM chat_mark w WHERE w.name = 'webhook' AND w.target = %s), 'GUEST')\
+        (SELECT CASE w.name WHEN 'webhook' THEN 'WEBHOOK' ELSE 'GUEST' END FROM chat_mark w
+          WHERE w.name IN ('webhook', 'imported') AND w.target = %3$s),
+        CASE WHEN coalesce((SELECT highest FROM chat_format), 0) < %4$d
+          OR %3$s < (SELECT w.log_index FROM chat_mark w WHERE w.name = 'webhooksSince' AND w.target = -1)
+          THEN 'UNKNOWN' ELSE 'GUEST' END)\
     """
-        .formatted(ChatSyntax.CLUSTER_SENDER, account, message);
+        .formatted(ChatSyntax.CLUSTER_SENDER, account, message, LogCommand.RULES_OF_0_12_0);
   }
 
   /** Ids, names and emoji have no space and no comma. */
@@ -165,8 +170,13 @@ public final class EventRows {
 
   private static ChatEvent.Standing standing(ResultSet row) throws SQLException {
     var standing = ChatEvent.Standing.valueOf(row.getString(10));
-    return standing.hasAccount() && !row.getString(2).equals(ChatEvent.Type.CHAT.wireName())
-        ? ChatEvent.Standing.MEMBER
-        : standing;
+    if (row.getString(2).equals(ChatEvent.Type.CHAT.wireName())) {
+      return standing;
+    }
+    return switch (standing) {
+      case BOT -> ChatEvent.Standing.MEMBER;
+      case WEBHOOK, UNKNOWN -> ChatEvent.Standing.GUEST;
+      case GUEST, MEMBER, GONE -> standing;
+    };
   }
 }

@@ -4,7 +4,6 @@ import dchat.chat.Schema;
 import dchat.chat.account.Account;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Visibility;
-import dchat.chat.event.EventRows;
 import dchat.chat.file.FileTables;
 import dchat.chat.thread.FollowerTables;
 import dchat.storage.Statements;
@@ -63,24 +62,12 @@ public record MessageTables(Statements sql) {
     mark(message, WEBHOOK, true, message);
   }
 
-  /**
-   * COMPAT(0.11.0): its rules stored the messages of webhooks like those of guests. This marks the
-   * ones under the name of a webhook, or all of them if guests can't write.
-   *
-   * @return false if there are none
-   */
-  public boolean markEarlierOfWebhooks(boolean guestsMayWrite) throws SQLException {
-    return sql.update(
-            """
-            INSERT INTO chat_mark (name, target, log_index)
-            SELECT CAST(? AS TEXT), log_index, log_index FROM chat_event
-            WHERE account IS NULL AND type = 'chat' AND NOT %s %s
-            """
-                .formatted(
-                    EventRows.IS_IMPORTED,
-                    guestsMayWrite ? "AND author IN (SELECT name FROM chat_hook)" : ""),
-            WEBHOOK)
-        > 0;
+  /** Records the index before which a message without the mark may be a webhook's, too. */
+  public void startMarkingWebhooks(long index) throws SQLException {
+    if (sql.exists("SELECT 1 FROM chat_event LIMIT 1")) {
+      // No message or room has this target, so no erasure removes the row.
+      mark(-1, "webhooksSince", true, index);
+    }
   }
 
   private void forgetChanges(long message) throws SQLException {

@@ -77,7 +77,7 @@ public class PostingRules {
             ? Optional.of(Reason.ROOM_ARCHIVED)
             : batch.permissions().restriction(program, Optional.of(room.name()), now.atMillis()),
         Optional.empty(),
-        batch.ruleSet().marksWebhookMessages() ? Standing.WEBHOOK : Standing.GUEST,
+        batch.ruleSet().marksWebhookMessages() ? Standing.WEBHOOK : Standing.UNKNOWN,
         now);
   }
 
@@ -89,8 +89,10 @@ public class PostingRules {
    */
   ChatResult store(Draft draft, Optional<Reason> refusal, Optional<Reason> limit, Moment now)
       throws SQLException {
-    boolean isBot = batch.moderation().role(draft.account()) == Role.BOT;
-    return store(draft, refusal, limit, isBot ? Standing.BOT : Standing.of(draft.session()), now);
+    Standing member =
+        batch.moderation().role(draft.account()) == Role.BOT ? Standing.BOT : Standing.MEMBER;
+    Standing guest = batch.ruleSet().marksWebhookMessages() ? Standing.GUEST : Standing.UNKNOWN;
+    return store(draft, refusal, limit, draft.session().isPresent() ? member : guest, now);
   }
 
   private ChatResult store(

@@ -88,7 +88,10 @@ public final class ChatJson {
         if (event.isDirect()) {
           json.writeStringField("id", event.id());
         }
-        json.writeStringField("authorKind", event.standing().code());
+        Optional<String> kind = event.standing().code();
+        if (kind.isPresent()) {
+          json.writeStringField("authorKind", kind.get());
+        }
         writeDetails(json, event.details());
         writeMentioned(json, event.details().mentioned());
       }
@@ -117,7 +120,7 @@ public final class ChatJson {
     json.writeStringField("id", event.id());
     json.writeStringField("at", Json.time(event.atMillis()));
     switch (event.standing()) {
-      case GUEST, WEBHOOK -> {}
+      case GUEST, WEBHOOK, UNKNOWN -> {}
       case MEMBER, BOT -> json.writeBooleanField("member", true);
       case GONE -> json.writeBooleanField("gone", true);
     }

@@ -55,7 +55,8 @@ export const guestsWrite = (model) => !model.membersOnly && (model.data[POLICY]?
 
 /** @param {Model} model @param {{authorKind?: AuthorKind, member?: boolean, gone?: boolean, from?: string}} message @returns {AuthorKind} */
 export const kindOf = (model, { authorKind, member, gone, from }) =>
-  // COMPAT(0.11.0): its nodes don't state the kind. Where guests can't write, a name without an account is probably a webhook's.
+  // COMPAT(0.11.0): its nodes don't state the kind, and what they stored doesn't tell webhooks from guests.
+  // Where guests can't write, a name without an account is probably a webhook's.
   authorKind ?? (member || from ? 'member' : gone ? 'gone' : guestsWrite(model) ? 'guest' : 'webhook');
 
 /** @type {Record<string, string | undefined>} */

@@ -113,7 +113,9 @@ class AccountRulesTest {
     assertThat(apply(new ChatCommand.Chat("1", "bob", "hello", "general")))
         .as("a repeated command returns the first result")
         .isInstanceOfSatisfying(Accepted.class, again -> assertThat(again.replayed()).isTrue());
-    assertThat(events().getFirst().standing()).isEqualTo(ChatEvent.Standing.GUEST);
+    assertThat(events().getFirst().standing())
+        .as("a guest under the oldest rules")
+        .isEqualTo(ChatEvent.Standing.UNKNOWN);
   }
 
   @Test

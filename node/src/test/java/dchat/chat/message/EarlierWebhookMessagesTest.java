@@ -1,6 +1,10 @@
 package dchat.chat.message;
 
 import static dchat.chat.People.ADMINISTRATOR;
+import static dchat.chat.event.ChatEvent.Standing.GUEST;
+import static dchat.chat.event.ChatEvent.Standing.MEMBER;
+import static dchat.chat.event.ChatEvent.Standing.UNKNOWN;
+import static dchat.chat.event.ChatEvent.Standing.WEBHOOK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
@@ -13,21 +17,22 @@ import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.WebhookCommand.AddHook;
 import dchat.chat.command.WebhookCommand.EndHookCall;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.event.ChatEvent.Standing;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes of 0.11.0 must store the same rows, until the upgrade marks the messages of webhooks. */
+/** Nodes of 0.11.0 must store the same rows, and the upgrade must not guess who wrote them. */
 class EarlierWebhookMessagesTest {
   @ParameterizedTest
-  @CsvSource({"allow, guest", "deny, webhook"})
-  void they_are_marked_by_the_first_command_of_the_new_format(
-      String guests, String unknownName, @TempDir Path folder) throws Exception {
+  @ValueSource(strings = {"allow", "deny"})
+  void their_kind_stays_unknown(String guests, @TempDir Path folder) throws Exception {
     try (var node = new ChatFixture(folder)) {
       var people = new People(node, LogCommand.PAGING);
       people.join("olga");
@@ -43,14 +48,31 @@ class EarlierWebhookMessagesTest {
       }
       assertThat(node.rows("chat_mark")).isEmpty();
       assertThat(node.rows("chat_audit")).noneMatch(row -> row.contains("delete-message"));
+      assertThat(stored(node)).containsExactly(UNKNOWN, MEMBER, UNKNOWN, MEMBER);
 
       people.applyAsItIs(new CleanUp(LogCommand.RULES_OF_0_12_0, 0));
+      assertThat(node.rows("chat_mark")).hasSize(1);
+      people.accepted(new ChangePolicy(ADMINISTRATOR, Map.of("guests", "allow")));
+      people.accepted(new Chat("g2", "gus", "hello", "general"));
+      long call = people.accepted(people.post("olga", "general", "! api"));
+      people.accepted(new EndHookCall("deploy", call, "a3", "done", false));
 
-      assertThat(node.queries.eventsAfter(0, 100, OptionalLong.empty()))
-          .map(ChatEvent.class::cast)
-          .filteredOn(event -> event.type() == ChatEvent.Type.CHAT)
-          .extracting(event -> event.standing().code())
-          .containsExactly(unknownName, "member", "webhook", "member");
+      assertThat(stored(node))
+          .containsExactly(UNKNOWN, MEMBER, UNKNOWN, MEMBER, GUEST, MEMBER, WEBHOOK)
+          .isEqualTo(kinds(node.chatEvents.stream()));
+      assertThat(UNKNOWN.code()).isEmpty();
     }
+  }
+
+  private static List<Standing> stored(ChatFixture node) {
+    return kinds(
+        node.queries.eventsAfter(0, 100, OptionalLong.empty()).stream().map(ChatEvent.class::cast));
+  }
+
+  private static List<Standing> kinds(Stream<ChatEvent> events) {
+    return events
+        .filter(event -> event.type() == ChatEvent.Type.CHAT)
+        .map(ChatEvent::standing)
+        .toList();
   }
 }

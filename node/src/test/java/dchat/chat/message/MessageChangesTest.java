@@ -344,7 +344,7 @@ class MessageChangesTest {
       apply(new RetentionCommand.CleanUp());
     }
     assertThat(node.rows("chat_event")).noneMatch(row -> row.contains("second"));
-    assertThat(node.rows("chat_mark")).isEmpty();
+    assertThat(node.rows("chat_mark")).noneMatch(row -> row.startsWith("pinned|"));
   }
 
   @Test

@@ -114,7 +114,7 @@ public final class SearchEndpoints extends Endpoint {
     for (ActiveUsers.Speaker speaker : speakers) {
       ObjectNode one = spoke.addObject();
       one.put("user", speaker.name()).put("at", Json.time(speaker.atMillis()));
-      one.put("authorKind", speaker.standing().code());
+      speaker.standing().code().ifPresent(kind -> one.put("authorKind", kind));
       if (speaker.member()) {
         one.put("member", true);
       }

@@ -81,7 +81,8 @@ public final class ReportEndpoints extends Endpoint {
             .put("text", report.text())
             .put("reason", report.reason());
     if (report.standing().isPresent()) {
-      json.put("authorKind", report.standing().get().code());
+      // A ban needs to know that the author has no account. It treats a webhook as a guest.
+      json.put("authorKind", report.standing().get().code().orElse("guest"));
       Optional<String> room = Optional.of(report.roomName()).filter(name -> !name.isEmpty());
       chat.moderation()
           .restriction(report::isBy, room, services.clock().millis())
