@@ -112,10 +112,11 @@ export class PeoplePicker extends Component {
       : text.trim() && !names.length
         ? 'Nobody with this name was found.'
         : hint;
+    const isChanged = Boolean(text.trim()) || chosen.join() !== (this.props.people ?? []).join();
     // The buttons stay below a list of fixed height, so that nothing moves under a finger.
     return h(
       'div',
-      { class: 'people-picker' },
+      { class: 'people-picker', 'data-changed': isChanged || undefined },
       h('h2', null, title),
       h(
         'p',

@@ -105,6 +105,7 @@ export class QuietDialog extends Component {
       .filter((chat) => chat.kind === 'room' && !chat.gone && !chat.archived && !rooms.includes(chat.key))
       .map((chat) => chat.key)
       .sort();
+    const isChanged = hours !== this.proposed.hours || rooms.join() !== this.proposed.rooms.join();
     const remove = (/** @type {string} */ key) => this.setState({ rooms: rooms.filter((one) => one !== key) });
     const add = (/** @type {any} */ { target }) => this.setState({ rooms: [...rooms, target.value] });
     const row = (/** @type {string} */ key) =>
@@ -142,7 +143,7 @@ export class QuietDialog extends Component {
           others.map((key) => h('option', { key, value: key, translate: false }, key)),
         ),
       ),
-      h('ul', { class: 'rows' }, rooms.map(row)),
+      h('ul', { class: 'rows', 'data-changed': isChanged || undefined }, rooms.map(row)),
       h('p', { class: 'faint' }, 'A room’s level still applies. To get every alert, type /notify all there.'),
     );
   }

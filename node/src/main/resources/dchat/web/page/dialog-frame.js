@@ -12,6 +12,15 @@ import { Component, h } from '../preact.js';
 export class Dialog extends Component {
   /** @type {HTMLDialogElement | null} */ box = null;
   outside = false;
+  /** The fields of forms that the reader has touched. A search field is in no form. @type {Set<HTMLInputElement>} */
+  edited = new Set();
+
+  /** Whether closing would lose the reader's input, or what can't be shown again. */
+  hasSomethingToLose() {
+    const isChanged = (/** @type {HTMLInputElement} */ field) =>
+      field.isConnected && (/checkbox|radio/.test(field.type) || field.value !== field.defaultValue);
+    return [...this.edited].some(isChanged) || Boolean(this.box?.querySelector('[data-shown-once], [data-changed]'));
+  }
 
   componentDidMount() {
     this.box?.showModal();
@@ -43,9 +52,9 @@ export class Dialog extends Component {
         onClose: () => this.box && actions.dialog(null),
         // Somebody who selects a text may let go of the mouse outside.
         onPointerDown: (/** @type {Event} */ event) => {
-          // A stray click must not lose what can't be shown again.
-          this.outside = event.target === this.box && !this.box?.querySelector('[data-shown-once]');
+          this.outside = event.target === this.box && !this.hasSomethingToLose();
         },
+        onInput: (/** @type {any} */ { target }) => target.form && this.edited.add(target),
         onClick: (/** @type {Event} */ event) => this.outside && event.target === this.box && actions.dialog(null),
       },
       h('div', { class: 'inside' }, children),
