@@ -14,11 +14,11 @@
  * @prop {string} [problem]
  * @prop {boolean} [busy]
  *
- * @typedef {{chosen: string[], text: string, at: number, found: string[]}} State   at: -1 until a name is highlighted
+ * @typedef {{chosen: string[], text: string, at: number, found: string[], refusal?: string}} State   at: -1 until a name is highlighted
  */
 
 import { Component, h } from '../preact.js';
-import { isCalled, isDeactivated, knownAccounts, shownName } from './directory.js';
+import { isCalled, isDeactivated, knownAccounts, personOf, shownName } from './directory.js';
 import { faceOf, nameWithAccount, statusTag } from './faces.js';
 import { isComposing } from '../page/input.js';
 /** @import { Actions } from '../app/actions.js' */
@@ -57,15 +57,30 @@ export class PeoplePicker extends Component {
 
   /** @param {string} text */
   async typed(text) {
-    this.setState({ text, at: text.trim() ? 0 : -1 });
+    this.setState({ text, at: text.trim() ? 0 : -1, refusal: '' });
     const found = await this.props.actions.namesLike(text.trim().replace(/^@/, ''));
     if (this.input?.value === text) this.setState({ found });
   }
 
   /** @param {string[]} chosen */
   choose(chosen) {
-    this.setState({ chosen, text: '', at: -1 });
+    this.setState({ chosen, text: '', at: -1, refusal: '' });
     this.input?.focus();
+  }
+
+  /** Text that is left in the field counts if it is one person's whole name. A guess could let the wrong person in. */
+  finish() {
+    const { model, submit } = this.props;
+    const { chosen, text, found } = this.state;
+    const typed = text.trim().replace(/^@/, '').toLowerCase();
+    if (!text.trim()) return submit(chosen);
+    const [name, ...others] = [...new Set([...chosen, ...knownAccounts(model), ...found])].filter((one) =>
+      [one, personOf(model, one)?.displayName].some((whole) => whole?.toLowerCase() === typed),
+    );
+    const isAllowed = chosen.includes(name) || !(this.isFull() || isDeactivated(model, name));
+    if (name && !others.length && isAllowed) return submit([...new Set([...chosen, name])]);
+    this.input?.focus();
+    return this.setState({ refusal: `Choose “${text.trim()}” from the list, or delete it.` });
   }
 
   /** @param {KeyboardEvent} event */
@@ -78,12 +93,12 @@ export class PeoplePicker extends Component {
     else if (event.key === 'Backspace' && !text) this.choose(chosen.slice(0, -1));
     else if (event.key !== 'Enter' && event.key !== ',') return;
     else if (names[at]) this.choose([...chosen, names[at]]);
-    else if (event.key === 'Enter' && chosen.length && !text.trim()) this.props.submit(chosen);
+    else if (event.key === 'Enter' && (chosen.length || text.trim())) this.finish();
     event.preventDefault();
   }
 
   /** @param {Props} props @param {State} state */
-  render({ model, actions, title, hint, limit, done, submit, problem, busy }, { chosen, text, at }) {
+  render({ model, actions, title, hint, limit, done, problem, busy }, { chosen, text, at, refusal }) {
     const names = this.suggestions();
     const chip = (/** @type {string} */ name) =>
       h(
@@ -140,11 +155,15 @@ export class PeoplePicker extends Component {
       ),
       h('ul', { id: 'people', role: 'listbox', 'aria-label': 'Accounts' }, names.map(option)),
       h('p', { class: 'faint', role: 'status' }, words),
-      problem && h('p', { class: 'problem', role: 'alert' }, problem),
+      (refusal || problem) && h('p', { class: 'problem', role: 'alert' }, refusal || problem),
       h(
         'p',
         { class: 'buttons' },
-        h('button', { class: 'main', disabled: busy || !chosen.length, onClick: () => submit(chosen) }, done),
+        h(
+          'button',
+          { class: 'main', disabled: busy || !(chosen.length || text.trim()), onClick: () => this.finish() },
+          done,
+        ),
         h('button', { onClick: () => actions.dialog(null) }, 'Cancel'),
       ),
     );
