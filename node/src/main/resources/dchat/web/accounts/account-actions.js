@@ -10,7 +10,7 @@ import { twoFactorActions } from './two-factor-actions.js';
 
 /** @param {import('../page/requests.js').World} world @param {import('./accounts.js').Identity['become']} become */
 export function accountActions(world, become) {
-  const { attempt, dialog, notify } = requests(world);
+  const { attempt, confirm, dialog, notify } = requests(world);
   const device = () => `browser on ${/** @type {any} */ (navigator).userAgentData?.platform || navigator.platform}`;
   const { signIn, ...twoFactor } = twoFactorActions(world, { become, device });
 
@@ -35,7 +35,9 @@ export function accountActions(world, become) {
     /** @param {{name: string, code: string, next: string}} given */
     async choosePassword({ name, code, next }) {
       const answer = await attempt(api.setPassword(name, { resetCode: code, new: next }));
-      if (answer.ok) await signIn({ name, password: next });
+      if (!answer.ok) return;
+      await signIn({ name, password: next });
+      confirm('Your new password is saved.');
     },
 
     /** @param {{old: string, next: string}} given */
@@ -48,13 +50,16 @@ export function accountActions(world, become) {
       // A repeated request gets no token, because the first answer was lost.
       if (answer.data.token) become({ name, token: answer.data.token });
       else await signIn({ name, password: next, takeover: true });
+      confirm('Your new password is saved. Your other devices are signed out.');
     },
 
     /** @param {{password: string}} given */
     async deleteAccount({ password }) {
       const answer = await attempt(api.deleteAccount(password));
       if (answer.code === 'sign-in-too-old') dialog({ tooOld: true });
-      if (answer.ok) become(null);
+      if (!answer.ok) return;
+      become(null);
+      confirm('Your account is deleted.');
     },
   };
 }

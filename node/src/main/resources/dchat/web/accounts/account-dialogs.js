@@ -52,6 +52,7 @@ const NameChoice = ({ model, actions, state }) =>
   h('form', { class: 'add', onSubmit: submitTo(({ displayName }) => actions.setDisplayName(displayName.trim())) },
     h('input', { name: 'displayName', defaultValue: personOf(model, model.me?.name ?? '')?.displayName, maxLength: 64, autocomplete: 'name', placeholder: 'Your name, such as Carl Müller', 'aria-label': 'The name that others see' }),
     h('button', { disabled: state.busy }, 'Change name'),
+    state.isNameSaved && !state.busy && h('small', { role: 'status' }, 'Saved'),
     state.problem && h('p', { class: 'problem', role: 'alert' }, state.problem));
 
 /** A chat has no name but the public one, which its links lead to. @param {string} words */
@@ -151,7 +152,8 @@ export const ACCOUNT_DIALOGS = {
   password: ({ actions, ...state }) =>
     form({ title: passwordWords(state.model), done: passwordWords(state.model), submit: actions.changePassword, ...state },
       h(Proof, { ...state, actions, label: 'Current password', name: 'old' }),
-      field('New password, at least 8 characters', { ...NEW_PASSWORD, name: 'next' })),
+      field('New password, at least 8 characters', { ...NEW_PASSWORD, name: 'next' }),
+      h('p', { class: 'faint' }, 'This signs out your other devices. They get no notifications until you sign in there again.')),
 
   'new-password': ({ actions, name, code, ...state }) =>
     form({ title: `A new password for ${name}`, done: 'Save and sign in', submit: (given) => actions.choosePassword({ name, code, ...given }), ...state },

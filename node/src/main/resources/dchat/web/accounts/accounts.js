@@ -64,7 +64,8 @@ export function accounts(world) {
 
     /** Without a name, others see the account. @param {string} displayName */
     async setDisplayName(displayName) {
-      await attempt(displayName ? api.setDisplayName(displayName) : api.removeDisplayName('me'));
+      const { ok } = await attempt(displayName ? api.setDisplayName(displayName) : api.removeDisplayName('me'));
+      dialog({ isNameSaved: ok });
       read(api.people());
     },
 

@@ -33,10 +33,7 @@ export const EXTERNAL_DIALOGS = {
     ),
 
   'accept-invitation'({ actions, model, invitation, ...state }) {
-    const submit = async () => {
-      const { ok } = await actions.submit(api.acceptInvitation(invitation));
-      if (ok) actions.set({ notice: 'The rooms of this invitation are in your list now.' });
-    };
+    const submit = () => actions.submit(api.acceptInvitation(invitation));
     const register = () => actions.dialog({ kind: 'register', invitation });
     const who = h('p', null, `You are signed in as @${model.me?.name}.`);
     return [

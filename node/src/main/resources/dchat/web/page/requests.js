@@ -13,6 +13,7 @@
 import { OBSOLETE, send, sessionClient } from '../api/client.js';
 import { whoOf } from '../state/model.js';
 import { newId } from '../composer/outbox.js';
+import { confirmationOf } from './confirmations.js';
 
 /** @param {World} world */
 export function requests({ nodes, model, dispatch, load }) {
@@ -20,6 +21,9 @@ export function requests({ nodes, model, dispatch, load }) {
   const key = () => newId(Date.now());
   const dialog = (/** @type {object | null} */ change) => dispatch({ type: 'dialog', dialog: change });
   const notify = (/** @type {string} */ notice) => dispatch({ type: 'set', change: { notice } });
+  /** On a phone, the list of rooms would cover the notice. */
+  const confirm = (/** @type {string} */ notice) =>
+    notice && dispatch({ type: 'set', change: { notice, drawer: false } });
   const fail = (/** @type {string} */ problem) => dispatch({ type: 'set', change: { problem } });
 
   /** Returns a check that the reader hasn't typed or gone elsewhere since. Only then may a response change the view. */
@@ -59,14 +63,15 @@ export function requests({ nodes, model, dispatch, load }) {
     return outcome;
   }
 
-  /** Makes the change of a dialog, and closes it unless that fails. @param {Call} call @param {...Call} stale */
+  /** Makes the change of a dialog, and if that works, closes it and says so. @param {Call} call @param {...Call} stale */
   async function submit(call, ...stale) {
-    const kind = model().dialog?.kind;
+    const from = model().dialog;
     const outcome = await attempt(call);
-    if (outcome.ok && model().dialog?.kind === kind) dialog(null);
+    if (outcome.ok && model().dialog?.kind === from?.kind) dialog(null);
+    if (outcome.ok) confirm(confirmationOf(from, call));
     stale.forEach((one) => read(one, { written: outcome.data?.index }));
     return outcome;
   }
 
-  return { ask, key, dialog, notify, fail, attempt, read, refresh, change, submit, watchReader };
+  return { ask, key, dialog, notify, confirm, fail, attempt, read, refresh, change, submit, watchReader };
 }

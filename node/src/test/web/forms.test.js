@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PeoplePicker } from './accounts/people-picker.js';
+import { api } from './api/calls.js';
+import { requests } from './page/requests.js';
+import { MEMBER, after, opened, withLoader } from './sample.js';
+
+/** Returns the model after a dialog has sent a call and got this status. */
+async function submitted(dialog, call, status = 200) {
+  let model = after(opened({ me: MEMBER }), { type: 'dialog', dialog });
+  const nodes = { ask: async () => ({ status, data: { detail: 'No.' } }) };
+  const dispatch = (message) => (model = after(model, message));
+  await requests(withLoader({ nodes, model: () => model, dispatch })).submit(call);
+  return model;
+}
+
+test('a form says that it worked, even one that has no sentence of its own', async () => {
+  const notice = async (...given) => (await submitted(...given)).notice;
+  assert.match(await notice({ kind: 'report' }, api.report('r', {})), /sent to the moderators/);
+  assert.match(await notice({ kind: 'status' }, api.clearStatus('me')), /cleared/);
+  assert.equal(await notice({ kind: 'invented' }, api.pause()), 'Done.');
+  assert.equal(await notice({ kind: 'report' }, api.report('r', {}), 403), '');
+});
+
+/** Returns whom a picker passes on if this text is left in its field. */
+function picked(text, props = {}) {
+  const people = [{ name: 'Eve' }, { name: 'evan' }, { name: 'bob' }, { name: 'old', deactivated: true }];
+  people.push({ name: 'c1', displayName: 'Carl Ott' }, { name: 'max' }, { name: 'm2', displayName: 'Max' });
+  const model = { ...opened({ me: MEMBER }), data: { [api.people().path]: { people } } };
+  let result = 'refused';
+  const picker = new PeoplePicker({ model, people: ['bob'], submit: (names) => (result = names), ...props });
+  picker.state.text = text;
+  picker.finish();
+  return result;
+}
+
+test('text that is left in a picker counts only if it is the whole name of one person', () => {
+  for (const text of ['eve', ' @EVE ']) assert.deepEqual(picked(text), ['bob', 'Eve']);
+  assert.deepEqual(picked('carl ott'), ['bob', 'c1']);
+  for (const text of ['', ' ', 'Bob']) assert.deepEqual(picked(text), ['bob']);
+  for (const text of ['ev', 'eva', 'nobody', 'old', 'max', 'eve evan']) assert.equal(picked(text), 'refused', text);
+  assert.equal(picked('eve', { limit: { others: 1 } }), 'refused');
+});
