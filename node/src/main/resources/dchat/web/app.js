@@ -25,6 +25,7 @@ import { keep, onKept, recall } from './storage/storage.js';
 import { onWritten, put, read, write } from './storage/store.js';
 import { update } from './app/update.js';
 import { endVisit } from './accounts/visits.js';
+import { keptInvitation, trackInvitation } from './accounts/invitation.js';
 import { Reach } from './api/reach.js';
 import { Watcher } from './cluster/watcher.js';
 import { actionsOf } from './app/actions.js';
@@ -121,6 +122,7 @@ function dispatch(message, handlers) {
   if (model !== before) {
     keeper.follow(before, model);
     push.follow(before, model);
+    trackInvitation(before, model);
     indicate();
     connection.widen();
     if (before.pane.chat !== model.pane.chat) world.markers.send();
@@ -229,8 +231,9 @@ function followCode() {
   if (code) actions.dialog({ kind: 'approve', code, next: { kind: 'approve', code } });
 }
 
-function followInvitation() {
-  const [, invitation] = location.hash.match(/^#invite=([\w-]+)$/) ?? [];
+/** @param {string} [kept] the code from before a reload */
+function followInvitation(kept) {
+  const [, invitation = kept] = location.hash.match(/^#invite=([\w-]+)$/) ?? [];
   if (invitation) actions.dialog({ kind: model.me?.token ? 'accept-invitation' : 'register', invitation });
 }
 
@@ -300,7 +303,7 @@ onKept((key, value) => {
 navigator.serviceWorker?.addEventListener('message', ({ data }) => data.expiry && actions.set({ dismissedExpiry: '' }));
 navigator.serviceWorker?.register(scriptUrl('serviceWorker')).catch(() => {});
 
-followInvitation();
+followInvitation(returned ? undefined : keptInvitation());
 if (returned) actions.returnFromProvider(returned);
 else followCode();
 

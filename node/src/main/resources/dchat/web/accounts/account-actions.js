@@ -5,6 +5,7 @@ import { api } from '../api/calls.js';
 import { roleWords } from '../messages/text.js';
 import { requests } from '../page/requests.js';
 import { codeActions } from './code-actions.js';
+import { keepInvitation } from './invitation.js';
 import { providerActions } from './provider-actions.js';
 import { twoFactorActions } from './two-factor-actions.js';
 
@@ -27,6 +28,7 @@ export function accountActions(world, become) {
         api.register({ name, password, ...(invitation && { invitation }), ...(isOther && { displayName }) }),
       );
       if (!answer.ok) return;
+      keepInvitation('');
       await signIn({ name, password });
       // The first account of a chat.
       if (answer.data.role === 'owner') notify(roleWords('owner'));

@@ -6,6 +6,7 @@ import { NAME, accountFor, guestsWrite, personOf, pictureOf, statusOf } from './
 import { faceOf, nameWithAccount } from './faces.js';
 import { Approval } from './code-dialogs.js';
 import { SignInAgain } from './expiry.js';
+import { keptInvitation } from './invitation.js';
 import { Proof, ProviderButton, ProviderLink, providerOf, usesPassword } from './provider-dialogs.js';
 import { roleOf } from '../state/model.js';
 import { Status } from './people.js';
@@ -63,6 +64,9 @@ const whose = (words) =>
 function SignIn({ actions, model, name, takeover, next, why, ...state }) {
   const onlyOwners = providerOf(model).passwords === 'owners';
   const whoMay = providerOf(model).limitedPasswords ? 'External people and owners' : 'Owners';
+  // A new account uses the invitation up, so there is nothing to accept afterwards.
+  const later = next?.invitation ? undefined : next;
+  const invitation = next?.invitation ?? keptInvitation();
   const withPassword = form({ done: takeover ? 'Sign in here and end it there' : 'Sign in', submit: (given) => actions.signIn({ ...given, takeover }), ...state },
     field('Account', { ...WEB_NAME, value: name, placeholder: 'carl.mueller', title: 'Your account as it is written after @, without spaces' }),
     field('Password', { name: 'password', type: 'password', autocomplete: 'current-password' }));
@@ -70,11 +74,11 @@ function SignIn({ actions, model, name, takeover, next, why, ...state }) {
     h('h2', null, 'Sign in'),
     whose('This is'),
     why && h('p', null, why),
-    h(ProviderButton, { model, actions, wish: { next }, busy: state.busy }),
+    h(ProviderButton, { model, actions, wish: { invitation, next: later }, busy: state.busy }),
     onlyOwners ? h('details', null, h('summary', null, `${whoMay}: use a password`), withPassword) : withPassword,
     h('p', null, 'Already here on another device? ', h('button', { onClick: () => actions.showCode(next) }, 'Use a code instead')),
     !onlyOwners && [
-      h('p', null, 'New here? ', h('button', { onClick: () => actions.dialog({ kind: 'register', problem: '', next }) }, 'Create an account')),
+      h('p', null, 'New here? ', h('button', { onClick: () => actions.dialog({ kind: 'register', problem: '', invitation, next: later }) }, 'Create an account')),
       h('details', null, h('summary', null, 'Forgot your password?'),
         h('p', null, 'Ask a moderator for a code, and enter it here in place of the password. Then you can choose a new one.')),
     ],
@@ -88,7 +92,7 @@ export const ACCOUNT_DIALOGS = {
 
   approve: (props) => h(props.model.me?.token ? Approval : SignIn, { ...props, why: 'Sign in here first. Then you can approve the other device.' }),
 
-  register: ({ actions, model, name, invitation, next, ...state }) => [
+  register: ({ actions, model, name, invitation = keptInvitation(), next, ...state }) => [
     h('h2', null, 'Create an account'),
     whose(invitation ? 'You are invited to' : 'This is'),
     h(ProviderButton, { model, actions, wish: { invitation, next }, busy: state.busy }),

@@ -12,6 +12,7 @@ import { send } from '../api/client.js';
 import { api } from '../api/calls.js';
 import { clearCaches } from '../api/site.js';
 import { accountActions } from './account-actions.js';
+import { keptInvitation } from './invitation.js';
 import { externalsAmong } from './limited.js';
 import { forget } from '../files/files.js';
 import { unsentOf } from '../composer/writing.js';
@@ -24,9 +25,10 @@ export function accounts(world) {
 
   /** @type {Identity['become']} */
   function become(me, next = model().dialog?.next) {
+    const invitation = keptInvitation();
     keep('me', me);
     dispatch({ type: 'become', me, id: key() });
-    if (me?.token && next) dialog(next);
+    if (me?.token && (next || invitation)) dialog(next ?? { kind: 'accept-invitation', invitation });
     restart();
   }
 

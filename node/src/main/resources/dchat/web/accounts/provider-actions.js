@@ -11,6 +11,7 @@ import { send } from '../api/client.js';
 import { signInApi } from '../api/sign-in-calls.js';
 import { requests } from '../page/requests.js';
 import { keep } from '../storage/storage.js';
+import { keepInvitation } from './invitation.js';
 import { beginVisit, proofOf } from './visits.js';
 
 const NO_STORAGE = 'This browser doesn’t let the page store anything. Allow site data for this chat, then try again.';
@@ -67,6 +68,7 @@ export function providerActions(world, { become, device }) {
       const again = wasInterrupted(outcome) && !wish.repeated && !('error' in proof);
       return again ? visitProvider({ ...wish, repeated: true }) : showFailure(wish, outcome.reason, outcome.code);
     }
+    keepInvitation('');
     const former = model().me?.token;
     const isUnused = invitation && !outcome.data.created && !next;
     become(
