@@ -26,6 +26,7 @@ import { onWritten, put, read, write } from './storage/store.js';
 import { update } from './app/update.js';
 import { endVisit } from './accounts/visits.js';
 import { keptInvitation, trackInvitation } from './accounts/invitation.js';
+import { endPendingSessions } from './accounts/sign-outs.js';
 import { Reach } from './api/reach.js';
 import { Watcher } from './cluster/watcher.js';
 import { actionsOf } from './app/actions.js';
@@ -186,6 +187,13 @@ function watchPeople() {
   }, Math.max(10_000, Math.min(60_000, 20 * (model.people?.connected?.length ?? 0))));
 }
 watchPeople();
+
+/** A closed chat refuses the stream of a page that is signed out, so this can't wait for a connection. */
+async function watchSignOuts() {
+  await endPendingSessions(nodes);
+  setTimeout(watchSignOuts, 10_000);
+}
+watchSignOuts();
 
 let routed = false;
 /** The history's current entry was added for a dialog or the drawer. It stays when they close, because removing it would race with the next step. */

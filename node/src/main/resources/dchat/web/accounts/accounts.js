@@ -8,12 +8,12 @@
  */
 
 import { keep } from '../storage/storage.js';
-import { send } from '../api/client.js';
 import { api } from '../api/calls.js';
 import { clearCaches } from '../api/site.js';
 import { accountActions } from './account-actions.js';
 import { keptInvitation } from './invitation.js';
 import { externalsAmong } from './limited.js';
+import { endSession } from './sign-outs.js';
 import { forget } from '../files/files.js';
 import { unsentOf } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
@@ -60,8 +60,9 @@ export function accounts(world) {
       }
       become(null);
       // What was read stays read.
-      await markers.send();
-      if (me?.token) send(nodes, api.signOut(), { token: me.token });
+      const marked = markers.send();
+      if (me?.token) endSession(nodes, me.token, marked);
+      await marked;
     },
 
     /** Without a name, others see the account. @param {string} displayName */

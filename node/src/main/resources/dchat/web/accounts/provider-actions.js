@@ -6,12 +6,12 @@
  * @import { Outcome } from '../api/client.js'
  */
 
-import { api } from '../api/calls.js';
 import { send } from '../api/client.js';
 import { signInApi } from '../api/sign-in-calls.js';
 import { requests } from '../page/requests.js';
 import { keep } from '../storage/storage.js';
 import { keepInvitation } from './invitation.js';
+import { endSession } from './sign-outs.js';
 import { beginVisit, proofOf } from './visits.js';
 
 const NO_STORAGE = 'This browser doesn’t let the page store anything. Allow site data for this chat, then try again.';
@@ -75,7 +75,7 @@ export function providerActions(world, { become, device }) {
       { name: outcome.data.name, token: outcome.data.token },
       isUnused ? { kind: 'accept-invitation', invitation } : next,
     );
-    if (former) send(nodes, api.signOut(), { token: former });
+    if (former) endSession(nodes, former);
     return dispatch({ type: 'set', change: { newcomer: Boolean(outcome.data.created) } });
   }
 

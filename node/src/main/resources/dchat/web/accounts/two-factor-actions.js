@@ -8,10 +8,10 @@
  */
 
 import { api } from '../api/calls.js';
-import { send } from '../api/client.js';
 import { signInApi } from '../api/sign-in-calls.js';
 import { requests } from '../page/requests.js';
 import { count } from '../rooms/questions.js';
+import { endSession } from './sign-outs.js';
 
 const FEW_RECOVERY_CODES = 3;
 
@@ -52,7 +52,7 @@ export function twoFactorActions(world, { become, device }) {
     const missedCodes = world.model().dialog?.setup && !recoveryCodes;
     const former = world.model().me?.token;
     become({ name, token }, recoveryCodes ? { kind: 'recovery-codes', codes: recoveryCodes, next } : next);
-    if (former) send(world.nodes, api.signOut(), { token: former });
+    if (former) endSession(world.nodes, former);
     if (missedCodes) notify('You haven’t seen your recovery codes. Click your name to get new ones.');
     else if (recoveryCodesLeft <= FEW_RECOVERY_CODES) {
       notify(`You have ${count(recoveryCodesLeft, 'recovery code')} left. Click your name to get new ones.`);
