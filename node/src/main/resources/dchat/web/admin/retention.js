@@ -20,7 +20,11 @@ import { policySettings } from './policy.js';
 import { erasesSomething } from './policy-questions.js';
 import { POLICY_WORDS } from './policy-words.js';
 
-/** Erasures that haven't begun. @param {Props} props @param {Call} preview @param {(erasure: Erasure) => Call} undo */
+/**
+ * Erasures that haven't begun.
+ *
+ * @param {Props} props @param {Call} preview @param {(erasure: Erasure) => Record<string, Call>} undo by button label
+ */
 export const comingErasures = (props, preview, undo) =>
   loaded(props, preview, (/** @type {{erasures: Erasure[]}} */ { erasures }) =>
     erasures.filter(erasesSomething).map((erasure) =>
@@ -28,7 +32,7 @@ export const comingErasures = (props, preview, undo) =>
         'div',
         { key: erasure.setting, class: 'notice' },
         h('span', null, erasingWords(erasure)),
-        changeButton(props, 'Undo', (send) => send(undo(erasure))),
+        Object.entries(undo(erasure)).map(([label, call]) => changeButton(props, label, (send) => send(call))),
       ),
     ),
   );
@@ -57,7 +61,9 @@ export const clockWarning = (props) =>
 export const Retention = (props) => [
   note('Whatever is older is erased on all nodes, for good. A shorter time applies a day after you set it.'),
   clockWarning(props),
-  comingErasures(props, adminApi.policyPreview(), ({ setting, former }) => adminApi.changePolicy(setting, former)),
+  comingErasures(props, adminApi.policyPreview(), ({ setting, former }) => ({
+    Undo: adminApi.changePolicy(setting, former),
+  })),
   loaded(props, api.policy(), (policy) => h('div', null, policySettings(props, policy, POLICY_WORDS.retention))),
   section(
     'Export or erase a person’s data',

@@ -31,7 +31,6 @@ export const Room = (props) =>
 function roomPage(props, room) {
   const { model } = props;
   const { name, owner, archived } = room;
-  const undo = (/** @type {{former: string}} */ { former }) => api.changeRoom(name, { retention: former });
   return [
     h(
       'div',
@@ -39,7 +38,8 @@ function roomPage(props, room) {
       note(`#${name}`, owner && ` belongs to ${shownName(model, owner)}.`, roomTags(room)),
       h('a', { href: `#/${name}` }, 'Open the room'),
     ),
-    isOwner(model) && comingErasures(props, adminApi.retentionPreview(name, undefined), undo),
+    isOwner(model) &&
+      comingErasures(props, adminApi.retentionPreview(name, undefined), ({ former }) => undoing(props, name, former)),
     h(
       'div',
       null,
@@ -70,12 +70,30 @@ const defaultSetting = (props, room) =>
     call: (value) => api.changeRoom(room.name, { default: value === 'true' }),
   });
 
+/** @param {Props} props @returns {string} */
+const generalRetention = ({ model }) => model.data[api.policy().path]?.retention ?? 'forever';
+
+/** @param {string} period */
+const periodWords = (period) => (period === 'forever' ? 'for ever' : `for ${parseInt(period, 10)} days`);
+
+/**
+ * Nodes store the former period, but not whether it was the room's own. A wrong guess would exempt the room from a
+ * later retention of the chat, or erase what it was meant to keep.
+ *
+ * @param {Props} props @param {string} name @param {string} former @returns {Record<string, import('./parts.js').Call>}
+ */
+function undoing(props, name, former) {
+  const keep = (/** @type {string} */ retention) => api.changeRoom(name, { retention });
+  return former === generalRetention(props)
+    ? { 'Undo: as long as other rooms': keep('policy'), [`Undo: ${periodWords(former)}`]: keep(former) }
+    : { Undo: keep(former) };
+}
+
 /** @param {Props} props @param {Settings} room */
 function retentionSetting(props, { name, retention = 'policy' }) {
-  const general = props.model.data[api.policy().path]?.retention ?? 'forever';
   return setting(props, {
     label: 'Keep messages',
-    hint: `Other rooms keep them ${general === 'forever' ? 'for ever' : `for ${parseInt(general, 10)} days`}.`,
+    hint: `Other rooms keep them ${periodWords(generalRetention(props))}.`,
     choices: { policy: 'as long as other rooms', forever: 'for ever' },
     unit: DAYS,
     value: retention,
