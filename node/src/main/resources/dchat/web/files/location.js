@@ -14,9 +14,9 @@ const HEAD_BYTES = 16;
 /** Exif has the form of a TIFF file. Canon's box CMT4 has the coordinates at its top level. */
 const EXIF = /(CMT4)?(II\*\0|MM\0\*|^II[RU])/g;
 
-/** Coordinates in XMP, and in the video that phones append to a motion photo (ISO 6709). */
+/** Coordinates in XMP, where makers have their own names, and in the video that phones append to a motion photo (ISO 6709). */
 const TEXT =
-  /(?:GPS|Gps)(?:Dest)?(?:Latitude|Longt?itude)(?:=["']|>)([-+]?\d[^"'<]{0,63})|([-+]\d\d\.\d{2,9}[-+]\d{3}\.\d{2,9})/g;
+  /(?:[Ll]atitude|[Ll]ongt?itude|TargetL(?:at|on))(?:=["']|>)([-+]?\d[^"'<]{0,63})|([-+]\d\d\.\d{2,9}[-+]\d{3}\.\d{2,9})/g;
 
 /** PNG chunks with Exif or XMP that is compressed or hexadecimal, so it can't be searched. */
 const OPAQUE_CHUNK =

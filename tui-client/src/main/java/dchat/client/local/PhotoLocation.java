@@ -28,7 +28,7 @@ final class PhotoLocation {
   /** Coordinates in XMP, and in the video that phones append to a motion photo (ISO 6709). */
   private static final Pattern TEXT =
       Pattern.compile(
-          "(?:GPS|Gps)(?:Dest)?(?:Latitude|Longt?itude)(?:=[\"']|>)([-+]?\\d[^\"'<]{0,63})"
+          "(?:[Ll]atitude|[Ll]ongt?itude|TargetL(?:at|on))(?:=[\"']|>)([-+]?\\d[^\"'<]{0,63})"
               + "|([-+]\\d\\d\\.\\d{2,9}[-+]\\d{3}\\.\\d{2,9})");
 
   /** PNG chunks with Exif or XMP that is compressed or hexadecimal, so it can't be searched. */
