@@ -18,7 +18,7 @@ import { quietText, windowsOf, windowsWords } from './schedule.js';
 
 /** @typedef {{model: Model, actions: Actions, typed?: string, here?: string, problem?: string, busy?: boolean}} Props */
 /** @typedef {{zone: string, hours: string, rooms: string[], problem?: string}} Proposal */
-/** @typedef {Proposal & {windows: import('./schedule.js').TimeWindow[] | null}} State */
+/** @typedef {Proposal & {windows: import('./schedule.js').TimeWindow[] | null, picked: string}} State */
 
 const deviceZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
@@ -75,13 +75,19 @@ export class QuietDialog extends Component {
   /** @type {State} */
   state = {
     ...this.proposed,
+    picked: '',
     windows: this.proposed.hours ? windowsOf(this.props.model.quietHours?.periods ?? []) : null,
   };
+
+  /** Arrow keys change a closed list at every step, so its room counts only after Add or Save. */
+  withPicked() {
+    return [...this.state.rooms, this.state.picked].filter(Boolean);
+  }
 
   /** @param {{zone: string, hours?: string}} given */
   async save({ zone, hours = this.state.hours }) {
     const { actions } = this.props;
-    const { rooms } = this.state;
+    const rooms = this.withPicked();
     const { ok, data } = await actions.submit(quietApi.set(zone.trim(), hours.trim()));
     if (!ok) return;
     for (const key of new Set([...this.before, ...rooms])) {
@@ -99,7 +105,7 @@ export class QuietDialog extends Component {
   }
 
   /** @param {Props} props @param {State} state */
-  render({ model, problem = this.state.problem, busy }, { zone, hours, rooms, windows }) {
+  render({ model, problem = this.state.problem, busy }, { zone, hours, rooms, windows, picked }) {
     const plain = { required: false, autocomplete: 'off', autocapitalize: 'off', spellcheck: false };
     const others = Object.values(model.chats)
       .filter((chat) => chat.kind === 'room' && !chat.gone && !chat.archived && !rooms.includes(chat.key))
@@ -107,7 +113,8 @@ export class QuietDialog extends Component {
       .sort();
     const isChanged = hours !== this.proposed.hours || rooms.join() !== this.proposed.rooms.join();
     const remove = (/** @type {string} */ key) => this.setState({ rooms: rooms.filter((one) => one !== key) });
-    const add = (/** @type {any} */ { target }) => this.setState({ rooms: [...rooms, target.value] });
+    const pick = (/** @type {any} */ { target }) => this.setState({ picked: target.value });
+    const add = () => this.setState({ rooms: this.withPicked(), picked: '' });
     const row = (/** @type {string} */ key) =>
       h(
         'li',
@@ -133,15 +140,20 @@ export class QuietDialog extends Component {
         `This device is in ${deviceZone()}. Colleagues see your local time, but not your hours.`,
       ),
       h(
-        'label',
-        null,
-        'Rooms that notify you anyway',
+        'div',
+        { class: 'add' },
         h(
-          'select',
-          { name: 'room', value: '', onChange: add },
-          h('option', { value: '' }, 'Add a room …'),
-          others.map((key) => h('option', { key, value: key, translate: false }, key)),
+          'label',
+          null,
+          'Rooms that notify you anyway',
+          h(
+            'select',
+            { name: 'room', value: picked, onChange: pick },
+            h('option', { value: '' }, 'Choose a room …'),
+            others.map((key) => h('option', { key, value: key, translate: false }, key)),
+          ),
         ),
+        h('button', { type: 'button', onClick: add }, 'Add'),
       ),
       h('ul', { class: 'rows', 'data-changed': isChanged || undefined }, rooms.map(row)),
       h('p', { class: 'faint' }, 'A room’s level still applies. To get every alert, type /notify all there.'),
