@@ -15,7 +15,7 @@ import { TwoFactorChoice } from './two-factor-dialogs.js';
 import { Remote, advanced, copyable, field, form } from '../page/forms.js';
 import { NAME_HINT, submitTo } from '../page/input.js';
 import { NotificationChoice } from '../notifications/notification-dialogs.js';
-import { momentOf } from '../messages/text.js';
+import { dayIn, timeOf } from '../messages/text.js';
 import { unsentOf } from '../composer/writing.js';
 import { api } from '../api/calls.js';
 import { guideLink } from '../page/help.js';
@@ -38,6 +38,12 @@ const ProfileButtons = ({ model, actions }) =>
 
 /** An owner without a password can set one, to get in while the provider is down. @param {import('../state/model.js').Model} model */
 const passwordWords = (model) => (usesPassword(model) ? 'Change password' : 'Set a password');
+
+/** Devices often have the same name and address. @param {{createdAt: string, lastUsed: string}} session @param {number} now */
+function sessionWords({ createdAt, lastUsed }, now) {
+  const when = (/** @type {string} */ at) => `${dayIn(at, now)}, ${timeOf(at)}`;
+  return `Signed in ${when(createdAt)}; last used ${when(lastUsed)}`;
+}
 
 /** Until somebody has chosen an account, it follows the name. @param {any} event */
 function proposeAccount({ target }) {
@@ -124,7 +130,7 @@ export const ACCOUNT_DIALOGS = {
           h('h3', null, 'Signed in on'),
           h(Remote, { model, actions, call: api.sessions(), show: ({ sessions }) => h('ul', { class: 'rows' }, sessions.map((/** @type {any} */ device) =>
             h('li', { key: device.id },
-              h('span', { title: momentOf(device.lastUsed ?? device.createdAt) }, device.device || 'unnamed device', device.address && h('small', null, ` ${device.address}`)),
+              h('span', null, device.device || 'unnamed device', device.address && h('small', null, ` ${device.address}`), h('small', { class: 'group-note' }, sessionWords(device, model.now))),
               device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change(api.endSession(device.id), api.sessions()) }, 'End session')))) }),
           h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'enter-code' }) }, 'Add a device …')),
           advanced(h('p', null, h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …'))),
