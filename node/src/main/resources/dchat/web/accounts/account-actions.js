@@ -1,7 +1,9 @@
 // @ts-check
 /** What the dialogs about the reader's account do. */
 
+import { adminApi } from '../api/admin-calls.js';
 import { api } from '../api/calls.js';
+import { saveFile } from '../files/save.js';
 import { roleWords } from '../messages/text.js';
 import { requests } from '../page/requests.js';
 import { codeActions } from './code-actions.js';
@@ -9,9 +11,11 @@ import { keepInvitation } from './invitation.js';
 import { providerActions } from './provider-actions.js';
 import { twoFactorActions } from './two-factor-actions.js';
 
+const EXPORT_TIMEOUT = 600_000;
+
 /** @param {import('../page/requests.js').World} world @param {import('./accounts.js').Identity['become']} become */
 export function accountActions(world, become) {
-  const { attempt, confirm, dialog, notify } = requests(world);
+  const { ask, attempt, confirm, dialog, fail, notify } = requests(world);
   const device = () => `browser on ${/** @type {any} */ (navigator).userAgentData?.platform || navigator.platform}`;
   const { signIn, ...twoFactor } = twoFactorActions(world, { become, device });
 
@@ -53,6 +57,18 @@ export function accountActions(world, become) {
       if (answer.data.token) become({ name, token: answer.data.token });
       else await signIn({ name, password: next, takeover: true });
       confirm('Your new password is saved. Your other devices are signed out.');
+    },
+
+    async exportData() {
+      const name = world.model().me?.name;
+      dialog({ isExporting: true });
+      const { ok, data, reason } = await ask(adminApi.exportOf(name), { longest: EXPORT_TIMEOUT });
+      dialog({ isExporting: false });
+      fail(reason);
+      if (!ok) return;
+      const file = { name: `${name}.json`, type: 'application/json' };
+      const save = () => saveFile(new Blob([JSON.stringify(data, null, 2)], file), file);
+      if (!(await save())) dialog({ kind: 'save', file, submit: async () => (await save()) && dialog(null) });
     },
 
     /** @param {{password: string}} given */
