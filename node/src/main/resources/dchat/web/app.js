@@ -42,6 +42,7 @@ import { scriptUrl } from './page/scripts.js';
 import { requests } from './page/requests.js';
 import { following } from './rooms/sections.js';
 import { indicators } from './notifications/indicators.js';
+import { tellWorker } from './notifications/shown.js';
 import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
 import { hasPaging } from './paging/pages.js';
@@ -124,6 +125,7 @@ function dispatch(message, handlers) {
     keeper.follow(before, model);
     push.follow(before, model);
     trackInvitation(before, model);
+    if (model.me?.token && model.me.token !== before.me?.token) tellWorker({ close: { tag: 'session' } });
     indicate();
     connection.widen();
     if (before.pane.chat !== model.pane.chat) world.markers.send();
