@@ -167,3 +167,14 @@ test('signing in again replaces the present session, which a failure leaves alon
   await tab.signIn({ name: 'ann', password: 'right' });
   assert.deepEqual([tab.sent[1].takeover, tab.became[0].me.token, tab.sent.length], [true, 'secret', 3]);
 });
+
+test('a reset code works as people paste it, and a password that can’t be one is just wrong', async () => {
+  const codeAfter = async (password) => {
+    const tab = page('', refused(401, 'bad-credentials'));
+    await tab.signIn({ name: 'dan', password });
+    return tab.model.dialog.code;
+  };
+  for (const typed of [' abcd2345efgh6789', 'Abcd2345efgh6789.'])
+    assert.equal(await codeAfter(typed), 'abcd2345efgh6789');
+  assert.equal(await codeAfter('correcthorsebatt'), undefined);
+});

@@ -170,6 +170,7 @@ export const ACCOUNT_DIALOGS = {
 
   'new-password': ({ actions, name, code, ...state }) =>
     form({ title: `A new password for ${name}`, done: 'Save and sign in', submit: (given) => actions.choosePassword({ name, code, ...given }), ...state },
+      h('p', null, 'That wasn’t your password, but it looks like a reset code. If you didn’t get one from a moderator, cancel and sign in again.'),
       field('New password, at least 8 characters', { ...NEW_PASSWORD, name: 'next', autofocus: true })),
 
   'delete-account': ({ actions, ...state }) =>

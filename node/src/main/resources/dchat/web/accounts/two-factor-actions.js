@@ -15,6 +15,9 @@ import { endSession } from './sign-outs.js';
 
 const FEW_RECOVERY_CODES = 3;
 
+/** Phones capitalize the first letter, and people copy a space or full stop with it. */
+const RESET_CODE = /^\W*([a-kmnp-z2-9]{16})\W*$/i;
+
 const CHANGES = {
   'set-up': signInApi.beginTwoFactor,
   renew: signInApi.renewRecoveryCodes,
@@ -75,9 +78,15 @@ export function twoFactorActions(world, { become, device }) {
       else if (answer.code === 'two-factor-required') {
         const begun = await attempt(signInApi.beginTwoFactor({ name, password }), key(), '');
         if (begun.ok) dialog({ kind: 'two-factor-setup', setup: begun.data, ...kept });
-      } else if (answer.code === 'bad-credentials' && /^[a-z2-9]{16}$/.test(password)) {
+      } else if (answer.code === 'bad-credentials' && RESET_CODE.test(password)) {
         // The code for a lost password, entered where the password belongs.
-        dialog({ kind: 'new-password', name, code: password, problem: '', next: kept.next });
+        dialog({
+          kind: 'new-password',
+          name,
+          code: password.replace(RESET_CODE, '$1').toLowerCase(),
+          problem: '',
+          next: kept.next,
+        });
       }
     },
 
