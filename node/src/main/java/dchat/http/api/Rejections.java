@@ -101,7 +101,8 @@ public final class Rejections {
       case WRONG_CODE ->
           unauthorized(
                   ProblemType.WRONG_CODE,
-                  "Wrong code. Try again, and check that the clock of your phone is right.")
+                  "Wrong code, or it has been used already. If it is from your app, check that the"
+                      + " clock of your phone is right.")
               .about("code");
       case CODE_USED ->
           unauthorized(ProblemType.CODE_USED, "This code was already used. Wait for the next one.")
