@@ -27,9 +27,15 @@ public final class Tokens {
 
   /** Returns a code that people can type: 16 characters, 80 random bits. */
   public String shortCode() {
+    return shortCodeOf(next());
+  }
+
+  /** Returns the same code for the same secret, which the code doesn't reveal. */
+  public static String shortCodeOf(String secret) {
+    byte[] digest = Sha256.of(("code " + secret).getBytes(StandardCharsets.UTF_8));
     StringBuilder code = new StringBuilder();
     for (int i = 0; i < 16; i++) {
-      code.append(CODE_CHARACTERS.charAt(random.nextInt(CODE_CHARACTERS.length())));
+      code.append(CODE_CHARACTERS.charAt(Math.floorMod(digest[i], CODE_CHARACTERS.length())));
     }
     return code.toString();
   }

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Listing and revoking invitations. */
 class InvitationsTest extends HttpTest {
@@ -46,6 +48,37 @@ class InvitationsTest extends HttpTest {
 
   private static List<String> codes(JsonNode answer) {
     return answer.path("invitations").findValuesAsText("code");
+  }
+
+  private String inviteWithKey(String by, String key, String body) {
+    String[] headers = {"Authorization", "Bearer token-" + by, "Idempotency-Key", key};
+    return Person.ask(node, "POST", "/v1/invitations", body, headers)
+        .json()
+        .required("code")
+        .asText();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{\"limited\":true,\"rooms\":[\"general\"]}"})
+  void a_repeated_request_creates_one_invitation_and_revives_no_revoked_one(String terms) {
+    String code = inviteWithKey("olga", "first", terms);
+    assertThat(inviteWithKey("olga", "first", terms)).isEqualTo(code);
+    assertThat(codes(list(""))).containsExactly(code);
+
+    chat.ask("olga", "DELETE", "/v1/invitations/" + code, "");
+    inviteWithKey("olga", "first", terms);
+    assertThat(codes(list(""))).isEmpty();
+  }
+
+  @Test
+  void a_key_alone_does_not_determine_the_code() {
+    chat.ask("olga", "PUT", "/v1/accounts/bob/role", "{\"role\":\"moderator\"}");
+    List<String> made =
+        List.of(
+            inviteWithKey("olga", "1", "{}"),
+            inviteWithKey("olga", "2", "{}"),
+            inviteWithKey("bob", "1", "{}"));
+    assertThat(codes(list(""))).containsExactlyInAnyOrderElementsOf(made).hasSize(3);
   }
 
   @Test

@@ -149,6 +149,11 @@ public final class Request {
     return header("Idempotency-Key").map(key -> Valid.id("Idempotency-Key", key));
   }
 
+  /** Returns a secret that only a repetition of this request by the same sender has too. */
+  public String secret() {
+    return idempotencyKey() + ' ' + bearer().orElseGet(Request::newId);
+  }
+
   /** Returns an id for a command whose client didn't choose one. */
   public static String newId() {
     return UUID.randomUUID().toString();

@@ -47,7 +47,6 @@ public final class InvitationEndpoints extends Endpoint {
   private static final int MAX_LISTED = 500;
 
   private final ModerationHistory history;
-  private final Tokens tokens = new Tokens();
 
   public InvitationEndpoints(Context context) {
     super(context);
@@ -154,7 +153,7 @@ public final class InvitationEndpoints extends Endpoint {
     }
     Duration valid = Periods.parse("expires", fields.optional("expires").orElse("7d"));
     List<Room> rooms = rooms(fields, by);
-    String code = tokens.shortCode();
+    String code = Tokens.shortCodeOf(request.secret());
     return proposals.submit(
         request,
         rooms.isEmpty()
