@@ -1,0 +1,196 @@
+package dchat.client.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dchat.client.browser.DemoInBrowser.PASSWORD;
+import static dchat.client.browser.DemoInBrowser.TIMEOUT;
+import static dchat.client.browser.DemoInBrowser.press;
+import static dchat.client.browser.DemoInBrowser.say;
+import static dchat.client.fake.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Forms that are interrupted, left half finished, or used with a keyboard. */
+@Tag("extended")
+@Tag("browser")
+class BrowserFormsIT {
+  private static final String NOTIFICATIONS =
+      "async () => (await (await navigator.serviceWorker.ready).getNotifications()).length";
+
+  private static DemoInBrowser demo;
+  private static JsonClient http;
+  private static Page olga;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    demo = DemoInBrowser.start(1, data);
+    http = new JsonClient();
+    olga = demo.member("olga");
+    http.send("POST", url("accounts"), "", Map.of("name", "eve", "password", PASSWORD));
+  }
+
+  @AfterEach
+  void returnToChat() {
+    olga.navigate(demo.page("general").toString());
+    DemoInBrowser.reload(olga);
+    assertThat(demo.browser.errors()).isEmpty();
+  }
+
+  @AfterAll
+  static void stop() {
+    if (demo != null) {
+      http.close();
+      demo.close();
+    }
+  }
+
+  @Test
+  void a_click_outside_closes_only_a_dialog_that_has_nothing_to_lose() {
+    say(olga, "/status");
+    Locator status = olga.locator("dialog [name=text]");
+    status.pressSequentially("Away");
+    clickOutside(olga);
+    assertThat(status).hasValue("Away");
+    status.clear();
+    clickOutside(olga);
+    assertThat(olga.locator("dialog")).hasCount(0);
+
+    olga.keyboard().press("ControlOrMeta+k");
+    olga.locator("dialog input").pressSequentially("gen");
+    clickOutside(olga);
+    assertThat(olga.locator("dialog")).hasCount(0);
+  }
+
+  @Test
+  void a_typed_name_is_taken_or_refused() {
+    call("PUT", "groups/oncall", Map.of("members", List.of("olga")));
+    olga.navigate(demo.page("general").resolve("/#admin/groups").toString());
+    press(olga, "Edit @oncall");
+    Locator people = olga.locator("dialog [role=combobox]");
+    people.fill("ev");
+    clickOutside(olga);
+    press(olga, "Save");
+    assertThat(olga.locator("dialog .problem")).containsText("Choose “ev” from the list");
+    people.fill("Eve");
+    press(olga, "Save");
+    assertThat(olga.locator(".troubles")).containsText("The members of @oncall are saved.");
+    assertThat(read("groups").at("/groups/0/members").valueStream().map(JsonNode::asText))
+        .containsExactlyInAnyOrder("olga", "eve");
+  }
+
+  @Test
+  void an_invitation_survives_until_it_is_used() {
+    String code = call("POST", "invitations", Map.of()).path("code").asText();
+    Page ida = demo.browser.visit(demo.page("general").resolve("/#invite=" + code));
+    ida.setViewportSize(390, 760);
+    Locator invitation = ida.locator("dialog [name=invitation]");
+    assertThat(invitation).hasValue(code);
+    ida.reload();
+    assertThat(invitation).hasValue(code);
+    clickOutside(ida);
+    press(ida, "sign in");
+    DemoInBrowser.chooseNewAccount(ida);
+    assertThat(invitation).hasValue(code);
+    ida.getByLabel("Name").fill("ida");
+    ida.getByLabel("Password, at").fill(PASSWORD);
+    press(ida, "Create account");
+    assertThat(ida.locator("nav .me")).containsText("signed in");
+    assertThat(ida.locator("dialog")).hasCount(0);
+    assertThat(read("invitations").path("invitations")).isEmpty();
+    assertThat(ida.evaluate("JSON.stringify(sessionStorage)").toString()).doesNotContain(code);
+    ida.context().close();
+  }
+
+  @Test
+  void a_new_password_is_confirmed_and_ends_the_warning_about_the_old_session() {
+    olga.context().grantPermissions(List.of("notifications"));
+    olga.locator("nav .me").click();
+    press(olga, "Change password");
+    olga.getByLabel("Current password").fill(PASSWORD);
+    olga.getByLabel("New password").fill(PASSWORD + " staple");
+    olga.evaluate(
+        """
+        async () => (await navigator.serviceWorker.ready)
+          .showNotification('Sign in to DChat again', { tag: 'session', data: { expiry: true } })
+        """);
+    eventually(TIMEOUT, () -> assertThat(olga.evaluate(NOTIFICATIONS)).isEqualTo(1));
+    olga.keyboard().press("Enter");
+    assertThat(olga.locator("dialog")).hasCount(0);
+    eventually(TIMEOUT, () -> assertThat(olga.evaluate(NOTIFICATIONS)).isEqualTo(0));
+    assertThat(olga.locator(".troubles")).containsText("Your other devices are signed out.");
+  }
+
+  @Test
+  void arrow_keys_only_look_through_the_rooms_of_quiet_hours() {
+    call("PUT", "rooms/alpha", Map.of());
+    call("PUT", "rooms/beta", Map.of());
+    DemoInBrowser.reload(olga);
+    say(olga, "/quiet");
+    Locator rooms = olga.getByLabel("Rooms that notify you anyway");
+    rooms.press("ArrowDown");
+    rooms.press("ArrowDown");
+    assertThat(olga.locator("dialog .rows li span")).hasCount(0);
+    press(olga, "Add");
+    assertThat(olga.locator("dialog .rows li span")).hasText("#beta");
+    rooms.selectOption("#general");
+    press(olga, "Save");
+    assertThat(olga.locator(".troubles")).containsText("Quiet hours");
+    assertThat(read("unread").at("/quietHours/rooms").findValuesAsText("room"))
+        .containsExactlyInAnyOrder("beta", "general");
+  }
+
+  @Test
+  void a_member_downloads_her_data_and_signs_out_without_a_network() throws Exception {
+    Page ann = demo.member("ann");
+    say(ann, "my own words");
+    assertThat(DemoInBrowser.lines(ann).last()).containsText("my own words");
+    ann.locator("nav .me").click();
+    assertThat(ann.locator("dialog .rows li")).containsText("last used today");
+    ann.getByText("Advanced").click();
+    Path export = ann.waitForDownload(() -> press(ann, "Download my data")).path();
+    assertThat(export).content().contains("my own words");
+
+    ann.context().setOffline(true);
+    press(ann, "Sign out");
+    assertThat(ann.locator("nav .me")).hasText("Sign in");
+    Page later = ann.context().newPage();
+    ann.close();
+    later.context().setOffline(false);
+    later.navigate(demo.page("general").toString());
+    eventually(
+        TIMEOUT, () -> assertThat(read("accounts/ann/holdings").required("sessions")).isEmpty());
+    later.context().close();
+  }
+
+  private static void clickOutside(Page page) {
+    page.mouse().click(3, 3);
+  }
+
+  private static URI url(String path) {
+    return demo.page("general").resolve("/v1/" + path);
+  }
+
+  private static String token() {
+    return (String) olga.evaluate("JSON.parse(localStorage['dchat.me']).token");
+  }
+
+  private static JsonNode call(String method, String path, Object body) {
+    return http.send(method, url(path), token(), body);
+  }
+
+  private static JsonNode read(String path) {
+    return http.get(url(path), token());
+  }
+}
