@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.AccountCommand.Invite;
 import dchat.raft.log.LogEntry;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,12 +51,35 @@ class InvitationsTest extends HttpTest {
     return answer.path("invitations").findValuesAsText("code");
   }
 
+  private JsonNode post(String token, String key, String body) {
+    String[] headers = {"Authorization", "Bearer " + token, "Idempotency-Key", key};
+    return Person.ask(node, "POST", "/v1/invitations", body, headers).json();
+  }
+
   private String inviteWithKey(String by, String key, String body) {
-    String[] headers = {"Authorization", "Bearer token-" + by, "Idempotency-Key", key};
-    return Person.ask(node, "POST", "/v1/invitations", body, headers)
-        .json()
-        .required("code")
-        .asText();
+    return post("token-" + by, key, body).required("code").asText();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{\"limited\":true,\"rooms\":[\"general\"]}"})
+  void a_code_does_not_follow_from_the_admin_token(String terms) {
+    String token = node.adminToken.orElseThrow().text();
+    String first = post(token, "same", terms).required("code").asText();
+    String second = post(token, "same", terms).required("code").asText();
+    assertThat(codes(list(""))).containsExactlyInAnyOrder(first, second);
+  }
+
+  @Test
+  void a_repeated_request_promises_no_more_time_than_the_invitation_has() {
+    JsonNode first = post("token-olga", "first", "{}");
+    node.nowMillis += 60_000;
+    assertThat(post("token-olga", "first", "{}").required("expiresAt"))
+        .isEqualTo(first.required("expiresAt"))
+        .isEqualTo(list("").at("/invitations/0/expiresAt"));
+
+    chat.ask("olga", "DELETE", "/v1/invitations/" + first.required("code").asText(), "");
+    assertThat(Instant.parse(post("token-olga", "first", "{}").required("expiresAt").asText()))
+        .isBeforeOrEqualTo(Instant.ofEpochMilli(node.nowMillis));
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import dchat.chat.event.PublicHistory;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -98,6 +99,16 @@ public final class ModerationHistory {
                                     .toList()))
                     .list()),
         limit);
+  }
+
+  /** Returns when an invitation expires, or empty if it was revoked or has been cleared away. */
+  public Optional<Long> invitationExpiry(String code) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .select("SELECT expires_at FROM chat_invitation WHERE code = ?", code)
+                .mapTo(Long.class)
+                .findOne());
   }
 
   /** Returns the codes of invitations to rooms that this account doesn't see. */

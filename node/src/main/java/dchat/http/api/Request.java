@@ -149,9 +149,14 @@ public final class Request {
     return header("Idempotency-Key").map(key -> Valid.id("Idempotency-Key", key));
   }
 
-  /** Returns a secret that only a repetition of this request by the same sender has too. */
-  public String secret() {
-    return idempotencyKey() + ' ' + bearer().orElseGet(Request::newId);
+  /**
+   * Returns a secret that only a repetition of this request in the same session has too. With the
+   * admin token it is random, because what is derived from a weak token lets people guess it.
+   */
+  public String secret(Authority by) {
+    return idempotencyKey()
+        + ' '
+        + by.member().flatMap(member -> token()).orElseGet(Request::newId);
   }
 
   /** Returns an id for a command whose client didn't choose one. */

@@ -153,8 +153,8 @@ public final class InvitationEndpoints extends Endpoint {
     }
     Duration valid = Periods.parse("expires", fields.optional("expires").orElse("7d"));
     List<Room> rooms = rooms(fields, by);
-    String code = Tokens.shortCodeOf(request.secret());
-    return proposals.submit(
+    String code = Tokens.shortCodeOf(request.secret(by));
+    return proposals.submitAndQuery(
         request,
         rooms.isEmpty()
             ? new AccountCommand.Invite(by.origin(), code, (int) uses, valid.toMillis())
@@ -165,12 +165,14 @@ public final class InvitationEndpoints extends Endpoint {
                 valid.toMillis(),
                 rooms.stream().map(Room::createdIndex).toList()),
         accepted -> {
+          // A repetition may arrive after the invitation has ended.
+          long expiry = history.invitationExpiry(code).orElseGet(services.clock()::millis);
           ObjectNode body =
               Json.object()
                   .put("code", code)
                   .put("link", proposals.publicUrl(request) + "/#invite=" + code)
                   .put("uses", uses)
-                  .put("expiresAt", Json.time(services.clock().millis() + valid.toMillis()));
+                  .put("expiresAt", Json.time(expiry));
           if (!rooms.isEmpty()) {
             LimitEndpoints.withWarning(withRooms(body, rooms), services.policy(), rooms);
           }
