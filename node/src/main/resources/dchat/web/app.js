@@ -25,8 +25,8 @@ import { keep, onKept, recall } from './storage/storage.js';
 import { onWritten, put, read, write } from './storage/store.js';
 import { update } from './app/update.js';
 import { endVisit } from './accounts/visits.js';
-import { keptInvitation, trackInvitation } from './accounts/invitation.js';
-import { endPendingSessions } from './accounts/sign-outs.js';
+import { openInvitation, trackInvitation } from './accounts/invitation.js';
+import { NOT_ENDED, endPendingSessions } from './accounts/sign-outs.js';
 import { Reach } from './api/reach.js';
 import { Watcher } from './cluster/watcher.js';
 import { actionsOf } from './app/actions.js';
@@ -192,7 +192,8 @@ watchPeople();
 
 /** A closed chat refuses the stream of a page that is signed out, so this can't wait for a connection. */
 async function watchSignOuts() {
-  await endPendingSessions(nodes);
+  const ended = await endPendingSessions(nodes);
+  if (model.notice === NOT_ENDED && ended.every(Boolean)) actions.set({ notice: '' });
   setTimeout(watchSignOuts, 10_000);
 }
 watchSignOuts();
@@ -313,7 +314,7 @@ onKept((key, value) => {
 navigator.serviceWorker?.addEventListener('message', ({ data }) => data.expiry && actions.set({ dismissedExpiry: '' }));
 navigator.serviceWorker?.register(scriptUrl('serviceWorker')).catch(() => {});
 
-followInvitation(returned ? undefined : keptInvitation());
+followInvitation(returned ? undefined : openInvitation());
 if (returned) actions.returnFromProvider(returned);
 else followCode();
 

@@ -7,7 +7,7 @@ import { saveFile } from '../files/save.js';
 import { roleWords } from '../messages/text.js';
 import { requests } from '../page/requests.js';
 import { codeActions } from './code-actions.js';
-import { keepInvitation } from './invitation.js';
+import { keepInvitation, keptInvitation } from './invitation.js';
 import { providerActions } from './provider-actions.js';
 import { twoFactorActions } from './two-factor-actions.js';
 
@@ -31,6 +31,10 @@ export function accountActions(world, become) {
       const answer = await attempt(
         api.register({ name, password, ...(invitation && { invitation }), ...(isOther && { displayName }) }),
       );
+      if (answer.code === 'invitation-invalid' && invitation === keptInvitation()) {
+        keepInvitation('');
+        dialog({ invitation: undefined });
+      }
       if (!answer.ok) return;
       keepInvitation('');
       await signIn({ name, password });
@@ -68,7 +72,10 @@ export function accountActions(world, become) {
       if (!ok) return;
       const file = { name: `${name}.json`, type: 'application/json' };
       const save = () => saveFile(new Blob([JSON.stringify(data, null, 2)], file), file);
-      if (!(await save())) dialog({ kind: 'save', file, submit: async () => (await save()) && dialog(null) });
+      if (await save()) return;
+      const open = world.model().dialog;
+      if (open && open.kind !== 'account') notify('Your data wasn’t saved. Click your name to download it again.');
+      else dialog({ kind: 'save', file, submit: async () => (await save()) && dialog(null) });
     },
 
     /** @param {{password: string}} given */

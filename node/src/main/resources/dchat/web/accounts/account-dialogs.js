@@ -40,11 +40,13 @@ const ProfileButtons = ({ model, actions }) =>
 /** An owner without a password can set one, to get in while the provider is down. @param {import('../state/model.js').Model} model */
 const passwordWords = (model) => (usesPassword(model) ? 'Change password' : 'Set a password');
 
-/** Devices often have the same name and address. @param {{createdAt: string, lastUsed: string}} session @param {number} now */
-function sessionWords({ createdAt, lastUsed }, now) {
-  const when = (/** @type {string} */ at) => `${dayIn(at, now)}, ${timeOf(at)}`;
-  return `Signed in ${when(createdAt)}; last used ${when(lastUsed)}`;
-}
+/**
+ * Devices often have the same name and address. Nodes record a use only every few hours.
+ *
+ * @param {{createdAt: string, lastUsed: string}} session @param {number} now
+ */
+const sessionWords = ({ createdAt, lastUsed }, now) =>
+  `Signed in ${dayIn(createdAt, now)}, ${timeOf(createdAt)}; last used around ${dayIn(lastUsed, now)}`;
 
 /** Until somebody has chosen an account, it follows the name. @param {any} event */
 function proposeAccount({ target }) {
@@ -57,10 +59,10 @@ const keepAccount = ({ target }) => (target.dataset.chosen = target.value);
 
 /** @param {{model: import('../state/model.js').Model, actions: any, state: any}} props */
 const NameChoice = ({ model, actions, state }) =>
-  h('form', { class: 'add', onSubmit: submitTo(({ displayName }) => actions.setDisplayName(displayName.trim())) },
+  h('form', { class: 'add', onInput: () => state.isNameEdited || actions.dialog({ isNameEdited: true }), onSubmit: submitTo(({ displayName }) => actions.setDisplayName(displayName.trim())) },
     h('input', { name: 'displayName', defaultValue: personOf(model, model.me?.name ?? '')?.displayName, maxLength: 64, autocomplete: 'name', placeholder: 'Your name, such as Carl Müller', 'aria-label': 'The name that others see' }),
     h('button', { disabled: state.busy }, 'Change name'),
-    state.isNameSaved && !state.busy && h('small', { role: 'status' }, 'Saved'),
+    state.isNameSaved && !state.isNameEdited && !state.busy && h('small', { role: 'status' }, 'Saved'),
     state.problem && h('p', { class: 'problem', role: 'alert' }, state.problem));
 
 /** A chat has no name but the public one, which its links lead to. @param {string} words */

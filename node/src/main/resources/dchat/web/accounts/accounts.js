@@ -13,7 +13,7 @@ import { clearCaches } from '../api/site.js';
 import { accountActions } from './account-actions.js';
 import { keptInvitation } from './invitation.js';
 import { externalsAmong } from './limited.js';
-import { endSession } from './sign-outs.js';
+import { NOT_ENDED, endSession } from './sign-outs.js';
 import { forget } from '../files/files.js';
 import { unsentOf } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
@@ -21,7 +21,7 @@ import { requests } from '../page/requests.js';
 /** @param {import('../page/requests.js').World & {markers: import('../messages/markers.js').Markers, restart: () => void}} world */
 export function accounts(world) {
   const { nodes, markers, model, dispatch, restart } = world;
-  const { ask, attempt, dialog, key, notify, read } = requests(world);
+  const { ask, attempt, confirm, dialog, key, notify, read } = requests(world);
 
   /** @type {Identity['become']} */
   function become(me, next = model().dialog?.next) {
@@ -61,12 +61,14 @@ export function accounts(world) {
       become(null);
       // What was read stays read.
       const marked = markers.send();
-      if (me?.token) endSession(nodes, me.token, marked);
+      const isEnded = await (me?.token ? endSession(nodes, me.token, marked) : true);
+      if (!isEnded) confirm(NOT_ENDED);
       await marked;
     },
 
     /** Without a name, others see the account. @param {string} displayName */
     async setDisplayName(displayName) {
+      dialog({ isNameEdited: false });
       const { ok } = await attempt(displayName ? api.setDisplayName(displayName) : api.removeDisplayName('me'));
       dialog({ isNameSaved: ok });
       read(api.people());

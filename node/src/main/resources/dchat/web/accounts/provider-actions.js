@@ -64,11 +64,11 @@ export function providerActions(world, { become, device }) {
     const { invitation, takeover, newAccount, next } = wish;
     const call = signInApi.finishSignIn({ ...proof, device: device(), invitation, takeover, newAccount });
     const outcome = await send(nodes, call, { key: key() });
+    if (outcome.ok || outcome.code === 'invitation-invalid') keepInvitation('');
     if (!outcome.ok) {
       const again = wasInterrupted(outcome) && !wish.repeated && !('error' in proof);
       return again ? visitProvider({ ...wish, repeated: true }) : showFailure(wish, outcome.reason, outcome.code);
     }
-    keepInvitation('');
     const former = model().me?.token;
     const isUnused = invitation && !outcome.data.created && !next;
     become(

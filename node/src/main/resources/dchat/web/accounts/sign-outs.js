@@ -12,11 +12,19 @@ import { keep, recallAll } from '../storage/storage.js';
 
 const PREFIX = 'sign-out.';
 
-/** @param {Nodes} nodes @param {string} token @param {Promise<unknown>} [last] a request that still needs the session */
+export const NOT_ENDED =
+  'No node answered, so your session isn’t ended yet. This page keeps trying. You can also end it from another device: click your name there.';
+
+/**
+ * @param {Nodes} nodes @param {string} token @param {Promise<unknown>} [last] a request that still needs the session
+ * @returns {Promise<boolean>} whether a node has answered
+ */
 export async function endSession(nodes, token, last) {
   keep(PREFIX + token, token);
   await last;
-  if (!(await send(nodes, api.signOut(), { token })).passing) keep(PREFIX + token, null);
+  const { passing } = await send(nodes, api.signOut(), { token });
+  if (!passing) keep(PREFIX + token, null);
+  return !passing;
 }
 
 /** @param {Nodes} nodes */

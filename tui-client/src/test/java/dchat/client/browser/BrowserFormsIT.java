@@ -100,6 +100,8 @@ class BrowserFormsIT {
     ida.reload();
     assertThat(invitation).hasValue(code);
     clickOutside(ida);
+    assertThat(ida.locator("dialog")).hasCount(0);
+    DemoInBrowser.reload(ida);
     press(ida, "sign in");
     DemoInBrowser.chooseNewAccount(ida);
     assertThat(invitation).hasValue(code);
@@ -157,7 +159,7 @@ class BrowserFormsIT {
     say(ann, "my own words");
     assertThat(DemoInBrowser.lines(ann).last()).containsText("my own words");
     ann.locator("nav .me").click();
-    assertThat(ann.locator("dialog .rows li")).containsText("last used today");
+    assertThat(ann.locator("dialog .rows li")).containsText("last used around today");
     ann.getByText("Advanced").click();
     Path export = ann.waitForDownload(() -> press(ann, "Download my data")).path();
     assertThat(export).content().contains("my own words");
@@ -165,6 +167,7 @@ class BrowserFormsIT {
     ann.context().setOffline(true);
     press(ann, "Sign out");
     assertThat(ann.locator("nav .me")).hasText("Sign in");
+    assertThat(ann.locator(".troubles")).containsText("your session isn’t ended yet");
     Page later = ann.context().newPage();
     ann.close();
     later.context().setOffline(false);
