@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -97,7 +98,7 @@ final class WebFiles {
         .forEach(all::update);
     version = HexFormat.of().formatHex(all.digest(), 0, 6);
 
-    String style = STYLES.stream().map(WebFiles::text).collect(Collectors.joining());
+    String style = compact(STYLES.stream().map(WebFiles::text).collect(Collectors.joining()));
     String watchdog = text("watchdog.js");
     styleHash = Base64.getEncoder().encodeToString(Sha256.of(bytes(style)));
     scriptHash = Base64.getEncoder().encodeToString(Sha256.of(bytes(watchdog)));
@@ -118,6 +119,13 @@ final class WebFiles {
   /** Reads the files from the class path. */
   static WebFiles load() {
     return new WebFiles();
+  }
+
+  /** Removes comments and indentation. No string in the styles has a brace or a semicolon. */
+  private static String compact(String css) {
+    return css.replaceAll("(?s)/\\*.*?\\*/", "")
+        .replaceAll("\\s*([{;}])\\s*", "$1")
+        .replace(";}", "}");
   }
 
   private String filled(String template, Map<String, String> values) {
@@ -172,7 +180,12 @@ final class WebFiles {
 
   private static byte[] gzip(byte[] content) {
     var bytes = new ByteArrayOutputStream();
-    try (var gzip = new GZIPOutputStream(bytes)) {
+    try (var gzip =
+        new GZIPOutputStream(bytes) {
+          {
+            def.setLevel(Deflater.BEST_COMPRESSION);
+          }
+        }) {
       gzip.write(content);
     } catch (IOException e) {
       throw new UncheckedIOException("can't happen in memory", e);

@@ -21,19 +21,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An open page drops what the node would now refuse it. */
 @Tag("extended")
 @Tag("browser")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BrowserForgettingIT {
-  private static DemoInBrowser demo;
-  private static JsonClient http;
-  private static String owner;
-  private static Page dana;
+  private DemoInBrowser demo;
+  private JsonClient http;
+  private String owner;
+  private Page dana;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws Exception {
+  void start(@TempDir Path data) throws Exception {
     demo = DemoInBrowser.start(1, data);
     http = new JsonClient();
     owner = tokenOf(demo.member("olga"));
@@ -48,26 +50,26 @@ class BrowserForgettingIT {
   }
 
   @AfterAll
-  static void stop() {
+  void stop() {
     if (demo != null) {
       http.close();
       demo.close();
     }
   }
 
-  private static String tokenOf(Page page) {
+  private String tokenOf(Page page) {
     return (String) page.evaluate("JSON.parse(localStorage['dchat.me']).token");
   }
 
-  private static URI url(String path) {
+  private URI url(String path) {
     return demo.address().resolve("/v1/" + path);
   }
 
-  private static void put(String path, Object body) {
+  private void put(String path, Object body) {
     http.send("PUT", url(path), owner, body);
   }
 
-  private static void delete(String path) {
+  private void delete(String path) {
     http.send("DELETE", url(path), owner, Map.of());
   }
 

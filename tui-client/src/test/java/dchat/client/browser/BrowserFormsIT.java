@@ -20,21 +20,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Forms that are interrupted, left half finished, or used with a keyboard. */
 @Tag("extended")
 @Tag("browser")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BrowserFormsIT {
   private static final String NOTIFICATIONS =
       "async () => (await (await navigator.serviceWorker.ready).getNotifications()).length";
 
-  private static DemoInBrowser demo;
-  private static JsonClient http;
-  private static Page olga;
+  private DemoInBrowser demo;
+  private JsonClient http;
+  private Page olga;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws Exception {
+  void start(@TempDir Path data) throws Exception {
     demo = DemoInBrowser.start(1, data);
     http = new JsonClient();
     olga = demo.member("olga");
@@ -49,7 +51,7 @@ class BrowserFormsIT {
   }
 
   @AfterAll
-  static void stop() {
+  void stop() {
     if (demo != null) {
       http.close();
       demo.close();
@@ -177,23 +179,23 @@ class BrowserFormsIT {
     later.context().close();
   }
 
-  private static void clickOutside(Page page) {
+  private void clickOutside(Page page) {
     page.mouse().click(3, 3);
   }
 
-  private static URI url(String path) {
+  private URI url(String path) {
     return demo.page("general").resolve("/v1/" + path);
   }
 
-  private static String token() {
+  private String token() {
     return (String) olga.evaluate("JSON.parse(localStorage['dchat.me']).token");
   }
 
-  private static JsonNode call(String method, String path, Object body) {
+  private JsonNode call(String method, String path, Object body) {
     return http.send(method, url(path), token(), body);
   }
 
-  private static JsonNode read(String path) {
+  private JsonNode read(String path) {
     return http.get(url(path), token());
   }
 }
