@@ -20,7 +20,8 @@ class AuditSentencesTest {
   private static final Pattern CODE = Pattern.compile("\"([a-z]+(?:-[a-z]+)*)\"");
 
   /** Strings in the rules that look like the code of an action, but are none. */
-  private static final Set<String> OTHER_WORDS = Set.of("everybody", "files", "some");
+  private static final Set<String> OTHER_WORDS =
+      Set.of("everybody", "files", "some", "d", "h", "m");
 
   /** Actions reach the log through parameters, so every string in such a rule is a suspect. */
   @Test

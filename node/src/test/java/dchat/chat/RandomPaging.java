@@ -2,6 +2,7 @@ package dchat.chat;
 
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand.Chat;
+import dchat.chat.command.ChatCommand.RoomAdd;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.InThread;
 import dchat.chat.command.LogCommand;
@@ -76,11 +77,37 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
       story.addAll(silence());
       return story;
     }
+    if (a.below(4) == 0) {
+      story.addAll(stopped());
+      return story;
+    }
     story.add(a.flag() ? this::mention : () -> alert(NamedThread.State.FIRING));
     story.addAll(Collections.<Supplier<LogCommand>>nCopies(a.oneOf(0, 1, 3, 8), this::advance));
     story.add(this::end);
     story.add(a.flag() ? this::advance : () -> alert(NamedThread.State.FIRING));
     return story;
+  }
+
+  /** Somebody pages in a new room, and deletes the message or archives the room after a round. */
+  private List<Supplier<LogCommand>> stopped() {
+    String room = "paged" + a.below(1_000_000);
+    String id = a.newId();
+    Supplier<Room> made = () -> a.view().room(room).orElseThrow();
+    return List.of(
+        () -> {
+          SessionRef by = a.session();
+          return new AsMember(by, new RoomAdd(a.newId(), a.account(by.account()).name(), room));
+        },
+        () -> {
+          SessionRef by = a.ownerOf(made.get());
+          return mentioning(
+              new AsMember(by, new Chat(id, a.account(by.account()).name(), "help", room)));
+        },
+        this::advance,
+        () ->
+            a.flag()
+                ? new DeleteMessage(a.ownerOf(made.get()), room, id)
+                : change(made.get(), Optional.empty(), Optional.of(true)));
   }
 
   /** A webhook falls silent and is heard again. Then it frees its group for other stories. */

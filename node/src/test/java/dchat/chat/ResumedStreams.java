@@ -19,9 +19,9 @@ final class ResumedStreams {
   private static final int MAX_ENTRIES_BACK = 12;
   private static final int BATCH = 5;
 
-  /** No table has the first four, and of read markers and preferences only the latest. */
+  /** No table has the first six, and of read markers and preferences only the latest. */
   private static final Pattern NOT_ALL_STORED =
-      Pattern.compile("\nevent: (session|role|people|access|read|preferences)\n");
+      Pattern.compile("\nevent: (session|role|people|reports|access|erased|read|preferences)\n");
 
   private final ChatFixture node;
   private final Random random;
