@@ -103,7 +103,7 @@ class BrowserFormsIT {
     assertThat(invitation).hasValue(code);
     clickOutside(ida);
     assertThat(ida.locator("dialog")).hasCount(0);
-    DemoInBrowser.reload(ida);
+    ida.reload();
     press(ida, "sign in");
     DemoInBrowser.chooseNewAccount(ida);
     assertThat(invitation).hasValue(code);
