@@ -58,6 +58,8 @@ final class PagingWithClicks {
     company.send("PUT", GENERAL + "/dba", OWNER, Map.of("text", "@dba the replica lags"));
     olivia.say("@oncall checkout is down");
     assertThat(olivia.page().getByText("This pages @oncall")).containsText("It calls " + ON_CALL);
+    // The mark fades in, and has too little contrast meanwhile.
+    assertThat(olivia.page().locator(".outgoing .mark")).hasCSS("opacity", "1");
     picture(olivia, "question");
     press(olivia.page(), "Send anyway");
     assertThat(bar()).containsText("checkout is down");
