@@ -1,12 +1,20 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ACCOUNT_DIALOGS } from './accounts/account-dialogs.js';
-import { accounts } from './accounts/accounts.js';
 import * as invitations from './accounts/invitation.js';
 import { Remote } from './page/forms.js';
 import { AT, MEMBER, after, opened, wordsIn } from './sample.js';
 
 const provide = (name, value) => Object.defineProperty(globalThis, name, { value, configurable: true });
+
+// The store opens a channel when it is imported, and a real one would keep the process alive.
+provide(
+  'BroadcastChannel',
+  class {
+    postMessage() {}
+  },
+);
+const { ACCOUNT_DIALOGS } = await import('./accounts/account-dialogs.js');
+const { accounts } = await import('./accounts/accounts.js');
 
 function storage() {
   const stored = {};
@@ -32,7 +40,7 @@ function page(me, answer = () => ({ status: 200, data: {} })) {
   const nodes = { all: [], ask: async () => ({ wait: 0, ...answer(tab) }) };
   const world = { nodes, model: () => tab.model, dispatch, markers: { send() {} }, restart() {}, load() {} };
   const dialog = (change) => dispatch({ type: 'dialog', dialog: change });
-  return Object.assign(tab, accounts(world), { dialog });
+  return Object.assign(tab, accounts(world), { dialog, nodeUrl: () => '' });
 }
 
 /** Returns the first part of the open dialog that fits. */
