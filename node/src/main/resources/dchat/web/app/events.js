@@ -9,7 +9,7 @@ import { withStart } from '../reading/screen.js';
 import { joined, withLocalSaved } from '../rooms/preferences.js';
 import { findMissing, goneWords, hasText, lost, placed, withConfirmation } from '../composer/writing.js';
 import { GENERAL, conversationOf, roomKey } from '../state/conversation.js';
-import { forget } from '../state/forget.js';
+import { forget, singleCopies } from '../state/forget.js';
 import { recorded } from '../state/journal.js';
 import { asLine, changedBy, chatIn, isInRoom } from '../state/lines.js';
 import { isOpen, openThread, turned, withPane, withThread } from '../state/panes.js';
@@ -203,9 +203,11 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   const linked = model.linked ? [{ do: 'find-message', index: model.linked }] : [];
   // The list may be older than the snapshot, and no event reports what has changed in between.
   const people = model.data[PEOPLE] ? [{ do: 'people' }] : [];
+  const indexes = singleCopies(whole).flatMap(({ message }) => message.index ?? []);
+  const copies = indexes.length ? [{ do: 'recheck', indexes }] : [];
   return withLocalSaved([
     withoutKnown(whole, lines),
-    [opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked, ...people, ...reloadPages(model)],
+    [opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked, ...people, ...copies, ...reloadPages(model)],
   ]);
 }
 
