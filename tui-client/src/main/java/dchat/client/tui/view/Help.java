@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The list of keys and commands. */
+/** The list of keys and commands, for F1 and for the manual's page of them. */
 public final class Help {
-  private record Entry(String what, String does) {}
+  public record Entry(String what, String does) {}
 
   private static final List<Entry> FIRST_KEYS =
       List.of(
@@ -70,19 +70,24 @@ public final class Help {
 
   private Help() {}
 
-  public static List<Row> rows(List<Usage> commands, int width) {
-    List<Row> rows = new ArrayList<>();
+  /** Returns the entries under their headings, in the order in which they are shown. */
+  public static Map<String, List<Entry>> sections(List<Usage> commands) {
     Map<String, List<Entry>> sections = new LinkedHashMap<>();
+    sections.put("THE TEN MOST USEFUL KEYS", FIRST_KEYS);
+    sections.put("MORE KEYS", KEYS);
     for (Usage usage : commands) {
       sections
           .computeIfAbsent(usage.section(), title -> new ArrayList<>())
           .add(new Entry(usage.syntax(), usage.help()));
     }
-    section(rows, "THE TEN MOST USEFUL KEYS", FIRST_KEYS, width);
-    section(rows, "MORE KEYS", KEYS, width);
-    sections.forEach((title, entries) -> section(rows, title, entries, width));
-    section(rows, "SIGNS", SIGNS, width);
-    section(rows, "FROM IRC", ALIASES, width);
+    sections.put("SIGNS", SIGNS);
+    sections.put("FROM IRC", ALIASES);
+    return sections;
+  }
+
+  public static List<Row> rows(List<Usage> commands, int width) {
+    List<Row> rows = new ArrayList<>();
+    sections(commands).forEach((title, entries) -> section(rows, title, entries, width));
     return rows;
   }
 
