@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads the manual's Markdown from the jar. A page's name is its path without {@code .md}, such as
@@ -20,17 +21,17 @@ public final class Manual {
   private Manual() {}
 
   /**
-   * Returns the pages that the index of this folder links to. Resources can't be listed, but {@code
+   * Returns the pages in the order of their indexes. Resources can't be listed, but {@code
    * ManualTest} ensures that an index links to every page.
-   *
-   * @param folder empty, or a path that ends with a slash
    */
-  public static List<String> pagesIn(String folder) {
-    return LINK.matcher(read(folder + "README").orElseThrow())
+  public static List<String> pages() {
+    return Stream.concat(pagesIn(""), pagesIn("develop/decisions/")).distinct().toList();
+  }
+
+  private static Stream<String> pagesIn(String folder) {
+    return LINK.matcher(read(folder + "README").orElse(""))
         .results()
-        .map(link -> folder + link.group(1))
-        .distinct()
-        .toList();
+        .map(link -> folder + link.group(1));
   }
 
   /** Returns what the index says about a page: its link's text, and the words after the link. */

@@ -5,8 +5,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The text from one heading of a page to the next.
@@ -18,10 +21,11 @@ public record Section(
     String page, String pageTitle, String heading, String anchor, List<String> passages) {
   private static final Pattern FENCED = Pattern.compile("(?ms)^ *```[^`\n]*$\n(.*?)^ *```$");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ ");
-  private static final Pattern BREAK = Pattern.compile("\n\\s*\n|\n *(?:\\||- |\\d+\\. )");
+  private static final Pattern TABLE_HEADER = Pattern.compile("(?m)^ *\\|.*\n *\\|[-:| ]+\\|$");
+  private static final Pattern ROW = Pattern.compile("(?m)^ *\\|(.*)\\|$");
+  private static final Pattern BREAK = Pattern.compile("\n\\s*\n|\n *(?:- |\\d+\\. )");
   private static final Pattern MARKUP =
-      Pattern.compile(
-          "]\\([^)\\s]*\\)|!?\\[(?=[^\\]]*]\\()|<img [^>]*>|<!--.*?-->|`|\\*\\*|---\\|");
+      Pattern.compile("]\\([^)\\s]*\\)|!?\\[(?=[^\\]]*]\\()|<img [^>]*>|<!--.*?-->|`|\\*\\*");
 
   public boolean isIntroduction() {
     return heading.equals(pageTitle);
@@ -37,6 +41,7 @@ public record Section(
         FENCED
             .matcher(markdown.replace("\r\n", "\n"))
             .replaceAll(code -> Matcher.quoteReplacement(code.group(1).indent(1)));
+    text = ROW.matcher(TABLE_HEADER.matcher(text).replaceAll("")).replaceAll(Section::sentence);
     List<Section> sections = new ArrayList<>();
     Set<String> anchors = new HashSet<>();
     for (String part : HEADING.splitAsStream(text).skip(1).toList()) {
@@ -55,8 +60,19 @@ public record Section(
     return sections;
   }
 
+  /** Turns a table's row into a paragraph of the form "first: second; third". */
+  private static String sentence(MatchResult row) {
+    List<String> cells =
+        Stream.of(row.group(1).split("(?<!\\\\)\\|"))
+            .map(cell -> cell.strip().replace("\\|", "|"))
+            .filter(cell -> !cell.isEmpty())
+            .toList();
+    String rest = cells.stream().skip(1).collect(Collectors.joining("; "));
+    return Matcher.quoteReplacement(
+        "\n " + (rest.isEmpty() ? String.join("", cells) : cells.getFirst() + ": " + rest) + "\n");
+  }
+
   private static String plain(String markdown) {
-    String text = MARKUP.matcher(markdown).replaceAll("");
-    return text.replaceAll("\\s+", " ").replaceAll("^ ?\\|? ?| ?\\|? ?$", "");
+    return MARKUP.matcher(markdown).replaceAll("").replaceAll("\\s+", " ").strip();
   }
 }

@@ -56,7 +56,7 @@ class HelpSiteTest extends HttpTest {
         .contains("/help/k8s/README.html", "/help/CHANGELOG.html", "/help/pictures/dark.png")
         .noneMatch(path -> path.contains("/develop/"));
     assertThat(bodies.values()).noneMatch(body -> body.contains("<img src=\"http"));
-    for (String page : Manual.pagesIn("")) {
+    for (String page : Manual.pages()) {
       if (!page.startsWith("develop/") && !"CONTRIBUTING".equals(page)) {
         Section.of(page, Manual.read(page).orElseThrow())
             .forEach(part -> assertHasAnchor(bodies, "/help/" + page + ".html", part.anchor()));
@@ -95,7 +95,7 @@ class HelpSiteTest extends HttpTest {
     String body =
         node.get("/help/search?q=" + URLEncoder.encode(question, StandardCharsets.UTF_8)).body();
     assertThat(body)
-        .contains("href=\"/help/admin/moderation.html#accounts-and-rooms\"")
+        .contains("href=\"/help/admin/moderation.html#reset-a-users-password\"")
         .contains("value=\"&quot;>&lt;b>reset &amp; password {{results}}\"");
     assertThat(node.get("/help/search?q=%FF%00&q=1").body()).contains("Nothing found");
   }

@@ -22,9 +22,9 @@ class ManualSearchTest {
           """
           proxy                               | install/one-server#
           kubernetes                          | k8s/README#dchat-on-kubernetes
-          reset password                      | admin/moderation#accounts-and-rooms
+          reset password                      | admin/moderation#reset-a-users-password
           I forgot my password                | using/signing-in#
-          How do I mute a room?               | using/notifications#choose-what-notifies-you
+          How do I mute a room?               | using/notifications#mute-a-room
           lost my phone 2FA                   | admin/two-factor#if-someone-loses-their-phone
           disk is full                        | operate/disk-space#
           NO QUORUM                           | operate/troubleshooting#nobody-can-post
@@ -41,10 +41,34 @@ class ManualSearchTest {
           which ports must the firewall open  | install/requirements#network
           login with Google                   | admin/single-sign-on-providers#google-workspace
           wake up whoever is on call          | admin/on-call#
+          how do I stop the nodes             | operate/upgrade#stop
+          one of the servers died             | operate/failures#
+          how much RAM do I need              | install/requirements#
+          can I make video calls              | concepts#what-dchat-doesnt-do
           invite a customer to one room       | admin/limited-accounts#invite-a-customer
           """)
   void the_answer_is_among_the_first_three_hits(String question, String place) {
     assertThat(places(question).stream().limit(3)).anyMatch(found -> found.startsWith(place));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mute a room, using/notifications",
+    "how do I mute a channel, using/notifications",
+    "forgot password, using/browser",
+    "change my password, using/browser",
+    "change my nickname, using/",
+    "delete a message I sent, using/",
+    "log in, using/signing-in",
+    "log out, using/",
+    "offline, using/browser#work-offline",
+    "send a private message, using/",
+    "light theme, using/",
+    "how to quit, using/terminal",
+    "scroll up in history, using/"
+  })
+  void everyday_words_find_the_user_guide_first(String question, String place) {
+    assertThat(places(question).getFirst()).startsWith(place);
   }
 
   @Test
@@ -60,14 +84,36 @@ class ManualSearchTest {
   }
 
   @Test
-  void the_pages_for_contributors_are_left_out() {
+  void a_node_leaves_out_the_pages_for_contributors_because_it_does_not_serve_them() {
     assertThat(places("simulator seeds")).noneMatch(place -> place.startsWith("develop/"));
   }
 
   @Test
   void the_excerpt_is_the_matching_row_of_a_table() {
     assertThat(search.find("NO QUORUM"))
-        .anyMatch(hit -> hit.excerpt().startsWith("clients show NO QUORUM | no majority"));
+        .anyMatch(hit -> hit.excerpt().startsWith("clients show NO QUORUM: no majority"));
+  }
+
+  @Test
+  void the_excerpt_of_a_long_paragraph_starts_at_the_matching_sentence() {
+    assertThat(search.find("function keys on Windows"))
+        .anyMatch(hit -> hit.excerpt().contains("function keys"));
+  }
+
+  @Test
+  void a_table_loses_its_header_and_its_bars_but_a_command_keeps_its_pipe() {
+    String page =
+        """
+        # Page
+
+        | action | guest | member | owner |
+        |---|---|---|---|
+        | read the log | | yes | `on\\|off` |
+
+        Run `dchat manual | less`.
+        """;
+    assertThat(Section.of("page", page).getFirst().passages())
+        .containsExactly("read the log: yes; on|off", "Run dchat manual | less.");
   }
 
   @Test
@@ -93,7 +139,7 @@ class ManualSearchTest {
         .containsExactly(
             tuple("A node's id", "a-nodes-id", List.of("See the guide.")),
             tuple("A node's id > Twice", "twice", List.of("# costs $1")),
-            tuple("A node's id > Twice", "twice-1", List.of("a | b")));
+            tuple("A node's id > Twice", "twice-1", List.of("a: b")));
   }
 
   private List<String> places(String question) {

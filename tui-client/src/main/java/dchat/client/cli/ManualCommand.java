@@ -48,14 +48,11 @@ final class ManualCommand implements Callable<Integer> {
     // Also accepts a path that was copied from a link, or from an earlier version's message.
     String name = asked.replaceAll("^(\\.\\./)*((node/)?docs/)?|(\\.md)?(#.*)?$", "");
     List<String> matches = pagesNamed(name);
-    if (matches.size() > 1) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "'" + asked + "' is ambiguous; choose " + String.join(" or ", matches));
-    }
     Optional<String> text = matches.stream().findFirst().flatMap(Manual::read);
     if (text.isPresent()) {
-      spec.commandLine().getOut().print(text.get());
+      PrintWriter out = spec.commandLine().getOut();
+      out.print(text.get());
+      matches.stream().skip(1).forEach(page -> out.printf("%nSee also: dchat manual %s%n", page));
     } else if (isPath(asked)) {
       throw notFound("there is no page '" + asked + "'");
     } else {
@@ -96,8 +93,6 @@ final class ManualCommand implements Callable<Integer> {
   }
 
   private static Stream<String> pages() {
-    return Stream.of(List.of("README"), Manual.pagesIn(""), Manual.pagesIn("develop/decisions/"))
-        .flatMap(List::stream)
-        .distinct();
+    return Stream.concat(Stream.of("README"), Manual.pages().stream()).distinct();
   }
 }

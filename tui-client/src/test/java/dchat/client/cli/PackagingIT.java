@@ -79,16 +79,25 @@ class PackagingIT {
   }
 
   @Test
-  void the_client_prints_the_choices_for_an_ambiguous_name() {
-    assertThat(manual("browser").code()).isEqualTo(2);
-    assertThat(manual("browser").output()).contains("using/browser", "admin/browser");
+  void the_client_prints_the_first_of_several_pages_with_one_name_and_names_the_others() {
+    assertThat(manual("browser").code()).isZero();
+    assertThat(manual("browser").output())
+        .startsWith("# Chat in a browser")
+        .endsWith("See also: dchat manual admin/browser\n");
+  }
+
+  @Test
+  void the_client_searches_the_pages_for_contributors_last() {
+    assertThat(manual("testkit").output()).contains("(dchat manual develop/partitions)");
+    assertThat(manual("send", "a", "file").output()).doesNotContain("develop/");
   }
 
   @Test
   void the_client_searches_for_words_that_name_no_page() {
     Result found = manual("reset", "password");
     assertThat(found.code()).isZero();
-    assertThat(found.output()).contains("> Accounts and rooms  (dchat manual admin/moderation)");
+    assertThat(found.output())
+        .contains("> Reset a user's password  (dchat manual admin/moderation)");
     assertThat(manual("Reset password")).isEqualTo(found);
     assertThat(manual("kubernetes").output()).contains("(dchat manual k8s/README)");
     assertThat(manual("/mute").output()).contains("(dchat manual using/notifications)");
