@@ -149,7 +149,9 @@ public final class ManualSearch {
     return sum;
   }
 
-  private static String excerpt(Entry entry, List<Word> words) {
+  /** Looks for the words that the heading lacks. If there are none, the section's start is best. */
+  private static String excerpt(Entry entry, List<Word> question) {
+    List<Word> words = question.stream().filter(word -> word.matchIn(entry.heading()) < 1).toList();
     var stems = new Stems();
     Comparator<String> byMatch =
         Comparator.comparingDouble(part -> weightIn(stems.of(part), words));

@@ -101,6 +101,12 @@ class ManualSearchTest {
   }
 
   @Test
+  void the_excerpt_is_the_start_of_a_section_whose_heading_has_all_the_words() {
+    ManualSearch.Hit hit = search.find("mute a room").getFirst();
+    assertThat(hit.excerpt()).isEqualTo(hit.section().passages().getFirst());
+  }
+
+  @Test
   void a_table_loses_its_header_and_its_bars_but_a_command_keeps_its_pipe() {
     String page =
         """
