@@ -102,13 +102,15 @@ final class Bundle {
     return modules;
   }
 
-  /** Only joins the modules and shortens names. Optimizations would save little, and take long. */
+  /** Joins the modules, drops unused code and shortens names. More would save little. */
   private static CompilerOptions options() {
     var options = new CompilerOptions();
     options.setLanguageIn(LanguageMode.UNSTABLE);
     options.setLanguageOut(LanguageMode.NO_TRANSPILE);
     options.setDependencyOptions(
         DependencyOptions.pruneForEntryPoints(List.of(ModuleIdentifier.forFile("app.js"))));
+    // Otherwise each module keeps an object with the full names of its exports.
+    options.setRemoveUnusedVariables(CompilerOptions.Reach.ALL);
     options.setVariableRenaming(VariableRenamingPolicy.ALL);
     options.setOutputCharset(StandardCharsets.UTF_8);
     options.setTrustedStrings(true);
