@@ -30,8 +30,7 @@ class MinorityPartitionTest {
     List<NodeId> majority = followers.subList(1, 4);
     for (NodeId inMinority : List.of(oldLeader, followers.getFirst())) {
       for (NodeId inMajority : majority) {
-        cluster.cutOneWay(inMinority, inMajority);
-        cluster.cutOneWay(inMajority, inMinority);
+        cluster.cut(inMinority, inMajority);
       }
     }
 

@@ -1,6 +1,7 @@
 package dchat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
@@ -112,13 +113,25 @@ class PartitionTest {
   }
 
   @Test
+  void a_failed_wait_prints_one_line_for_each_node() {
+    NodeId leader = cluster.awaitLeaderAmong(cluster.ids());
+    NodeId stopped = cluster.idsExcept(leader).getFirst();
+    cluster.kill(stopped);
+
+    assertThatThrownBy(() -> cluster.advanceUntil("nothing", () -> false))
+        .hasMessageStartingWith("Timed out waiting for: nothing\n")
+        .hasMessageContaining(stopped + ": not running")
+        .hasMessageFindingMatch(
+            leader + ": \\w+ in term \\d+, last index \\d+, committed \\d+, applied \\d+");
+  }
+
+  @Test
   void rule_16_a_cut_between_two_followers_has_no_effect() {
     NodeId leader = cluster.awaitLeaderAmong(cluster.ids());
     long term = cluster.status(leader).term();
     List<NodeId> followers = cluster.idsExcept(leader);
 
-    cluster.cutOneWay(followers.get(0), followers.get(1));
-    cluster.cutOneWay(followers.get(1), followers.get(0));
+    cluster.cut(followers.get(0), followers.get(1));
     for (int i = 0; i < 5; i++) {
       assertCommitted(cluster.proposeAndAwait(leader, "line " + i, false));
     }

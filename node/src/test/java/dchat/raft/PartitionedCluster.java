@@ -1,7 +1,5 @@
 package dchat.raft;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.typesafe.config.ConfigFactory;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
@@ -21,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -121,6 +120,12 @@ final class PartitionedCluster {
     }
   }
 
+  /** Cuts the link between two nodes in both directions. */
+  void cut(NodeId one, NodeId other) {
+    cutOneWay(one, other);
+    cutOneWay(other, one);
+  }
+
   /** Cuts the link from {@code from} to {@code to}. The other direction still works. */
   void cutOneWay(NodeId from, NodeId to) {
     cut.add(new Link(from, to));
@@ -136,10 +141,7 @@ final class PartitionedCluster {
   }
 
   void isolate(NodeId id) {
-    for (NodeId other : nodes.keySet()) {
-      cut.add(new Link(id, other));
-      cut.add(new Link(other, id));
-    }
+    nodes.keySet().forEach(other -> cut(id, other));
   }
 
   void heal() {
@@ -174,7 +176,28 @@ final class PartitionedCluster {
       }
       clock.advance(STEP);
     }
-    assertThat(condition.getAsBoolean()).as("%s; statuses %s", what, statuses).isTrue();
+    if (!condition.getAsBoolean()) {
+      throw timeout(what);
+    }
+  }
+
+  private AssertionError timeout(String what) {
+    return new AssertionError(
+        ids().stream()
+            .map(id -> "\n  " + id + ": " + summary(statuses.get(id)))
+            .collect(Collectors.joining("", "Timed out waiting for: " + what, "")));
+  }
+
+  private static String summary(RaftStatus status) {
+    return status == null
+        ? "not running"
+        : "%s in term %d, last index %d, committed %d, applied %d"
+            .formatted(
+                status.role(),
+                status.term(),
+                status.lastLogIndex(),
+                status.commitIndex(),
+                status.appliedIndex());
   }
 
   /**
@@ -236,7 +259,7 @@ final class PartitionedCluster {
       }
       clock.advance(STEP);
     }
-    throw new AssertionError("no answer; statuses " + statuses);
+    throw timeout("the answer to a proposal");
   }
 
   private static RaftActor.ProposeReply poll(BlockingQueue<RaftActor.ProposeReply> answers) {
