@@ -13,6 +13,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Decodes text that other programs have written to a pipe or a file. It is UTF-8, or UTF-16 from
@@ -21,6 +22,9 @@ import java.util.Optional;
 public final class PipedText {
   /** The replacement for what a decoder can't read. */
   private static final char LOST = '\uFFFD';
+
+  /** The output of {@code find . -print0} also has a zero beside its first character. */
+  private static final Pattern NAMES = Pattern.compile(".\0[ -~]{2}[^\n]*\0");
 
   private PipedText() {}
 
@@ -62,7 +66,8 @@ public final class PipedText {
   }
 
   private static String decode(byte[] bytes) throws IOException {
-    ByteOrderMark mark = mark(bytes);
+    boolean isList = NAMES.matcher(new String(bytes, StandardCharsets.ISO_8859_1)).matches();
+    ByteOrderMark mark = isList ? ByteOrderMark.of(bytes, StandardCharsets.UTF_8) : mark(bytes);
     ByteBuffer text = ByteBuffer.wrap(bytes, mark.length(), bytes.length - mark.length());
     try {
       return mark.charset().newDecoder().decode(text).toString();

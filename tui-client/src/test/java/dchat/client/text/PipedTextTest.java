@@ -43,6 +43,16 @@ class PipedTextTest {
   }
 
   @Test
+  void a_list_that_begins_with_a_short_name_is_not_taken_for_utf16() throws IOException {
+    for (String names : new String[] {".\0./a.txt\0", ".\0./ab.txt\0", "a\0bin\0"}) {
+      assertThat(read(names.getBytes(UTF_8))).isEqualTo(names);
+    }
+    for (String text : new String[] {"ok", "A\u80a1 up\r\n"}) {
+      assertThat(read(text.getBytes(UTF_16LE))).isEqualTo(text);
+    }
+  }
+
+  @Test
   void other_encodings_are_refused_instead_of_losing_letters() {
     for (String text : new String[] {"Gr\u00fc\u00dfe\n", "\u00fcber", "Caf\u00e9"}) {
       byte[] bytes = text.getBytes(ISO_8859_1);

@@ -35,6 +35,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -245,7 +247,7 @@ public final class Send implements Callable<Integer> {
       return "";
     }
     if (words.isEmpty()) {
-      throw wrong("add a message, or a file with --file");
+      throw wrong("add a message, - to read standard input, or a file with --file");
     }
     if (piped && files.readsInput()) {
       throw wrong("standard input can't be both the message and a file");
@@ -253,6 +255,7 @@ public final class Send implements Callable<Integer> {
     String text =
         piped
             ? PipedText.read(System.in, LONGEST_INPUT)
+                .map(Send::asLines)
                 .orElseThrow(
                     () -> wrong("standard input is too long for a message; use --file NAME=-"))
             : String.join(" ", words);
@@ -262,6 +265,25 @@ public final class Send implements Callable<Integer> {
       throw wrong(piped ? "standard input is empty" : "the message is empty");
     }
     return clean;
+  }
+
+  /**
+   * Keeps the last frame of a progress meter, and puts the names from {@code find -print0} on
+   * separate lines. In a text without any LF, a CR ends a line.
+   */
+  private static String asLines(String piped) {
+    String text =
+        piped.contains("\n")
+            ? Stream.of(piped.split("\n")).map(Send::lastFrame).collect(Collectors.joining("\n"))
+            : piped;
+    return text.replaceAll("(?<=[^\0\n])\0++(?=[^\n])", "\n");
+  }
+
+  /** A meter may erase itself with spaces or a terminal code. */
+  private static String lastFrame(String line) {
+    return Stream.of(line.split("\r", -1))
+        .reduce((shown, next) -> Sanitizer.sendable(next).isBlank() ? shown : next)
+        .orElseThrow();
   }
 
   private ParameterException wrong(String message) {

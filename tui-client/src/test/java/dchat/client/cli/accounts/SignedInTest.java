@@ -12,13 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Commands for scripts that use the name and session saved by the chat. */
 @Tag("gate")
@@ -209,6 +212,26 @@ class SignedInTest {
         .startsWith("dchat: standard input is too long");
   }
 
+  static Stream<Arguments> pipedTexts() {
+    return Stream.of(
+        Arguments.of("Total\n\r  0%\r 50%\r100%\ndone\n", "Total\n100%\ndone"),
+        Arguments.of("10%\r90%\r\r\n\r\ndone\r\n", "90%\n\ndone"),
+        Arguments.of("10%\r90%\r   \r\u001b[K\ndone", "90%\ndone"),
+        Arguments.of("start\n10%\r20%\r", "start\n20%"),
+        Arguments.of("old\rMac\r", "old\nMac"),
+        Arguments.of("a.txt\0b c.txt\0", "a.txt\nb c.txt"),
+        Arguments.of(".\0./a.txt\0", ".\n./a.txt"),
+        Arguments.of("\0\0\0rotated\0\nlog\n", "rotated\nlog"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("pipedTexts")
+  void a_progress_meter_is_one_line_and_a_list_with_nuls_is_several(String input, String message)
+      throws Exception {
+    assertThat(dchatReading(input, "send", "ops", "-")).startsWith("committed 1");
+    assertThat(cluster.log()).singleElement().returns(message, ChatEvent::text);
+  }
+
   @Test
   void files_are_sent_with_a_message_and_saved_again() throws Exception {
     Path log = Files.writeString(state.resolve("a.log"), "line 40");
@@ -247,7 +270,7 @@ class SignedInTest {
         .isEqualTo("dchat: there is no file no.txt\n");
     assertThat(dchat("send", "ops", "--file", log, log)).contains("write --file before each file");
     assertThat(dchat("send", "ops", "--file", "-", "-")).contains("both the message and a file");
-    assertThat(dchat("send", "ops")).contains("add a message, or a file with --file");
+    assertThat(dchat("send", "ops")).contains("add a message, - to read standard input, or a file");
     assertThat(cluster.log()).isEmpty();
   }
 
