@@ -26,7 +26,10 @@ function shownOn(pane, text) {
   const blocks = lines.filter(({ code }) => code);
   const measured = blocks.map(rowsOf).map((rows) => ({ rows: rows.length, scale: 1, mentions: mentionsIn(rows) }));
   const { kept, isCut } = shorten(measured, lines.flatMap(rowsOf).length, pane);
-  const rows = lines.flatMap((line) => rowsOf(line).slice(0, kept[blocks.indexOf(line)]));
+  const rows = lines.flatMap((line) => {
+    const { start, end } = kept[blocks.indexOf(line)] ?? {};
+    return [...rowsOf(line).slice(0, start), ...(end ? joined(fold.endOf(line)).split('\n').slice(-end) : [])];
+  });
   const body = isCut ? [...rows.slice(0, openingOf(mentionsIn(rows))), joined(fold.end)] : rows;
   return { shown: [...body, ...fold.excerpts.map(wordsOf)].join('\n'), isCut };
 }
@@ -67,13 +70,22 @@ test('the end has the last four lines, without those of an excerpt, and whole ch
   assert.equal(joined(folded(`${'🙂'.repeat(900)}!`).end), `${'🙂'.repeat(599)}!`);
 });
 
+test('the end of a block has no blank lines below it, and nothing from outside', () => {
+  const ends = (text) => {
+    const lines = linesIn(LINES + text);
+    return lines.filter(({ code }) => code).map((line) => joined(foldOf(lines, isForAnn).endOf(line)));
+  };
+  assert.deepEqual(ends('```\na\nb\nc\nd\ne\n\n\n```\nor\n```sh\nf\n```\nBye'), ['b\nc\nd\ne', 'f']);
+});
+
 test('a few lines are folded on no screen', () => {
   assert.equal(folded('- a\n- @ann\n- b\n```\nc\n```'), undefined);
   assert.equal(folded('x\n'.repeat(19) + 'x'), undefined);
 });
 
 test('a block stays whole if its label and excerpts would take as much room', () => {
-  const keptOf = (rows, mentions) => shorten([{ rows, scale: 1, mentions }], 100, 20).kept;
+  const keptOf = (rows, mentions) =>
+    shorten([{ rows, scale: 1, mentions }], 100, 20).kept.map(({ start, end }) => start + end);
   assert.deepEqual([keptOf(5, []), keptOf(9, []), keptOf(9, [6])], [[5], [4], [9]]);
 });
 

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Measures a long message and folds it. The rest is only clipped, so the browser still finds and copies it. Hidden
- * mentions and the message's end are repeated below the clipped part.
+ * mentions and the end are repeated below each clipped part.
  *
  * @import { Line, Piece } from './format.js'
  * @import { Excerpt, Fold } from './folds.js'
@@ -89,12 +89,12 @@ export class Folding extends Component {
       return { rows, scale: height / row, mentions: rowsOf(frame, cited, height), scrollbar };
     });
     const { kept, isCut, screen } = shorten(blocks, body.offsetHeight / row, (this.size.height - AROUND_PANE) / row);
-    const isLong = isCut || blocks.some(({ rows }, at) => kept[at] < rows);
+    const isLong = isCut || kept.some(({ end }) => end > 0);
     box.classList.toggle('unfolded', isLong && isOpen);
     const isFolded = box.classList.toggle('folded', isLong && !isOpen);
-    blocks.forEach(({ rows, scale, scrollbar }, at) => {
-      parts[at].classList.toggle('shortened', isFolded && kept[at] < rows);
-      parts[at].style.setProperty('--kept', `${kept[at] * scale * row + scrollbar + 1}px`);
+    blocks.forEach(({ scale, scrollbar }, at) => {
+      parts[at].classList.toggle('shortened', isFolded && kept[at].end > 0);
+      parts[at].style.cssText = `--kept: ${kept[at].start * scale * row + scrollbar + 1}px; --end: ${kept[at].end}lh`;
     });
     if (isFolded && isCut) {
       const opening = openingOf(rowsOf(body, cited.filter(isInView), row));
@@ -131,6 +131,7 @@ export class Folding extends Component {
         h('div', null, element),
         excerpts,
         button(showAll(line.code?.trimEnd().split('\n').length ?? 0)),
+        h('p', { class: 'cited end', dir: 'ltr', translate: false }, h('span', null, fold.endOf(line).map(draw))),
       );
     };
     return h(
@@ -192,12 +193,15 @@ export class Folding extends Component {
  * @param {Element[]} mentions
  */
 function showExcerpts(box, mentions) {
-  const inEnd = allIn(box, '.end .for-reader');
   // An excerpt takes its room from the beginning, which may hide an earlier mention.
   for (const excerpt of allIn(box, '.cited').reverse()) {
     const at = Number(excerpt.dataset.mention);
-    const isBelowClip = excerpt.matches('.cut > *, .folding:not(.cut) .shortened > *');
-    const isInEnd = () => box.matches('.cut') && isInView(inEnd[at - mentions.length + inEnd.length]);
+    const whole = /** @type {Element} */ (excerpt.parentElement);
+    const isBelowClip = excerpt.matches('.shortened > .end')
+      ? boxOf(excerpt).top < boxOf(box.children[0]).bottom
+      : excerpt.matches('.cut > *, .folding:not(.cut) .shortened > *');
+    const fromEnd = () => at - mentions.findLastIndex((one) => whole.contains(one)) - 1;
+    const isInEnd = () => at >= 0 && isInView(allIn(whole, ':scope > .end .for-reader').at(fromEnd()));
     excerpt.classList.toggle('shown', isBelowClip && !isInView(mentions[at]) && !isInEnd());
   }
 }

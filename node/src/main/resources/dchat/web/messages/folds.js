@@ -6,7 +6,8 @@
  * @import { Line, Piece } from './format.js'
  * @typedef {Piece & {line: Line}} Cited
  * @typedef {{mention: number, line: Line, pieces: Cited[]}} Excerpt   mention: which of the reader's it begins with
- * @typedef {{count: number, mentions: number, excerpts: Excerpt[], end: Cited[]}} Fold
+ * @typedef {{count: number, mentions: number, excerpts: Excerpt[], end: Cited[], endOf: (block: Line) => Cited[]}} Fold
+ * @typedef {{start: number, end: number}} Kept   a block's rows; `end` is 0 if it stays whole
  * @typedef {{rows: number, scale: number, mentions: number[]}} Block
  *     scale: the height of its rows, in rows of text; mentions: the rows that have an excerpt, from 0
  */
@@ -73,12 +74,21 @@ export function foldOf(lines, isForReader) {
     line: piece.line,
     pieces: between(starts[at], stops[at]),
   }));
-  const { length } = text.trimEnd();
-  const ending = length - passageOf([...text.slice(0, length)].reverse().join('')).length;
-  const overlap = stops.find(
-    (stop, at) => starts[at] < ending && ending < stop && stop < length && text[stop] === '\n',
-  );
-  return { count, mentions: mentions.length, excerpts, end: between(overlap ? overlap + 1 : ending, length) };
+  /** @type {(from: number, to: number) => Cited[]} */
+  const endBetween = (from, to) => {
+    const own = text.slice(from, to).trimEnd();
+    const length = from + own.length;
+    const ending = length - passageOf([...own].reverse().join('')).length;
+    const overlap = stops.find(
+      (stop, at) => starts[at] < ending && ending < stop && stop < length && text[stop] === '\n',
+    );
+    return between(overlap ? overlap + 1 : ending, length);
+  };
+  const endOf = (/** @type {Line} */ block) => {
+    const own = pieces.filter(({ line }) => line === block);
+    return endBetween(own[0].to, own[own.length - 1].to);
+  };
+  return { count, mentions: mentions.length, excerpts, end: endBetween(0, text.length), endOf };
 }
 
 /**
@@ -112,7 +122,7 @@ function leadOf(before) {
 }
 
 /**
- * Returns the rows that each block keeps, and whether the message is still too tall.
+ * Returns the rows that each block keeps at its beginning and its end, and whether the message is still too tall.
  *
  * @param {Block[]} blocks
  * @param {number} height of the whole message, in rows of text
@@ -135,18 +145,20 @@ export function shorten(blocks, height, pane) {
  */
 export const openingOf = (mentions) => pastMentions(OPENING_ROWS, mentions);
 
-/** @type {(block: Block, limit: number) => number} */
+/** @type {(block: Block, limit: number) => Kept} */
 function keptOf(block, limit) {
-  const kept = pastMentions(Math.min(limit, block.rows > MAX_ROWS ? LONG_BLOCK_ROWS : block.rows), block.mentions);
-  return savedBy(block, kept) > 0 ? kept : block.rows;
+  const rows = Math.min(limit, block.rows > MAX_ROWS ? LONG_BLOCK_ROWS : block.rows);
+  const end = Math.min(PASSAGE_ROWS, Math.floor(rows / 2));
+  const kept = { start: pastMentions(rows - end, block.mentions), end };
+  return savedBy(block, kept) > 0 ? kept : { start: block.rows, end: 0 };
 }
 
 /** @type {(rows: number, mentions: number[]) => number} */
 const pastMentions = (rows, mentions) =>
   mentions.reduce((end, row) => (row <= end ? Math.max(end, row + PASSAGE_ROWS) : end), rows);
 
-/** @type {(block: Block, kept: number) => number} */
-function savedBy({ rows, scale, mentions }, kept) {
-  const excerpts = mentions.filter((row) => row >= kept).length;
-  return (rows - kept) * scale - LABEL_ROWS - excerpts * PASSAGE_ROWS;
+/** @type {(block: Block, kept: Kept) => number} */
+function savedBy({ rows, scale, mentions }, { start, end }) {
+  const excerpts = mentions.filter((row) => row >= start && row < rows - end).length;
+  return (rows - start - end) * scale - LABEL_ROWS - excerpts * PASSAGE_ROWS;
 }

@@ -69,7 +69,7 @@ final class Fold {
     List<Integer> mentions = options.reader().rowsIn(rows).stream().limit(MAX_MENTIONS).toList();
     List<Row> shown = rows;
     for (int limit = MAX_ROWS; limit >= PASSAGE_ROWS; limit--) {
-      shown = without(restOfBlocks(limit), mentions, PASSAGE_ROWS);
+      shown = without(middleOfBlocks(limit), mentions, PASSAGE_ROWS);
       if (shown.size() <= screen) {
         return shown;
       }
@@ -81,14 +81,15 @@ final class Fold {
     return shown;
   }
 
-  /** Returns the rows that are hidden if no block may have more than some. */
-  private BitSet restOfBlocks(int limit) {
+  /** Returns the rows to hide if no block may exceed a limit. Errors are often at the end. */
+  private BitSet middleOfBlocks(int limit) {
     BitSet hidden = new BitSet();
     int from = 0;
     for (Part part : parts) {
       int size = part.rows().size();
       int kept = Math.min(limit, size > MAX_ROWS ? LONG_BLOCK_ROWS : size);
-      hidden.set(from + kept, from + size);
+      int end = Math.min(PASSAGE_ROWS, kept / 2);
+      hidden.set(from + kept - end, from + size - end);
       from += size;
     }
     hidden.andNot(prose);
@@ -97,7 +98,7 @@ final class Fold {
 
   /** Returns all rows but a beginning of about two passages, and an end of one. */
   private BitSet middle(int passage) {
-    BitSet hidden = restOfBlocks(passage);
+    BitSet hidden = middleOfBlocks(passage);
     int from = 0;
     for (int kept = 1; kept < 2 * passage; kept++) {
       from = hidden.nextClearBit(from) + 1;

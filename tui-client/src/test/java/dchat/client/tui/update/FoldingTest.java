@@ -117,7 +117,8 @@ class FoldingTest {
     // Expanding also shows the URLs of links.
     if (!text.contains("](")) {
       assertThat(whole).as(text).hasSize(folded.size() + hidden + Math.min(1, hidden));
-      assertThat(folded).startsWith(whole.stream().limit(3).toArray(String[]::new));
+      assertThat(folded).startsWith(whole.stream().limit(2).toArray(String[]::new));
+      assertThat(folded).endsWith(whole.get(whole.size() - 1 - Math.min(1, hidden)));
     }
     assertThat(rows(toggled(c))).as("folded again").isEqualTo(folded);
     return folded;

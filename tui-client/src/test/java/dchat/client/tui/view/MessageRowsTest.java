@@ -110,7 +110,8 @@ class MessageRowsTest {
     String lines = "x\n".repeat(30);
     assertThat(texts(rows("see\n```\n" + lines + "```\nwhy?")))
         .hasSize(13)
-        .endsWith("    [20 more lines: ^X v]", "    why?");
+        .containsSequence("      x", "    [20 more lines: ^X v]", "      x")
+        .endsWith("      x", "    why?");
     assertThat(texts(rows(lines + "@ann why?\n" + lines.strip())))
         .containsSubsequence(
             "    [23 more lines of text: ^X v]",
