@@ -32,12 +32,12 @@ function notified(text) {
 const answered = (parts) => offerFor(parts, notified(marked(candidatesIn(parts))));
 
 for (const example of examples('long-texts')) {
-  const { name, before = '', paste, after = '', message, file = paste, offered = '', silent = '' } = example;
+  const { name, before = '', paste, after = '', message, offered = '', silent = '' } = example;
   test(`a long paste: ${name}`, () => {
     const parts = withoutBlock(afterPaste(before, joined(paste), after));
     const offer = example.unanswered ? offerFor(parts) : answered(parts);
     assert.equal(parts.message, message);
-    assert.ok(parts.file.trimEnd() === writable(joined(file)).trimEnd(), 'the file');
+    assert.ok(parts.file.trimEnd() === writable(joined(paste)).trimEnd(), 'the file is the paste');
     assert.deepEqual([listed(offer.people), listed(offer.silent)], [offered, silent]);
     assert.equal(offer.message, example.notifying ?? message);
   });

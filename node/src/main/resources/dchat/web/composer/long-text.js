@@ -2,6 +2,7 @@
 /** Divides a text that is too long for a message into a file and the words around it. Pure. */
 
 import { pastedIn } from '../messages/pasted.js';
+import { languageOf } from './code-detection.js';
 import { MAX_LINE, isEverybody, missing, nameOf, withLead, withMentions } from './excerpts.js';
 import { blocksIn, withCodeEnded } from './markup.js';
 
@@ -20,12 +21,20 @@ export const LONG_PASTE = 'plain';
 export const isTooLong = (text) =>
   text.length > 2 * MAX_CHARACTERS || (text.length > MAX_CHARACTERS && [...text].length > MAX_CHARACTERS);
 
-/** Whether a paste has its own fences, or mentions somebody in a short first line. @param {string} text */
-export const hasSentence = (text) => /```|^(?=.{0,500}\n).*(?<!\w)@\w/.test(text);
+/** Returns a short first line. In code, "@all" is a variable, which backticks silence. @param {string} text */
+function headingOf(text) {
+  const first = text
+    .trim()
+    .split(/\n|```/, 1)[0]
+    .trim();
+  if (first.length > MAX_LINE) return '';
+  const isSilent = missing(first, '').some(isEverybody) && languageOf(text) !== null;
+  return isSilent ? `\`${first.replaceAll('`', '')}\`` : withLead(first, text);
+}
 
 /**
  * Takes out the longest block. If it is small, or the rest is still too long, the file has everything, and the message
- * repeats a short first line.
+ * repeats a short first line. So does the message of a paste without other words.
  *
  * @param {string} draft
  * @returns {Parts}
@@ -33,6 +42,9 @@ export const hasSentence = (text) => /```|^(?=.{0,500}\n).*(?<!\w)@\w/.test(text
 export function withoutBlock(draft) {
   const text = withCodeEnded(draft);
   const blocks = blocksIn(text);
+  const [paste] = blocks;
+  if (paste?.language === LONG_PASTE && !(text.slice(0, paste.from) + text.slice(paste.to)).trim())
+    return { message: headingOf(paste.code), file: paste.code, whole: withCodeEnded(paste.code) };
   const whole = blocks
     .filter(({ language }) => language === LONG_PASTE)
     .reduceRight((all, { from, to, code }) => all.slice(0, from) + code + all.slice(to), text);
@@ -43,9 +55,7 @@ export function withoutBlock(draft) {
     const message = withLead(around.join('\n').trim(), whole);
     if (!isTooLong(message) && !missing(message, whole).length) return { message, file: block.code, whole };
   }
-  const [first] = text.split('\n', 1);
-  const isHeading = first.length <= MAX_LINE && !first.includes('```');
-  return { message: isHeading ? withLead(first.trim(), text) : '', file: draft, whole };
+  return { message: headingOf(text), file: draft, whole };
 }
 
 /**

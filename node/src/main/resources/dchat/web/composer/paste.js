@@ -4,16 +4,13 @@
 import { firstLines, parts } from '../messages/text.js';
 import { languageOf } from './code-detection.js';
 import { missing } from './excerpts.js';
-import { LONG_PASTE, hasSentence, isTooLong } from './long-text.js';
+import { LONG_PASTE, isTooLong } from './long-text.js';
 import { blockAt, blocksIn, fenced } from './markup.js';
 import { formatsIn } from './rich-text.js';
 import { parse } from './writing.js';
 
 /** A longer text isn't searched for links and formats, because it can't be a message. */
 const MAX_LENGTH = 20_000;
-
-/** Fences take two more edits of the input, which are slow for a whole file. */
-const MAX_FENCED = 100_000;
 
 /** Returns the markup, or nothing if it wouldn't be shown as a link. @param {string} label @param {string} url */
 function named(label, url) {
@@ -98,7 +95,7 @@ function isLiteral(value, at) {
  * @param {{value: string, selectionStart: number, selectionEnd: number}} input before the paste @param {string} text
  */
 export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text) {
-  if (text.length > MAX_FENCED || /`{16}/.test(text)) return null;
+  if (/`{16}/.test(text)) return null;
   const result = value.slice(0, from) + text + value.slice(to);
   const block = blockAt(value, from);
   if (block && text.includes(block.fence) && from >= block.start && to <= block.start + block.code.length) {
@@ -112,12 +109,9 @@ export function fenceFor({ value, selectionStart: from, selectionEnd: to }, text
     return { from, to: from, text: '\n', start: from + text.length + 1, end: from + text.length + 1 };
   // A fence before "/dm" would post a private message in the room.
   if (isLiteral(value, from) || 'name' in parse(result)) return null;
-  // Whatever such a paste is, fences keep it apart from the sentence when it becomes a file. It may bring its own sentence.
+  // Whatever such a paste is, fences keep it apart from the sentence when it becomes a file.
   const isFile = isTooLong(result) && text.length > value.length;
-  const detected = languageOf(text);
-  const isProseAlone = detected === null && result.trim() === text.trim();
-  if (isFile && isProseAlone && hasSentence(text)) return null;
-  const language = isFile ? LONG_PASTE : detected;
+  const language = isFile ? LONG_PASTE : languageOf(text);
   if (language === null) return null;
   const edit = fenced(result, { from, to: from + text.length, code: text, language });
   return { ...edit, start: from + edit.text.length, end: from + edit.text.length };

@@ -167,6 +167,20 @@ class BrowserCodeInputIT {
     page.keyboard().press("Enter");
     assertThat(omar.locator(".called .typed").last()).hasText("@omar restore:");
 
+    paste(page, "Why does this fail?\n" + frame.repeat(500));
+    press(page, "Attach the long part as a file");
+    assertThat(page.locator("#line")).hasValue("Why does this fail?");
+    page.keyboard().press("Enter");
+    assertThat(omar.locator("[data-id]").last().locator(".excerpt pre"))
+        .containsText("Why does this fail?");
+
+    page.keyboard().type("And this? ");
+    paste(page, frame.repeat(2_400));
+    press(page, "Attach the long part as a file");
+    assertThat(page.locator("#line")).hasValue("And this?");
+    page.keyboard().press("Enter");
+    assertThat(omar.locator("[data-id] .typed").last()).hasText("And this?");
+
     page.keyboard().type("an old chat");
     paste(page, "@here lunch\nask @omar, @nobody\n" + "copied a file\n".repeat(1_400));
     assertThat(page.locator(".too-long")).containsText("The file won’t notify @here.");

@@ -83,10 +83,7 @@ class LongTextsTest {
       assertThat(lastText(c))
           .isEqualTo("y".equals(answer) ? example.path("notifying").asText(message) : message);
       String file = c.requested(Cmd.UploadText.class).getLast().text();
-      assertThat(Sanitizer.sendable(file).stripTrailing())
-          .isEqualTo(
-              Sanitizer.sendable(joined(example.path(example.has("file") ? "file" : "paste")))
-                  .stripTrailing());
+      assertThat(file.equals(paste)).as("the file is the paste").isTrue();
     }
     if (example.has("piped")) {
       assertThat(Excerpts.outerLines(Sanitizer.sendable(paste).stripTrailing()))
@@ -135,7 +132,7 @@ class LongTextsTest {
     assertThat(c.model.outbox().pending()).isEmpty();
     assertThat(lookUp(c).screen())
         .contains("send as a file? y notifies @omar, f doesn't, n cancels");
-    assertThat(lastText(c.enter("y"))).isEqualTo("cc @omar, @nobody");
+    assertThat(lastText(c.enter("y"))).isEqualTo("copied a file\ncc @omar, @nobody");
   }
 
   @Test
