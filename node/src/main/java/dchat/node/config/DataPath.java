@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 
 /** Reads the path of a data folder, where a typo would start an empty chat in a strange place. */
 public final class DataPath {
-  /** HOCON keeps these quotes, and neither it nor Java knows the home folders of a shell. */
-  private static final Pattern MISTYPED = Pattern.compile("(?s)['\"`‘’‚“”„«»~].*|.*['\"`‘’“”«»]");
+  /** HOCON keeps these quotes, and neither it nor Java expands a shell's tildes and variables. */
+  private static final Pattern MISTYPED =
+      Pattern.compile("(?s)['\"`‘’‚“”„«»~].*|.*['\"`‘’“”«»]|(.*/)?\\$[{A-Za-z].*");
 
   private DataPath() {}
 
@@ -16,7 +17,7 @@ public final class DataPath {
    * Replaces {@code ~/} by the home folder. Earlier versions took all of these characters
    * literally, so a folder of that name is still used.
    *
-   * @throws BadSettings if the path is in quotes, or begins with another tilde
+   * @throws BadSettings if the path is in quotes, has a variable, or begins with another tilde
    */
   public static Path of(String text) {
     Path literal = Path.of(text);
@@ -28,7 +29,7 @@ public final class DataPath {
     String[] files = literal.toFile().list();
     if (MISTYPED.matcher(text).matches() && (files == null || files.length == 0)) {
       throw new BadSettings(
-          "The data folder %s would have a quote or a tilde in its name. Write the full path, in a configuration file with straight double quotes: \"/srv/chat\""
+          "The data folder %s would have a quote, a tilde or a $ in its name. Write the full path, in a configuration file with straight double quotes: \"/srv/chat\""
               .formatted(text));
     }
     return literal;

@@ -365,6 +365,14 @@ class NodeSettingsTest {
         .withMessageContaining("straight double quotes");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"$HOME/dchat", "${HOME}/dchat", "/home/$USER/dchat"})
+  void a_data_folder_with_a_variable_of_the_shell_is_refused(String path) {
+    assertThatExceptionOfType(StartException.BadSettings.class)
+        .isThrownBy(() -> load(valid("dchat.node.data = \"" + path + "\"")))
+        .withMessageContaining("Write the full path");
+  }
+
   @Test
   void a_folder_with_a_quote_opens_if_it_is_in_use() throws Exception {
     Path folder = Files.createDirectory(temp.resolve("chat'"));
