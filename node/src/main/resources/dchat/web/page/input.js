@@ -27,11 +27,14 @@ export function shortcutOf({ key = '', code, shiftKey }) {
   return latin.length === 1 && !shiftKey ? latin.toLowerCase() : latin;
 }
 
+/** Editing commands are slow for a whole file, so a longer edit can't be undone. */
+const MAX_UNDOABLE = 100_000;
+
 /** Edits a field as typing would, with an input event. @param {HTMLTextAreaElement} input @param {string} text */
 export function replaceText(input, text, from = input.selectionStart, to = input.selectionEnd) {
   input.setSelectionRange(from, to);
   // Only editing commands keep the undo history, and they need the focus.
-  if (input === document.activeElement && insert(text)) return;
+  if (input === document.activeElement && text.length <= MAX_UNDOABLE && insert(text)) return;
   input.setRangeText(text, from, to, 'end');
   input.dispatchEvent(new Event('input'));
 }
