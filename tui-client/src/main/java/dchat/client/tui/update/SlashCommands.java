@@ -20,6 +20,7 @@ import dchat.client.tui.view.Timeline;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -294,11 +295,11 @@ final class SlashCommands {
 
   /** Refuses an argument for which the syntax has no place. */
   private static Handler checked(String syntax, String help, Handler handler) {
-    Predicate<String> fits =
-        a -> syntax.endsWith(" [all]") ? a.equals("all") : syntax.contains(" ");
+    boolean takesAll = syntax.endsWith(" [all]");
+    Predicate<String> fits = a -> takesAll ? "all".equalsIgnoreCase(a) : syntax.contains(" ");
     return (m, a) ->
         a.isEmpty() || fits.test(a)
-            ? handler.run(m, a)
+            ? handler.run(m, takesAll ? a.toLowerCase(Locale.ROOT) : a)
             : Step.of(m.error("unexpected \"%s\"; use %s (%s)".formatted(a, syntax, help)));
   }
 
@@ -334,7 +335,7 @@ final class SlashCommands {
     List<String> found =
         usages(model).stream()
             .map(one -> one.syntax() + ": " + one.help())
-            .filter(line -> line.contains(word))
+            .filter(line -> line.toLowerCase(Locale.ROOT).contains(word.toLowerCase(Locale.ROOT)))
             .toList();
     return found.isEmpty()
         ? model.error("no command matches; /help lists all")

@@ -143,6 +143,7 @@ class CommandTargetsTest {
   @Test
   void help_explains_a_named_command() {
     assertThat(ann.connect().c.enter("/help remind").lastNote()).startsWith("/remind [WHEN]: ");
+    assertThat(ann.c.enter("/Help TOPIC").lastNote()).contains("topic");
   }
 
   @Test

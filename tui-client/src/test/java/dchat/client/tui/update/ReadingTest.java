@@ -202,7 +202,7 @@ class ReadingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/read", "/read all"})
+  @ValueSource(strings = {"/read", "/read all", "/READ ALL"})
   void read_includes_a_message_that_was_posted_before_rejoining(String command) {
     ann.chatter("ops", 3).connect().enter("/room ops");
     ann.joined.remove("ops");
