@@ -127,6 +127,12 @@ class RealTerminalTest {
   }
 
   @Test
+  void a_late_report_of_the_background_changes_the_colours_and_is_not_typed() {
+    terminal.type("a\u001b]11;rgb:ffff/").type("ffff/ffff\u0007b").awaitText("ann> ab");
+    eventually(TIMEOUT, () -> assertThat(terminal.colouredScreen()).contains("48;5;253"));
+  }
+
+  @Test
   void the_client_survives_any_terminal_size() {
     terminal.type("hello").press("Enter").awaitPattern("you +hello");
     terminal.resize(20, 3).awaitText("needs 40x8");

@@ -76,6 +76,11 @@ public final class Tmux implements AutoCloseable {
     return run(List.of("capture-pane", "-p"));
   }
 
+  /** Returns the screen with the control sequences for its colours. */
+  public String colouredScreen() {
+    return run(List.of("capture-pane", "-p", "-e"));
+  }
+
   /** Returns the screen as a selection would copy it, with wrapped rows joined. */
   public String selection() {
     return run(List.of("capture-pane", "-p", "-J"));

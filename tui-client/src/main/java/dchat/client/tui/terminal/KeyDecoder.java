@@ -1,11 +1,11 @@
 package dchat.client.tui.terminal;
 
+import dchat.client.text.Formats;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.text.Palette;
 import dchat.client.unicode.Sanitizer;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Decodes the bytes of a terminal into key presses and pastes, however they are split. Unknown
@@ -36,7 +37,12 @@ final class KeyDecoder {
   private final List<Msg> messages = new ArrayList<>();
   private final ByteArrayOutputStream pasted = new ByteArrayOutputStream();
   private final StringBuilder typed = new StringBuilder();
+  private final Background background = new Background();
   private byte[] rest = {};
+
+  /** Whether the last byte was an ESC that passed for the key. It may have begun an answer. */
+  private boolean followsEscape;
+
   private boolean pasting;
   private boolean hasLostLetters;
   private boolean wantsMouse;
@@ -75,6 +81,11 @@ final class KeyDecoder {
     return was;
   }
 
+  /** Returns the palette for the background, once the terminal has reported that. */
+  Optional<Palette> palette() {
+    return background.palette();
+  }
+
   /** Decodes the waiting bytes as complete, because no more have arrived for a while. */
   List<Msg> flush() {
     return decode(rest, true);
@@ -89,6 +100,7 @@ final class KeyDecoder {
         break;
       }
       at += used;
+      followsEscape = complete && bytes[at - 1] == ESC;
     }
     endOfText();
     rest = Arrays.copyOfRange(bytes, at, bytes.length);
@@ -107,7 +119,7 @@ final class KeyDecoder {
     }
     if (matching == PASTE_ENDS.length) {
       pasting = false;
-      messages.add(endOfPaste());
+      endOfPaste();
       pasted.reset();
       return matching;
     }
@@ -120,21 +132,36 @@ final class KeyDecoder {
     return 1;
   }
 
-  private Msg endOfPaste() {
+  private void endOfPaste() {
     if (pasted.size() > LONGEST_PASTE_BYTES) {
-      return new Msg.Told("can't paste more than 1 MiB; /upload sends a file", true);
+      messages.add(new Msg.Told("can't paste more than 1 MiB; /upload sends a file", true));
+      return;
     }
-    try {
-      var text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(pasted.toByteArray()));
-      return new Msg.Pasted(Sanitizer.sendable(text.toString()));
-    } catch (CharacterCodingException e) {
-      return Msg.Told.notUtf8("nothing was pasted");
+    String text = pasted.toString(StandardCharsets.UTF_8);
+    messages.add(new Msg.Pasted(Sanitizer.sendable(text)));
+    // The paste may contain replacement characters already.
+    int invalid =
+        count(text, "\ufffd")
+            - count(pasted.toString(StandardCharsets.ISO_8859_1), "\u00ef\u00bf\u00bd");
+    if (invalid > 0) {
+      String count = Formats.count(invalid, "character", "characters");
+      messages.add(new Msg.Told("the paste wasn't valid UTF-8: \ufffd replaces " + count, true));
     }
+  }
+
+  private static int count(String text, String part) {
+    return (text.length() - text.replace(part, "").length()) / part.length();
   }
 
   /** Takes one key. Returns the number of its bytes, or 0 if more are needed. */
   private int key(byte[] bytes, int at, boolean complete) {
     int first = bytes[at] & 0xFF;
+    if (first == ESC || followsEscape) {
+      OptionalInt answer = background.take(bytes, at, complete);
+      if (answer.isPresent()) {
+        return answer.getAsInt();
+      }
+    }
     if (first == ESC) {
       return escape(bytes, at, complete);
     }

@@ -19,6 +19,9 @@ final class Osc {
 
   static final String RESTORE_TITLE = ESC + "[23;2t";
 
+  /** Asks for the background colour. After the usual end, rxvt would answer with half of one. */
+  static final String ASK_BACKGROUND = BEGINS + "11;?\u0007";
+
   private Osc() {}
 
   /**

@@ -6,6 +6,7 @@ import com.googlecode.lanterna.terminal.ansi.UnixTerminal;
 import dchat.client.local.Shell;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.text.Frame;
+import dchat.client.tui.text.Palette;
 import dchat.client.tui.text.Theme;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -71,6 +72,9 @@ public final class TerminalDevice implements AutoCloseable {
 
   private final Tty tty;
   private Theme theme = Theme.NONE;
+  private Palette palette = Palette.NONE;
+  private Optional<Palette> reported = Optional.empty();
+  private boolean hasAsked;
   private final ExitHook exitHook;
   private Optional<Frame> shown = Optional.empty();
   private String title = "";
@@ -111,8 +115,17 @@ public final class TerminalDevice implements AutoCloseable {
   /** Shows {@code frame} by writing only the differences. */
   public synchronized void draw(Frame frame, Theme colours) throws IOException {
     theme = colours;
+    Palette wanted = theme.palette(reported, System.getenv());
+    if (wanted != palette) {
+      palette = wanted;
+      forget();
+    }
     if (restored || shown.filter(frame::equals).isPresent()) {
       return;
+    }
+    if (theme == Theme.AUTO && !hasAsked) {
+      hasAsked = true;
+      tty.write(Osc.ASK_BACKGROUND);
     }
     tty.write((printing ? ALTERNATE_SCREEN + MOUSE_ON : "") + UPDATE_BEGINS);
     printing = false;
@@ -223,6 +236,15 @@ public final class TerminalDevice implements AutoCloseable {
     tty.flush();
   }
 
+  /** Draws the screen again if the terminal has just reported its background. */
+  private synchronized void adopt(Optional<Palette> latest) throws IOException {
+    boolean isNews = !latest.equals(reported);
+    reported = latest;
+    if (isNews && shown.isPresent()) {
+      draw(shown.get(), theme);
+    }
+  }
+
   private void read(InputStream in, Consumer<Msg> events) {
     KeyDecoder decoder = new KeyDecoder(InstantSource.system());
     byte[] buffer = new byte[8192];
@@ -230,6 +252,7 @@ public final class TerminalDevice implements AutoCloseable {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
         List<Msg> messages = decoder.feed(buffer, n);
         messages.stream().map(msg -> checkFocus(msg, System.getenv())).forEach(events);
+        adopt(decoder.palette());
         if (decoder.wantsMouse()) {
           select(true);
         } else if (!messages.isEmpty()) {
@@ -280,7 +303,7 @@ public final class TerminalDevice implements AutoCloseable {
     private final Frame frame;
     private int row = -1;
     private int column = -1;
-    private Optional<Theme.Style> style = Optional.empty();
+    private Optional<Palette.Style> style = Optional.empty();
     private String link = "";
 
     Painter(Optional<Frame> before, Frame frame) {
@@ -322,7 +345,7 @@ public final class TerminalDevice implements AutoCloseable {
       if (row != r || column != c) {
         tty.setCursorPosition(c, r);
       }
-      Theme.Style wanted = theme.style(cell.tone(), cell.looks());
+      Palette.Style wanted = palette.style(cell.tone(), cell.looks());
       if (style.filter(wanted::equals).isEmpty()) {
         dress(wanted);
         style = Optional.of(wanted);
@@ -339,12 +362,12 @@ public final class TerminalDevice implements AutoCloseable {
       column = c + 1;
     }
 
-    private void dress(Theme.Style style) throws IOException {
+    private void dress(Palette.Style style) throws IOException {
       tty.resetColorAndSGR();
       for (SGR sgr : style.emphasis()) {
         tty.enableSGR(sgr);
       }
-      if (theme != Theme.NONE) {
+      if (palette != Palette.NONE) {
         tty.setForegroundColor(style.foreground());
         tty.setBackgroundColor(style.background());
       }

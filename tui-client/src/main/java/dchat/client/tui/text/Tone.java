@@ -1,7 +1,7 @@
 package dchat.client.tui.text;
 
 /**
- * The meaning of a piece of the screen. {@link Theme} decides how it looks. Words or marks always
+ * The meaning of a piece of the screen. {@link Palette} decides how it looks. Words or marks always
  * show the same information, too.
  */
 public enum Tone {
@@ -19,6 +19,9 @@ public enum Tone {
   OWN('o'),
   CODE('c'),
   QR('Q'),
+  BORDER('-'),
+  /** The border of the pane that has the keyboard. */
+  FOCUS('+'),
   BAR('b'),
   BAR_WARNING('W'),
   BAR_ERROR('E'),

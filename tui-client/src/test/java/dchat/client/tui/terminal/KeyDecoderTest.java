@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.text.Palette;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyDecoderTest {
   private Instant now = Instant.EPOCH;
@@ -208,11 +212,52 @@ class KeyDecoderTest {
   }
 
   @Test
-  void a_paste_in_another_encoding_is_refused() {
-    assertThat(feedLatin1("\u001b[200~caf\u00e9\u001b[201~"))
-        .singleElement()
-        .isInstanceOfSatisfying(Msg.Told.class, told -> assertThat(told.text()).contains("UTF-8"));
+  void a_paste_with_invalid_bytes_arrives_and_a_note_counts_them() {
+    assertThat(feedLatin1("\u001b[200~caf\u00e9 \u00ef\u00bf\u00bd \u00ff\u001b[201~"))
+        .containsExactly(
+            new Msg.Pasted("caf\ufffd \ufffd \ufffd"),
+            new Msg.Told("the paste wasn't valid UTF-8: \ufffd replaces 2 characters", true));
     assertThat(feed("\u001b[200~caf\ufffd\u001b[201~"))
         .containsExactly(new Msg.Pasted("caf\ufffd"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\u0007", "\u001b\\"})
+  void the_background_colour_is_never_typed_wherever_the_answer_pauses(String end) {
+    String answer = "\u001b]11;rgb:ffff/ffff/ffff" + end;
+    for (int pause = 1; pause <= answer.length(); pause++) {
+      List<Msg> all = new ArrayList<>(feed("a" + answer.substring(0, pause)));
+      all.addAll(decoder.flush());
+      all.addAll(feed(answer.substring(pause) + "b"));
+
+      // Nothing tells a lone ESC from the key.
+      all.removeAll(pause == 1 ? List.of(key(Key.Name.ESCAPE)) : List.of());
+      assertThat(all).containsExactly(key(Key.ofChar("a")), key(Key.ofChar("b")));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rgb:ffff/ffff/ffff, LIGHT_256",
+    "rgb:fd/f6/e3, LIGHT_256",
+    "rgba:F/F/F/8, LIGHT_256",
+    "rgb:0000/0000/0000, DARK_256",
+    "rgb:0000/0000/ffff, DARK_256",
+    "?,"
+  })
+  void the_background_colour_chooses_the_palette(String colour, Palette palette) {
+    assertThat(feed("\u001b]11;" + colour + "\u0007")).isEmpty();
+    assertThat(decoder.palette().orElse(null)).isEqualTo(palette);
+  }
+
+  @Test
+  void keys_that_begin_like_the_answer_still_arrive() {
+    assertThat(feed("]11;a")).hasSize(5);
+    assertThat(feed("\u001b]x")).containsExactly(key(Key.alt("]")), key(Key.ofChar("x")));
+    feed("\u001b");
+    decoder.flush();
+    feed("]");
+    assertThat(decoder.flush()).containsExactly(key(Key.ofChar("]")));
+    assertThat(feed("\u001b]11;rgb:ff\r")).containsExactly(key(Key.Name.ENTER));
   }
 }
