@@ -31,8 +31,6 @@ public record Line(
     MessageDetails details) {
   public static final long LOCAL = -1;
 
-  private static final String HINT = "hint";
-
   /** Creates a line without details. */
   public Line(long index, Instant at, Kind kind, String user, String text, String id) {
     this(index, at, kind, user, text, id, MessageDetails.NONE);
@@ -105,15 +103,6 @@ public record Line(
   static Line note(Kind kind, Instant at, String text) {
     // Sanitize it, because it may contain typed text.
     return new Line(LOCAL, at, kind, "", Sanitizer.text(text), "");
-  }
-
-  /** Returns whether this is a hint about an input, which the next one replaces. */
-  boolean isHint() {
-    return isLocal() && id.equals(HINT);
-  }
-
-  static Line hint(Instant at, String text) {
-    return new Line(LOCAL, at, Kind.ERROR, "", Sanitizer.text(text), HINT);
   }
 
   public boolean isLocal() {

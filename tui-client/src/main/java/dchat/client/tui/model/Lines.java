@@ -221,10 +221,6 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     return all.stream().anyMatch(goes) ? all(all.stream().filter(goes.negate()).toList()) : this;
   }
 
-  Lines withoutHints() {
-    return withoutNotices(Line::isHint);
-  }
-
   /** Returns whether there is room for another page of older messages. */
   public boolean hasRoom() {
     return all.size() < MOST - MOST / 10;

@@ -309,7 +309,7 @@ public record Model(
 
   /** Says why an input had no effect. Repeated attempts leave only one line. */
   public Model hint(String text) {
-    return changeShown(room -> room.loaded(Lines::withoutHints).with(Line.hint(now, text), true));
+    return Transient.HINT.show(this, text);
   }
 
   /** Adds a notice of this program to the pane that has the keyboard. */

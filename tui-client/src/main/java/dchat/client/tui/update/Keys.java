@@ -17,6 +17,7 @@ import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.Transient;
 import dchat.client.tui.model.Ui;
 import dchat.client.tui.text.LongText;
 import dchat.client.tui.view.InputLine;
@@ -308,6 +309,7 @@ public final class Keys {
     Model cleared = Seen.leaving(stays ? taken(model, text) : toNow(taken(model, text)), mayLeave);
     return commands
         .run(cleared, text)
+        .map(step -> Transient.ofCommand(cleared, step))
         .orElseGet(
             () ->
                 Step.of(
@@ -320,7 +322,7 @@ public final class Keys {
   /** Takes a line out of the input. The Up key brings it back. */
   private static Model taken(Model model, String text) {
     Pane pane = model.pane().history(model.pane().history().add(text));
-    return model.pane(pane.editor(pane.editor().cleared()));
+    return Transient.HINT.remove(model.pane(pane.editor(pane.editor().cleared())));
   }
 
   private Step tab(Model model, int step) {

@@ -31,6 +31,7 @@ import dchat.client.tui.model.Reports;
 import dchat.client.tui.model.RoomChanges;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.Transient;
 import dchat.client.tui.model.Typing;
 import dchat.client.tui.model.Ui;
 import dchat.client.tui.outbox.Outbox;
@@ -108,6 +109,7 @@ public final class Update {
     Step step =
         (isKey ? attend(model, model.ui().gaze().hasFocus()) : Step.of(model))
             .then(m -> react(m, msg))
+            .then(after -> Step.of(Transient.sweep(model, after)))
             .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
             .then(m -> Step.of(Audiences.askWhenDue(m)))
             .then(OwnRooms::visit)
@@ -190,7 +192,8 @@ public final class Update {
     }
     if (isOver(model, now, Link.LONG_ELECTION) && !(model.identity() instanceof Identity.Joining)) {
       later =
-          later.warning("no leader for 3 s; your messages wait here and are sent automatically");
+          Transient.NO_LEADER.show(
+              later, "no leader for 3 s; your messages wait here and are sent automatically");
     }
     Step step = Outgoing.pump(ReadingPosition.markMissed(later)).then(Notifications::onTick);
     if (isDue(model, now, SessionEnd.BAN_PAUSE)
@@ -278,7 +281,8 @@ public final class Update {
             model.link(model.link().live(model.now())).outbox(model.outbox().hurry()));
     // The last connection may have broken off between the events of one entry.
     Step step =
-        Outgoing.pump(Badges.stale(wasOffline ? live.note("connected again") : live))
+        Outgoing.pump(
+                Badges.stale(wasOffline ? Transient.RECOVERY.show(live, "connected again") : live))
             .then(Attachments::resumeView);
     return isCompleteReplay && !wasOffline ? step : step.then(People::read);
   }
@@ -314,7 +318,8 @@ public final class Update {
     Model heard = model.link(model.link().heard(beat, model.now()));
     if (longWithout && beat.leader().isPresent()) {
       heard =
-          heard.note(
+          Transient.RECOVERY.show(
+              heard,
               beat.leader().get()
                   + " leads now"
                   + (model.showsFigures() ? ", term " + beat.term() : ""));
