@@ -132,10 +132,10 @@ final class Partition {
     if (now.isEmpty()) {
       return "";
     }
-    // An acknowledgement may have arrived just before the cut.
     return now.getAsLong() > firstCommit.getAsLong()
         ? " The minority's commit index rose from %d to %d."
-            .formatted(firstCommit.getAsLong(), now.getAsLong())
+                .formatted(firstCommit.getAsLong(), now.getAsLong())
+            + " It can still rise for entries that a majority stored just before the cut."
         : " The minority committed nothing, because an entry needs %d of %d nodes."
             .formatted(size / 2 + 1, size);
   }

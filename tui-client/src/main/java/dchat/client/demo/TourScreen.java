@@ -1,7 +1,12 @@
 package dchat.client.demo;
 
+import static java.util.stream.Collectors.joining;
+
+import dchat.client.tui.text.Row;
+import dchat.client.tui.text.Tone;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -15,12 +20,15 @@ final class TourScreen {
   /** The pause after a message on a terminal, so that people can read it. */
   private static final Duration READING = Duration.ofMillis(450);
 
+  private static final int COLUMNS = 79;
+  private static final int CHECKLIST_COLUMNS = 70;
+
+  /** The tour reads no input, so it can't ask for the background. These suit black and white. */
   private enum Ink {
     BOLD("1"),
-    GRAY("90"),
-    GREEN("32"),
-    RED("1;31"),
-    CYAN("36");
+    GRAY("38;5;243"),
+    GREEN("38;5;29"),
+    RED("1;38;5;231;48;5;124");
 
     private final String code;
 
@@ -50,12 +58,12 @@ final class TourScreen {
 
   void chapter(String text) {
     chapter++;
-    print("\n" + ink(Ink.BOLD, "%2d  %s".formatted(chapter, text)) + "\n");
+    print("\n" + ink(Ink.BOLD, wrap("%2d  ".formatted(chapter), text)) + "\n");
   }
 
   /** Prints a note, for example about a node. */
   void note(String text) {
-    print(clear() + ink(Ink.CYAN, "    -- " + text) + "\n");
+    print(clear() + wrap("    -- ", text) + "\n");
   }
 
   /** Prints a note for each sentence. */
@@ -75,7 +83,7 @@ final class TourScreen {
   /** A message that is being sent. */
   void pending(String user, String text) {
     if (terminal) {
-      print(clear() + ink(Ink.GRAY, line("...", user, text)));
+      print(clear() + ink(Ink.GRAY, line("...", user, text).lines().findFirst().orElseThrow()));
     }
   }
 
@@ -92,7 +100,7 @@ final class TourScreen {
   }
 
   void failed(String why) {
-    print(clear() + ink(Ink.RED, "    FAILED: " + why) + "\n");
+    print(clear() + ink(Ink.RED, wrap("    FAILED: ", why)) + "\n");
   }
 
   void checklistHead() {
@@ -100,31 +108,48 @@ final class TourScreen {
   }
 
   void passed(String what, Duration took) {
-    print(ink(Ink.GREEN, "ok  ") + "%-66s%9s%n".formatted(what, seconds(took)));
+    String rows = wrap("    ", what, CHECKLIST_COLUMNS);
+    int last = rows.length() - rows.lastIndexOf('\n') - 1;
+    String gap = " ".repeat(Math.max(0, CHECKLIST_COLUMNS - last));
+    print(ink(Ink.GREEN, "ok  ") + rows.stripLeading() + gap + "%9s%n".formatted(seconds(took)));
   }
 
   void notPassed(String what) {
-    print(ink(Ink.RED, "NO  ") + what + "\n");
+    print(ink(Ink.RED, "NO") + "  " + wrap("    ", what).stripLeading() + "\n");
   }
 
   void gaveUp(String why) {
-    print(clear() + ink(Ink.BOLD, "    GAVE UP: " + why) + "\n");
+    print(clear() + ink(Ink.BOLD, wrap("    GAVE UP: ", why)) + "\n");
   }
 
   void notReached(String what) {
-    print(ink(Ink.GRAY, "-   " + what) + "\n");
+    print(ink(Ink.GRAY, wrap("-   ", what)) + "\n");
   }
 
   void verdict(boolean good, String text) {
-    print("\n" + ink(good ? Ink.GREEN : Ink.RED, text) + "\n");
+    print("\n" + ink(good ? Ink.GREEN : Ink.RED, wrap("", text)) + "\n");
   }
 
   static String seconds(Duration time) {
     return String.format(Locale.ROOT, "%.2f s", time.toNanos() / 1e9);
   }
 
-  private static String line(String mark, String user, String text) {
-    return "%8s  %-6s %s".formatted(mark, user, text);
+  private String line(String mark, String user, String text) {
+    return wrap("%8s  %-6s ".formatted(mark, user), text);
+  }
+
+  private String wrap(String head, String text) {
+    return wrap(head, text, COLUMNS);
+  }
+
+  /** Wraps between words, which a terminal wouldn't. A pipe gets whole lines. */
+  private String wrap(String head, String text, int columns) {
+    if (!terminal) {
+      return head + text;
+    }
+    return Row.wrap(List.of(new Row.Span(head, Tone.NORMAL)), text, Tone.NORMAL, columns).stream()
+        .map(row -> row.spans().stream().map(Row.Span::text).collect(joining()))
+        .collect(joining("\n"));
   }
 
   private String clear() {

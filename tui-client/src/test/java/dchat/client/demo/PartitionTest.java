@@ -56,6 +56,7 @@ class PartitionTest {
 
     assertThat(partition.describe())
         .contains("No leader answered on the other side", "rose from 10 to 14")
+        .contains("a majority stored just before the cut")
         .doesNotContain("stepped down", "committed nothing");
   }
 
