@@ -282,7 +282,7 @@ class BrowserHourIT {
     assertThat(ben.locator("#line")).hasValue("");
 
     dan.awaitText("#plans was deleted by ann").type("is 5678").press("Enter");
-    dan.awaitText("the code is 5678").awaitPattern("Your\\s+text\\s+stays\\s+here");
+    dan.awaitText("the code is 5678").awaitPattern("Your[\\s│]+text[\\s│]+stays[\\s│]+here");
     note(dan.screen());
     dan.press("C-u").type("/join general").press("Enter").awaitText("[#general] dan>");
     assertThat(ann.locator("h1")).hasText("#general");

@@ -119,7 +119,7 @@ class TerminalIT {
           bob,
           new Command.Say(
               UUID.randomUUID().toString(), "bob", ConversationId.direct("ann"), "psst"));
-      terminal.awaitPattern("DIRECT\\s+[0-9] @bob +1!");
+      terminal.awaitPattern("DIRECT.*\\s+[0-9] @bob +1!");
       terminal.press("F4").awaitPattern("bob +psst").type("what is it?").press("Enter");
       eventually(
           TIMEOUT,

@@ -40,7 +40,7 @@ public final class Canvas {
     return put(row, column, end, new Row.Span(text, tone));
   }
 
-  int put(int row, int column, int end, Row.Span span) {
+  public int put(int row, int column, int end, Row.Span span) {
     int at = column;
     for (Grapheme cluster : Grapheme.split(span.text())) {
       if (at + cluster.width() > Math.min(end, columns)) {

@@ -21,7 +21,7 @@ final class BoardRows {
   /** Returns at most half a screen of rows. The table gives way first, and the hint last. */
   static List<Row> rows(Model model) {
     Board board = model.board();
-    if (board.nodes().isEmpty()) {
+    if (board.nodes().isEmpty() || model.pane().mode() instanceof Mode.Help) {
       return List.of();
     }
     int width = model.ui().size().columns() - 2;

@@ -10,7 +10,7 @@ import dchat.client.tui.model.Ui;
  * 70 on, below that only the timeline. A screen under 40 by 8 is too small. A thread takes the
  * place of the people, and on narrow screens that of everything.
  *
- * @param roomsWidth width of the rooms pane; 0 if hidden
+ * @param roomsWidth width of the rooms pane, with its border and a blank column; 0 if hidden
  * @param peopleWidth width of the people pane; 0 if hidden
  * @param inputRows height of the input, which grows with its lines
  * @param boardRows height of the demo's lines above the status
@@ -33,11 +33,12 @@ public record Layout(
   private static final int LEAST_ROWS = 8;
   private static final int COLUMNS_FOR_ROOMS = 70;
   private static final int COLUMNS_FOR_ROOMS_AND_THREAD = 130;
+  private static final int COLUMNS_FOR_MARGIN = 90;
   private static final int ROOMS_WIDTH = 18;
   private static final int MOST_ROOMS_WIDTH = 32;
 
-  /** The columns for a number before a name, and for a badge after it. */
-  private static final int AROUND_NAME = 8;
+  /** The columns around a name and its number: blanks, a badge and the border. */
+  private static final int AROUND_NAME = 7;
 
   private static final int PEOPLE_WIDTH = 17;
 
@@ -77,8 +78,10 @@ public record Layout(
 
   /** The list grows with its names, whether or not the people are shown. */
   private static int roomsWidth(Model model, int columns) {
-    int most = Math.clamp(columns * 3 / 10, ROOMS_WIDTH, MOST_ROOMS_WIDTH);
-    return Math.clamp(model.chat().longestLabel() + AROUND_NAME, ROOMS_WIDTH, most);
+    int spare = columns - Timeline.TEXT_WIDTH - Timeline.LEAST_INDENT;
+    int most = Math.clamp(Math.min(columns * 3 / 10, spare), ROOMS_WIDTH, MOST_ROOMS_WIDTH);
+    int digits = String.valueOf(model.chat().ids().size()).length();
+    return Math.clamp(digits + model.chat().longestLabel() + AROUND_NAME, ROOMS_WIDTH, most);
   }
 
   static String leastSize() {
@@ -112,6 +115,10 @@ public record Layout(
     return rows - inputRows;
   }
 
+  boolean hasWideRooms() {
+    return roomsWidth > ROOMS_WIDTH;
+  }
+
   boolean isSplit() {
     return threadWidth > 0 && threadWidth < columns;
   }
@@ -137,6 +144,12 @@ public record Layout(
 
   public int timelineWidth() {
     return timelineEnd() - timelineColumn();
+  }
+
+  /** Returns the width of the timeline's rows. A small screen with rooms has no right margin. */
+  int rowWidth() {
+    boolean isTight = columns < COLUMNS_FOR_MARGIN && roomsWidth > 0;
+    return timelineWidth() - (isTight ? 0 : 1);
   }
 
   int timelineEnd() {

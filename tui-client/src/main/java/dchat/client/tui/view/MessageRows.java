@@ -38,7 +38,17 @@ final class MessageRows {
       before = Row.indent(indent);
     }
     List<SharedFile> files = details.files();
-    if (!SharedFile.isOnlyNames(line.text(), files)) {
+    boolean hasText = !SharedFile.isOnlyNames(line.text(), files);
+    boolean fitBeside =
+        files.isEmpty()
+            || !hasText
+                && files.size() == 1
+                && Grapheme.width(files.getFirst().bracketed()) <= room;
+    if (widthOf(before) > indent && !fitBeside) {
+      rows.add(new Row(before));
+      before = Row.indent(indent);
+    }
+    if (hasText) {
       rows.addAll(Fold.of(layout.of(before, line.text()), fold));
       before = Row.indent(indent);
     }

@@ -87,7 +87,7 @@ public final class OutboxRows {
   }
 
   private static List<Row.Span> pendingHead(Model model, String mark, Tone tone) {
-    int width = Math.max(Timeline.indent(model), "  ... you ".length());
+    int width = Timeline.textColumn(model);
     String padded = mark.isEmpty() ? "" : "  " + " ".repeat(3 - mark.length()) + mark + " you";
     return List.of(new Row.Span(padded + " ".repeat(width - padded.length()), tone));
   }

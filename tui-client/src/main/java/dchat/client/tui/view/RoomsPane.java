@@ -29,10 +29,11 @@ public final class RoomsPane {
     if (layout.roomsWidth() == 0) {
       return;
     }
-    int end = layout.roomsWidth() - 1;
+    int end = layout.roomsWidth() - 2;
     Listing listing = model.listing();
     List<ConversationId> all = listing.ids();
     boolean browsing = model.pane().mode() instanceof Mode.Browsing;
+    View.border(canvas, layout, end, browsing);
     ConversationId marked = marked(model);
     List<ConversationId> shown = shown(model, all);
     int row = layout.top();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param tone of its words
  * @param whole whether the reader wants to see everything, also the complete URLs of links
  * @param found the words that a search has found in it
- * @param indent of all rows but the first, whose heading may be wider
+ * @param indent of the rows, unless a single one fits beside a wider heading
  */
 record TextRows(
     KnownNames known, Tone tone, boolean whole, List<String> found, int indent, int width) {
@@ -30,19 +30,24 @@ record TextRows(
   private static final Row.Span QUOTE = new Row.Span("> ", Tone.QUIET);
   private static final Row.Span BETWEEN_CELLS = new Row.Span(" | ", Tone.QUIET);
 
+  /** Lays out a text so that all its rows begin in the same column. */
   List<Fold.Part> of(List<Row.Span> head, String text) {
+    List<Paragraph> paragraphs = Paragraph.in(text, known);
     List<Fold.Part> parts = new ArrayList<>();
     List<Row.Span> next = head;
-    for (Paragraph paragraph : Paragraph.in(text, known)) {
-      // The rows of a block or a list have to begin in the same column.
-      if (paragraph.kind() != Paragraph.Kind.PLAIN && new Row(next).width() > indent) {
-        parts.add(new Fold.Part(Paragraph.Kind.PLAIN, List.of(new Row(next))));
-        next = Row.indent(indent);
-      }
+    if (new Row(head).width() > indent && !fitsBeside(head, paragraphs)) {
+      parts.add(new Fold.Part(Paragraph.Kind.PLAIN, List.of(new Row(head))));
+      next = Row.indent(indent);
+    }
+    for (Paragraph paragraph : paragraphs) {
       parts.add(new Fold.Part(paragraph.kind(), of(next, paragraph)));
       next = Row.indent(indent);
     }
     return parts;
+  }
+
+  private boolean fitsBeside(List<Row.Span> head, List<Paragraph> paragraphs) {
+    return paragraphs.size() == 1 && of(head, paragraphs.getFirst()).size() == 1;
   }
 
   private List<Row> of(List<Row.Span> head, Paragraph line) {

@@ -42,6 +42,11 @@ public final class Timeline {
 
   static final int COLUMNS_FOR_FULL_NAMES = 72;
 
+  /** If the names' column leaves less for texts, those of several rows go below their names. */
+  static final int TEXT_WIDTH = 56;
+
+  static final int LEAST_INDENT = 3;
+
   /** A name that leaves fewer columns in its row stands above its text. */
   private static final int LEAST_TEXT = 12;
 
@@ -63,6 +68,7 @@ public final class Timeline {
   private record Appearance(
       Line line,
       int width,
+      int nickWidth,
       boolean isChosen,
       Fold.Options fold,
       List<String> found,
@@ -150,6 +156,7 @@ public final class Timeline {
         new Appearance(
             line,
             width,
+            nickWidth(model),
             model.pane().marks(line),
             new Fold.Options(
                 model.pane().unfolded().contains(line.index()),
@@ -196,7 +203,7 @@ public final class Timeline {
         if (isAction(line)) {
           String what = user + line.text().substring(ACTION.length() + line.user().length());
           Tone tone = mention ? Tone.MENTION : Tone.NOTICE;
-          List<Row.Span> head = head(model, line.at(), "*", nick);
+          List<Row.Span> head = sign(model, line.at(), "*", nick);
           List<Row> rows = new ArrayList<>();
           for (String part : what.split("\n", -1)) {
             List<Row.Span> spans = MarkedText.marked(Row.linked(part, tone), look.found());
@@ -241,7 +248,7 @@ public final class Timeline {
   private List<Row> signed(
       Model model, Line line, Row.Span name, int width, Function<List<Row.Span>, List<Row>> body) {
     List<Row.Span> head = head(model, line.at(), name.text(), name.tone());
-    if (new Row(head).width() <= Math.max(indent(model), width - LEAST_TEXT)) {
+    if (new Row(head).width() <= Math.max(textColumn(model), width - LEAST_TEXT)) {
       return body.apply(head);
     }
     List<Row> rows = new ArrayList<>(Row.wrap(head.subList(0, 1), List.of(name), width));
@@ -283,26 +290,43 @@ public final class Timeline {
         .orElse(line);
   }
 
-  /**
-   * Returns the width of the author's column. A longer name moves the first row of its text to the
-   * right. In a narrow pane all full names do, because their column would leave too little room.
-   */
+  /** Returns the width of the author's column. The labels of bots are as long as full names. */
   private static int nickWidth(Model model) {
     Layout layout = Layout.of(model);
-    if (model.chat().displayNames().byAccount().values().stream()
-        .allMatch(shown -> shown.name().length() <= layout.nickWidth())) {
-      return layout.nickWidth();
-    }
-    return layout.timelineWidth() >= COLUMNS_FOR_FULL_NAMES ? FULL_NAME_WIDTH : 1;
+    int width = layout.rowWidth();
+    boolean isRoomy = width - TEXT_WIDTH > TIME_WIDTH + FULL_NAME_WIDTH;
+    boolean areShort =
+        model.chat().displayNames().byAccount().values().stream()
+            .allMatch(shown -> shown.name().length() <= layout.nickWidth());
+    return isRoomy || !areShort && width >= TEXT_WIDTH ? FULL_NAME_WIDTH : layout.nickWidth();
   }
 
-  /** Returns the column in which a text continues. */
-  static int indent(Model model) {
+  /** Returns the column in which a text begins beside a name. */
+  static int textColumn(Model model) {
     return TIME_WIDTH + nickWidth(model) + 1;
   }
 
+  /** Returns the column of a text of several rows, and of everything below a text. */
+  static int indent(Model model) {
+    Layout layout = Layout.of(model);
+    int spare = layout.rowWidth() - TEXT_WIDTH;
+    int beside = textColumn(model);
+    if (spare >= beside) {
+      return beside;
+    }
+    // The list of rooms may take a part of the indent for long names.
+    return spare < TIME_WIDTH && layout.hasWideRooms() ? LEAST_INDENT : TIME_WIDTH;
+  }
+
   private List<Row> remark(Model model, Line line, Tone tone, int width) {
-    return Row.wrap(head(model, line.at(), "--", tone), indent(model), line.text(), tone, width);
+    return Row.wrap(sign(model, line.at(), "--", tone), line.text(), tone, width);
+  }
+
+  /** Returns the heading of a note or an action, which needs no row to itself in a narrow pane. */
+  private List<Row.Span> sign(Model model, Instant at, String sign, Tone tone) {
+    return indent(model) == textColumn(model)
+        ? head(model, at, sign, tone)
+        : List.of(new Row.Span(time(at) + " ", Tone.QUIET), new Row.Span(sign + " ", tone));
   }
 
   private List<Row.Span> head(Model model, Instant at, String nick, Tone tone) {
@@ -326,6 +350,11 @@ public final class Timeline {
   static Row rule(String text, int width, Tone tone) {
     int dashes = Math.max(2, width - Grapheme.width(text) - 1);
     int left = dashes / 2;
-    return Row.of("-".repeat(left) + text + "-".repeat(dashes - left), tone);
+    Tone line = tone == Tone.QUIET ? Tone.BORDER : tone;
+    return new Row(
+        List.of(
+            new Row.Span("─".repeat(left), line),
+            new Row.Span(text, tone),
+            new Row.Span("─".repeat(dashes - left), line)));
   }
 }

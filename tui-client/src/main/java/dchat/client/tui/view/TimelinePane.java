@@ -29,6 +29,7 @@ final class TimelinePane {
       (gone ? shown.get(i).in(Tone.QUIET) : shown.get(i))
           .draw(canvas, top + i, layout.timelineColumn(), layout.timelineEnd());
     }
+    Welcome.draw(canvas, model, layout, height - shown.size());
     tray(canvas, port, layout);
     if (isBack && height > 0 && notices.isEmpty()) {
       int row = layout.timelineTop() + height - 1;

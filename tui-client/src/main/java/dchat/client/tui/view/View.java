@@ -11,11 +11,13 @@ import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.text.Canvas;
 import dchat.client.tui.text.Frame;
+import dchat.client.tui.text.Look;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -93,12 +95,19 @@ public final class View {
       ThreadRows.heading(model, hasKeyboard, layout.timelineWidth() - 1)
           .draw(canvas, layout.top(), layout.timelineColumn(), layout.timelineEnd());
       canvas.putBefore(layout.top(), layout.timelineEnd() - 1, hint, Tone.SELECTED);
-      for (int row = layout.top(); layout.isSplit() && row < layout.statusRow(); row++) {
-        canvas.put(row, layout.threadColumn(), "|", Tone.QUIET);
+      if (layout.isSplit()) {
+        border(canvas, layout, layout.threadColumn(), hasKeyboard);
       }
     }
     TimelinePane.draw(canvas, port, layout);
     return layout.inThread() ? "" : hint;
+  }
+
+  /** Draws the line between two panes. */
+  static void border(Canvas canvas, Layout layout, int column, boolean hasKeyboard) {
+    for (int row = layout.top(); row < layout.top() + layout.height(); row++) {
+      canvas.put(row, column, "│", hasKeyboard ? Tone.FOCUS : Tone.BORDER);
+    }
   }
 
   /** Draws the badge of threads before {@code end}, and returns where the text before it ends. */
@@ -121,7 +130,8 @@ public final class View {
         chat.current().isGroup()
             ? chat.displayNames().label(chat.current(), layout.columns() * 3 / 5)
             : chat.displayNames().label(chat.current());
-    int at = canvas.put(0, 1, number + ":" + label, Tone.BAR) + 3;
+    var name = new Row.Span(number + ":" + label, Tone.BAR, "", Set.of(Look.BOLD));
+    int at = canvas.put(0, 1, layout.columns(), name) + 3;
     String active =
         chat.active(model.now()).stream().filter(one -> !one.isIdle()).count() + " active ";
     String corner = !hint.isEmpty() ? hint : layout.isNarrow() ? active : "F1 help   " + active;
@@ -181,12 +191,13 @@ public final class View {
     if (layout.peopleWidth() == 0) {
       return;
     }
-    int column = layout.timelineEnd() + 1;
+    border(canvas, layout, layout.timelineEnd(), false);
+    int column = layout.timelineEnd() + 2;
     List<Presence.Active> active = model.chat().active(model.now());
     canvas.put(
         layout.top(),
         column,
-        active.size() < layout.height() ? "ACTIVE" : "ACTIVE all: /who",
+        active.size() < layout.height() ? "ACTIVE" : "ACTIVE (/who)",
         Tone.HEADING);
     for (int i = 0; i < active.size() && i < layout.height() - 1; i++) {
       Presence.Active person = active.get(i);

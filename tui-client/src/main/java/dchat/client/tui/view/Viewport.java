@@ -37,7 +37,7 @@ public record Viewport(
 
   public static Viewport of(Timeline timeline, Model model) {
     Layout layout = Layout.of(model);
-    int width = layout.timelineWidth() - 1;
+    int width = layout.rowWidth();
     List<Row> tray = new ArrayList<>(OutboxRows.rows(model, width));
     Conversation room = model.chat().currentRoom();
     if (layout.inThread()) {

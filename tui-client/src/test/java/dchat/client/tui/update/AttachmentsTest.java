@@ -55,7 +55,7 @@ class AttachmentsTest {
     c.enter("/upload a--b.log -- see the end -- twice");
     assertThat(c.commands).contains(new Cmd.Upload("id-1", "a--b.log"));
     c.send(new Msg.Uploaded("id-1", List.of(LOG))).answered("id-1", committed(800));
-    assertThat(c.screen()).containsPattern("you +see the end -- twice\\s+\\[a.log");
+    assertThat(c.screen()).containsPattern("you[\\s│]+see the end -- twice[\\s│]+\\[a.log");
     assertThat(c.enter("/upload -- only words").lastNote()).startsWith("add a file");
   }
 
@@ -83,7 +83,7 @@ class AttachmentsTest {
                     id, "ann", ConversationId.GENERAL, "", Optional.empty(), List.of(LOG))));
     c.answered(id, committed(801));
     assertThat(c.screen())
-        .containsPattern("you +meanwhile\\R +14:00 +\\[a.log, 2 KiB]")
+        .containsPattern("you +meanwhile\\R[ │]+14:00 +\\[a.log, 2 KiB]")
         .doesNotContain("(deleted)");
     assertThat(c.model.outbox().waiting()).isZero();
   }

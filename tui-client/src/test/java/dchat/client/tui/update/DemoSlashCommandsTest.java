@@ -6,6 +6,7 @@ import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Progress;
 import dchat.client.api.common.Session;
 import dchat.client.demo.DemoCommands;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Board;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
@@ -79,7 +80,7 @@ class DemoSlashCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"80,24,3,''", "80,24,5,/help", "120,35,5,/help"})
+  @CsvSource({"80,24,3,''", "80,24,5,/node", "120,35,5,/node"})
   void the_nodes_the_report_and_the_hint_stay_in_view(
       int columns, int rows, int size, String command) {
     TestClient client = demo(Optional.of("ann")).connect();
@@ -91,6 +92,14 @@ class DemoSlashCommandsTest {
         .containsPattern("node0 +leader +1 +9 +7 +cut off, outdated")
         .containsPattern("node1 +leader +2 +8 +8 *(you are here)? *\n")
         .contains("node" + (size - 1) + " ", "First words", "last words", "/heal");
+  }
+
+  @Test
+  void the_help_has_the_whole_screen() {
+    TestClient client = demo(Optional.of("ann")).connect().send(new Msg.BoardChanged(board(3)));
+
+    assertThat(screen(client.enter("/help"))).doesNotContain("COMMITTED", "First words");
+    assertThat(screen(client.press(Key.Name.ESCAPE))).contains("COMMITTED", "First words");
   }
 
   @Test

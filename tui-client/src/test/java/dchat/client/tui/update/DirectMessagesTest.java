@@ -177,7 +177,7 @@ class DirectMessagesTest {
   void after_a_restart_the_unread_counts_come_from_the_cluster() {
     c.said("bob", "ops", "one").said("bob", "ops", "two");
     c.snapshot(Map.of("ops", 1, "general", 0, "@carol", 2), "ops");
-    assertThat(c.screen()).containsPattern("2 #ops\n").containsPattern("3 @carol +2!");
+    assertThat(c.screen()).containsPattern("2 #ops +│").containsPattern("3 @carol +2!");
     c.enter("/unread");
     assertThat(c.screen()).contains("unread: @carol 2, #ops;");
     c.press(Key.Name.F4);
@@ -237,7 +237,7 @@ class DirectMessagesTest {
     c.said("bob", "ops", "two");
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "bob", "ops", "", "m1");
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "bob", "@bob", "", "dm-2");
-    assertThat(c.screen()).containsPattern("2 #ops\n").doesNotContain("1!");
+    assertThat(c.screen()).containsPattern("2 #ops +│").doesNotContain("1!");
     assertThat(c.model.listing().unread()).map(ConversationId::key).containsExactly("ops");
   }
 
@@ -289,7 +289,7 @@ class DirectMessagesTest {
     c.happened(ChatEvent.Type.ROOM_TOPIC, "bob", "general", "release on friday", "x");
     assertThat(c.screen().lines().findFirst().get()).contains("release on friday");
     c.enter("/topic");
-    assertThat(c.screen()).contains("--         release on friday");
+    assertThat(c.screen()).contains("-- release on friday");
   }
 
   @Test

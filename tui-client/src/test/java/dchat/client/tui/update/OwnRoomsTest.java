@@ -147,7 +147,7 @@ class OwnRoomsTest {
     assertThat(busy.connect().c.screen())
         .containsPattern("#room-49 +1!")
         .containsPattern("@zoe +2!")
-        .containsPattern("#room-10\n")
+        .containsPattern("#room-10 +│")
         .containsSubsequence("STARRED", "#room-40", "ROOMS", "DIRECT")
         .containsPattern("\\+\\d+ unread: Tab");
     assertThat(busy.c.statusLine()).containsPattern("act: #room-49 1! @zoe 2! #room-40 .*\\+\\d+ ");

@@ -199,7 +199,9 @@ class PanesTest {
   @Test
   void a_waiting_reply_is_shown_once_and_stays_in_sight_after_the_thread_is_closed() {
     node.connect().press(THREAD).enter("on db1");
-    assertThat(c.screen()).containsOnlyOnce("on db1").containsPattern("\\| +\\.\\.\\. you +on db1");
+    assertThat(c.screen())
+        .containsOnlyOnce("on db1")
+        .containsPattern("│.*│ +\\.\\.\\. you +on db1");
     c.answered("id-1", new Outcome.Unknown<>("timeout"));
     node.press(Key.Name.ESCAPE);
     assertThat(c.screen()).containsPattern("\\? you +in a thread: on db1");

@@ -90,7 +90,7 @@ class PickerTest {
   @Test
   void a_long_text_is_folded_until_somebody_wants_to_see_it() {
     member(12, "bob", "line\n".repeat(15) + "the middle" + "\nline".repeat(14), "m3");
-    assertThat(c.screen()).contains("[19 more lines of text: ^X v]").doesNotContain("the middle");
+    assertThat(c.screen()).contains("[20 more lines of text: ^X v]").doesNotContain("the middle");
     c.press(Key.control('x')).type("v").press(Key.Name.ESCAPE);
     assertThat(c.screen()).contains("the middle").doesNotContain("more lines");
     c.press(Key.control('x')).type("v").press(Key.Name.ESCAPE);

@@ -117,7 +117,7 @@ class QuietHoursTest {
     answer(lastQuery(), Json.object().set("quietHours", fridayNight()));
 
     assertThat(c.screen())
-        .contains("notified: mon tue wed thu sun all day;", "fri 00:00-22:00; sat 07:00-24:00");
+        .contains("notified: mon tue wed thu sun all day; fri", "00:00-22:00; sat 07:00-24:00");
   }
 
   @Test

@@ -204,9 +204,9 @@ record StaysInPlace(View view, Model before, Model after) {
             ? frame.rows() - 2
             : Layout.of(model).timelineTop() + port.height() - port.notices().size();
     for (int row = 1; row < end; row++) {
-      // The sidebar's hint would make its row look like a quote.
-      String[] panes = frame.row(row).replace("more: Tab", "").split("\\|", -1);
-      String text = model.chat().place().isThread() ? panes[panes.length - 1] : panes[0];
+      String[] panes = frame.row(row).split("│", -1);
+      int first = Math.min(Layout.of(model).roomsWidth() > 0 ? 1 : 0, panes.length - 1);
+      String text = panes[model.chat().place().isThread() ? panes.length - 1 : first];
       for (Line line : lines) {
         if (line.isSaid()
             && !line.isTakenBack()

@@ -233,7 +233,7 @@ class ThreadReadingTest {
     node.connect().press(THREAD);
     assertThat(c.model.chat().shown().lines()).hasSize(100);
     node.press(Key.Name.HOME).press(Key.Name.HOME).press(Key.Name.HOME);
-    assertThat(c.screen()).contains("the beginning of the thread", "- 250 replies -", "reply 1.");
+    assertThat(c.screen()).contains("the beginning of the thread", "─ 250 replies ─", "reply 1.");
     assertThat(c.model.chat().shown().lines()).hasSize(251).doesNotHaveDuplicates();
   }
 

@@ -80,9 +80,10 @@ class TimelineTest {
     receive("'type':'chat','id':'m','text':'hello, this is too long for one row'");
     assertThat(lastRows())
         .containsExactly(
-            "14:00 Robert Lindqvist-Berg @bob  hello, this is too long", "        for one row");
-    c.said("bob", "general", "```\nls\n```");
-    assertThat(lastRows()).containsExactly("14:00 Robert Lindqvist-Berg @bob  ", "          ls");
+            "14:00 Robert Lindqvist-Berg @bob  ", "      hello, this is too long for one row");
+    c.said("bob", "general", "```\nls\npwd\n```");
+    assertThat(lastRows())
+        .containsExactly("14:00 Robert Lindqvist-Berg @bob  ", "        ls", "        pwd");
   }
 
   @Test
@@ -90,7 +91,7 @@ class TimelineTest {
     String name = "Robert " + "o".repeat(40);
     c.people(new DisplayNames(Map.of("bob", new DisplayName(name, false))));
     receive("'type':'chat','id':'m','text':'hello'");
-    assertThat(lastRows()).containsExactly("14:00 " + name, "        hello");
+    assertThat(lastRows()).containsExactly("14:00 " + name, "      hello");
   }
 
   private List<String> lastRows() {
@@ -142,7 +143,7 @@ class TimelineTest {
   void a_text_never_begins_next_to_the_column_of_names() {
     TestClient office = office(80, 24);
     office.said("m", "general", "hi").said("m", "general", "Carl Weber  approved");
-    assertThat(office.screen()).contains("14:00 m Carl Weber  approved");
+    assertThat(office.screen()).contains("14:00                   Carl Weber  approved");
   }
 
   @Test
