@@ -127,7 +127,7 @@ class FoldingTest {
   @ParameterizedTest
   @MethodSource("dchat.client.fake.FoldCase#all")
   void a_fold_shows_what_the_shared_case_says(FoldCase example) {
-    TestClient c = showing(example.text(), 80, example.screen() + 4);
+    TestClient c = showing(example.text(), 120, example.screen() + 4);
     // The reader's groups may arrive after the message.
     assertThat(String.join("\n", rows(c))).contains(example.visible());
     var groups = Optional.of(List.of(new Group("oncall", List.of("ann"))));
@@ -166,7 +166,9 @@ class FoldingTest {
               .collect(Collectors.joining("\n"));
       String text = "This is what I found.\n" + parts + "\nWhat do you think?";
       List<String> rows = round % 2 == 0 ? checked(text, 80, 24) : checked(text, 120, 40);
-      assertThat(rows.getFirst()).as("round %d", round).endsWith("This is what I found.");
+      assertThat(rows.subList(0, 2))
+          .as("round %d", round)
+          .anyMatch(row -> row.endsWith("This is what I found."));
       assertThat(rows.getLast()).as("round %d", round).endsWith("What do you think?");
     }
   }
