@@ -23,7 +23,7 @@ public record Section(
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ ");
   private static final Pattern TABLE_HEADER = Pattern.compile("(?m)^ *\\|.*\n *\\|[-:| ]+\\|$");
   private static final Pattern ROW = Pattern.compile("(?m)^ *\\|(.*)\\|$");
-  private static final Pattern BREAK = Pattern.compile("\n\\s*\n|\n *(?:- |\\d+\\. )");
+  private static final Pattern BREAK = Pattern.compile("\n\\s*(?:- |\\d+\\. )|\n\\s*\n");
   private static final Pattern MARKUP =
       Pattern.compile("]\\([^)\\s]*\\)|!?\\[(?=[^\\]]*]\\()|<img [^>]*>|<!--.*?-->|`|\\*\\*");
 

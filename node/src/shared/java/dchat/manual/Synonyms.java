@@ -13,17 +13,17 @@ final class Synonyms {
       myself yourself, room channel, dm dms direct pm, message post, name nickname username nick,
       person people user someone somebody colleague coworker employee teammate staff,
       everyone everybody all, admin administrator owner moderator, guest external customer,
-      delete erase remove wipe purge, delete unsend, restore undelete recover undo, create make new,
+      delete erase remove wipe purge, delete unsend undo, restore undelete recover, create make new,
       change edit modify update, edit correct typo, search find look, show see view list,
       picture photo image screenshot, avatar profile, file attachment document pdf,
-      upload attach send sent share, download save, save bookmark, star favourite favorite,
+      upload attach send sent, upload share, download save, save bookmark, star favourite favorite,
       emoji emoticon smiley, reply answer respond, mention tag ping,
       notify ping alert, sound bell beep noise, mute silence, pause snooze disturb,
-      block ignore, ban kick block, report abuse harassment, spam spammer abuse, night weekend evening,
+      block ignore, ban kick block, report abuse harass harassment, spam spammer abuse, night weekend evening,
       status away holiday vacation, theme colour color appearance, gray grey, font zoom,
       phone mobile iphone android smartphone, computer laptop desktop device, mac macos,
       key shortcut hotkey keyboard, terminal tui cli console, quit exit close, line multiline newline, leave left,
-      forget forgot forgotten, lose lost, write wrote, see saw seen, older old,
+      forget forgot forgotten, lose lost, write wrote, see saw seen, older old, keep kept, private privately,
       offline wifi internet, disconnect reconnect drop, language translate, email mail,
       register signup registration, invite invitation, deactivate offboard suspend disable,
       disable off, require force enforce mandatory, restrict limit prevent,
@@ -31,12 +31,13 @@ final class Synonyms {
       node server machine host, stop shutdown, restart reboot, upgrade update, move migrate,
       install setup deploy, setting config configure configuration, folder directory,
       fail failure crash died dead die broken down, damaged corrupt corrupted, problem trouble,
-      slow lag laggy latency, health healthy, memory ram oom, core cpu, disk storage,
+      slow lag laggy latency, health healthy healthcheck, memory ram oom, core cpu, disk storage,
       hardware requirements specs, certificate cert, tls ssl https, dns domain hostname,
-      postgresql postgres, kubernetes k8s, container docker, 2fa mfa totp authenticator,
+      postgresql postgres, kubernetes k8s, container docker podman, 2fa mfa totp authenticator,
       sso oidc openid oauth okta, entra azure, bot chatbot, webhook integration,
       retention expire, automatically auto, gdpr privacy, permission rights privilege, secure security,
-      monitor metrics prometheus, downgrade rollback
+      monitor metrics prometheus, downgrade rollback, license licence price cost,
+      centre center datacenter, malware virus antivirus, jvm java, strike strikethrough, leader leadership master primary, owner ownership
       """;
 
   private final Map<String, Set<String>> byStem = new HashMap<>();

@@ -123,6 +123,18 @@ class ManualSearchTest {
   }
 
   @Test
+  void a_list_item_loses_its_bullet_even_after_an_empty_line() {
+    assertThat(Section.of("page", "# Page\n\n- one\n- two\n\n1. three\n").getFirst().passages())
+        .containsExactly("one", "two", "three");
+  }
+
+  @Test
+  void a_missing_apostrophe_makes_no_difference() {
+    assertThat(places("node wont start")).isEqualTo(places("node won't start"));
+    assertThat(places("lets encrypt")).isEqualTo(places("Let's Encrypt"));
+  }
+
+  @Test
   void a_page_is_split_at_its_headings_but_not_at_comments_in_code() {
     String page =
         """
