@@ -45,6 +45,9 @@ public final class Timeline {
   /** If the names' column leaves less for texts, those of several rows go below their names. */
   static final int TEXT_WIDTH = 56;
 
+  /** A text gives columns to labels of bots, which may never come, only if it keeps these. */
+  private static final int AMPLE_TEXT = 80;
+
   static final int LEAST_INDENT = 3;
 
   /** A name that leaves fewer columns in its row stands above its text. */
@@ -294,7 +297,7 @@ public final class Timeline {
   private static int nickWidth(Model model) {
     Layout layout = Layout.of(model);
     int width = layout.rowWidth();
-    boolean isRoomy = width - TEXT_WIDTH > TIME_WIDTH + FULL_NAME_WIDTH;
+    boolean isRoomy = width - AMPLE_TEXT > TIME_WIDTH + FULL_NAME_WIDTH;
     boolean areShort =
         model.chat().displayNames().byAccount().values().stream()
             .allMatch(shown -> shown.name().length() <= layout.nickWidth());

@@ -46,6 +46,14 @@ class ScreenTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"100, 64", "120, 67"})
+  void short_names_leave_their_room_to_the_text(int columns, int text) {
+    TestClient client = TestClient.live(columns, 24).said("bob", "general", "x".repeat(text));
+
+    assertThat(client.screen()).containsPattern("bob +" + "x".repeat(text));
+  }
+
+  @ParameterizedTest
   @CsvSource({"40, build-bot", "60, build-bot", "80, alertmanager", "120, alertmanager"})
   void a_long_name_leaves_the_rows_of_its_message_in_line(int columns, String name) {
     TestClient client = TestClient.live(columns, 24).said(name, "general", "%one\n%two");
