@@ -50,7 +50,8 @@ record Mouse(Scrolling scrolling, Picker picker) {
 
   private static boolean isOverRooms(Model model, Key.Pointer at) {
     Layout layout = Layout.of(model);
-    return at.column() < layout.roomsWidth() && at.row() <= layout.height();
+    // The last column is beyond the border.
+    return at.column() < layout.roomsWidth() - 1 && at.row() <= layout.height();
   }
 
   private static Place placeAt(Model model, Key.Pointer at) {

@@ -34,6 +34,17 @@ class MouseTest {
   }
 
   @Test
+  void the_list_ends_at_its_border() {
+    TestClient c = TestClient.live(80, 24, "ops");
+    int border = c.screen().lines().toList().get(3).indexOf('│');
+
+    c.press(Key.mouse(Key.Name.CLICK, border + 1, 3));
+    assertThat(c.model.chat().current().label()).isEqualTo("#general");
+    c.press(Key.mouse(Key.Name.CLICK, border - 1, 3));
+    assertThat(c.model.chat().current().label()).isEqualTo("#ops");
+  }
+
+  @Test
   void a_click_leaves_a_password_prompt_open() {
     TestClient c =
         TestClient.live(80, 24, "ops").enter("/login ann").press(Key.mouse(Key.Name.CLICK, 5, 3));
