@@ -169,10 +169,12 @@ public final class SettingsFile {
     }
     if (at == lines.size()) {
       // At the top, where it can't end up in a section.
-      lines.addFirst(line);
+      at = 0;
     } else {
-      int end = endOfValue(lines, at);
-      lines.subList(at, end).clear();
+      lines.subList(at, endOfValue(lines, at)).clear();
+    }
+    // The automatic theme is no choice, so it doesn't outrank NO_COLOR.
+    if (!(name.equals("theme") && value.equals(Settings.word(Theme.AUTO)))) {
       lines.add(at, line);
     }
     PrivateFile.createFolder(file.getParent());

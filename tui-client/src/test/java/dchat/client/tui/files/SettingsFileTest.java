@@ -40,6 +40,14 @@ class SettingsFileTest {
   }
 
   @Test
+  void the_automatic_theme_takes_the_choice_out_of_the_file() throws IOException {
+    Path toml = toml("# mine\ntheme = \"light\"\n");
+    file(Theme.AUTO).write("theme", "auto");
+    file(Theme.AUTO).write("theme", "auto");
+    assertThat(toml).hasContent("# mine\n");
+  }
+
+  @Test
   void manual_changes_to_the_file_are_kept() throws IOException {
     file(Theme.DARK).write("theme", "dark");
     Path toml = folder.resolve("dchat").resolve("client.toml");
