@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -47,6 +48,9 @@ public final class TerminalDevice implements AutoCloseable {
   /** A lone ESC is the key itself if nothing follows within this time. */
   private static final long ESCAPE_MILLIS = 50;
 
+  /** How long the answer about the background may be on its way over a slow connection. */
+  private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   /** Marks pastes, and reports whether the window has the keyboard. */
   private static final String REPORTS_ON = "\u001b[?2004h\u001b[?1004h";
 
@@ -74,7 +78,7 @@ public final class TerminalDevice implements AutoCloseable {
   private Theme theme = Theme.NONE;
   private Palette palette = Palette.NONE;
   private Optional<Palette> reported = Optional.empty();
-  private boolean hasAsked;
+  private OptionalLong askedAt = OptionalLong.empty();
   private final ExitHook exitHook;
   private Optional<Frame> shown = Optional.empty();
   private String title = "";
@@ -123,8 +127,8 @@ public final class TerminalDevice implements AutoCloseable {
     if (restored || shown.filter(frame::equals).isPresent()) {
       return;
     }
-    if (theme == Theme.AUTO && !hasAsked) {
-      hasAsked = true;
+    if (theme == Theme.AUTO && askedAt.isEmpty()) {
+      askedAt = OptionalLong.of(System.nanoTime());
       tty.write(Osc.ASK_BACKGROUND);
     }
     tty.write((printing ? ALTERNATE_SCREEN + MOUSE_ON : "") + UPDATE_BEGINS);
@@ -189,6 +193,7 @@ public final class TerminalDevice implements AutoCloseable {
 
   /** Returns to the shell until it continues this program. */
   public synchronized void suspend() throws IOException {
+    awaitAnswer();
     tty.end(selecting);
     tty.exitPrivateMode();
     tty.restoreTerminalSettings();
@@ -209,7 +214,20 @@ public final class TerminalDevice implements AutoCloseable {
     exitHook.remove();
   }
 
+  /** Keeps the terminal while an answer may be on its way, which the shell would take for keys. */
+  private synchronized void awaitAnswer() {
+    if (askedAt.isPresent() && reported.isEmpty()) {
+      try {
+        TimeUnit.NANOSECONDS.timedWait(
+            this, askedAt.getAsLong() + ANSWER_NANOS - System.nanoTime());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
   private synchronized void restore() {
+    awaitAnswer();
     if (restored) {
       return;
     }
@@ -240,8 +258,11 @@ public final class TerminalDevice implements AutoCloseable {
   private synchronized void adopt(Optional<Palette> latest) throws IOException {
     boolean isNews = !latest.equals(reported);
     reported = latest;
-    if (isNews && shown.isPresent()) {
-      draw(shown.get(), theme);
+    if (isNews) {
+      notifyAll();
+      if (shown.isPresent()) {
+        draw(shown.get(), theme);
+      }
     }
   }
 
