@@ -17,6 +17,7 @@ const CONTEXT = 200;
 const MAX_LISTED = 5;
 
 const MENTION = /(?<![A-Za-z0-9]_{0,3}|@)@[\w.-]{1,38}/g;
+const SILENCED = /^(?:`|… )(.+?)`?$/;
 const OPENING = /^[\w.-]{1,32}[:,](?!\S)/;
 
 /** Whatever nodes may take for an address, except a time, and clients for a command. */
@@ -90,7 +91,8 @@ function excerpt(text, { typed, at }) {
 }
 
 /**
- * Appends the line of each chosen name to a message, or only the names if that is too much.
+ * Appends the line of each chosen name to a message, or only the names if that is too much. A line replaces its silenced
+ * copy.
  *
  * @param {string} message
  * @param {string} text
@@ -109,5 +111,7 @@ export function withMentions(message, text, chosen) {
     return hasWanted && !hasOthers ? line : marked([mention]);
   });
   const lines = [...new Set(excerpts)].join('\n');
-  return withLead(`${message}\n${lines.length <= MAX_LENGTH ? lines : bare}`.trim(), text);
+  const added = lines.length <= MAX_LENGTH ? lines : bare;
+  const copy = message.match(SILENCED)?.[1];
+  return withLead(copy && added.includes(copy) ? added : `${message}\n${added}`.trim(), text);
 }

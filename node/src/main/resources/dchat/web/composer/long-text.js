@@ -21,20 +21,21 @@ export const LONG_PASTE = 'plain';
 export const isTooLong = (text) =>
   text.length > 2 * MAX_CHARACTERS || (text.length > MAX_CHARACTERS && [...text].length > MAX_CHARACTERS);
 
-/** Returns a short first line. In code, "@all" is a variable, which backticks silence. @param {string} text */
-function headingOf(text) {
-  const first = text
-    .trim()
-    .split(/\n|```/, 1)[0]
-    .trim();
-  if (first.length > MAX_LINE) return '';
-  const isSilent = missing(first, '').some(isEverybody) && languageOf(text) !== null;
-  return isSilent ? `\`${first.replaceAll('`', '')}\`` : withLead(first, text);
+/** Fences, or a mention in a short first line. */
+const SENTENCE = /```|^(?=.{0,500}\n).*(?<!\w)@\w/;
+
+/** Returns the sentence that a paste has brought, or else a short first line that notifies nobody. @param {string} paste */
+function messageOf(paste) {
+  const sentence = SENTENCE.test(paste) && languageOf(paste) === null ? withoutBlock(paste).message : '';
+  const [line] = paste.trim().split(/\n|```/, 1);
+  if (sentence || line.length > MAX_LINE) return sentence;
+  const first = withLead(line.trim(), '');
+  return missing(first, '').length ? `\`${line.trim().replaceAll('`', '')}\`` : first;
 }
 
 /**
  * Takes out the longest block. If it is small, or the rest is still too long, the file has everything, and the message
- * repeats a short first line. So does the message of a paste without other words.
+ * repeats a short first line. The file also has all of a paste without other words.
  *
  * @param {string} draft
  * @returns {Parts}
@@ -44,7 +45,7 @@ export function withoutBlock(draft) {
   const blocks = blocksIn(text);
   const [paste] = blocks;
   if (paste?.language === LONG_PASTE && !(text.slice(0, paste.from) + text.slice(paste.to)).trim())
-    return { message: headingOf(paste.code), file: paste.code, whole: withCodeEnded(paste.code) };
+    return { message: messageOf(paste.code), file: paste.code, whole: withCodeEnded(paste.code) };
   const whole = blocks
     .filter(({ language }) => language === LONG_PASTE)
     .reduceRight((all, { from, to, code }) => all.slice(0, from) + code + all.slice(to), text);
@@ -55,7 +56,9 @@ export function withoutBlock(draft) {
     const message = withLead(around.join('\n').trim(), whole);
     if (!isTooLong(message) && !missing(message, whole).length) return { message, file: block.code, whole };
   }
-  return { message: headingOf(text), file: draft, whole };
+  const [first] = text.split('\n', 1);
+  const isHeading = first.length <= MAX_LINE && !first.includes('```');
+  return { message: isHeading ? withLead(first.trim(), text) : '', file: draft, whole };
 }
 
 /**

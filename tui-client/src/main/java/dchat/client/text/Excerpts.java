@@ -29,6 +29,8 @@ public final class Excerpts {
   /** Whatever nodes may take for an address, except a time, and clients for a command. */
   private static final Pattern LEAD = Pattern.compile("[\\w.-]{1,32}[:,](?!//|(?<=\\d:)\\d)|/");
 
+  private static final Pattern SILENCED = Pattern.compile("(?:`|… )(.+?)`?");
+
   private static final Pattern LINE = Pattern.compile("\\S[^\n]*");
 
   public record Mention(String typed, int at) {
@@ -89,10 +91,16 @@ public final class Excerpts {
     return String.join(", ", names) + (others > 0 ? " and " + others + " more" : "");
   }
 
-  /** Appends the line of each chosen name to a message. No such line mentions everybody. */
+  /**
+   * Appends the line of each chosen name to a message, or replaces its silenced copy. No such line
+   * mentions everybody.
+   */
   public static String withMentions(String message, String text, List<Mention> chosen) {
     List<Mention> allowed = mentionsIn(text).stream().filter(one -> !one.isEverybody()).toList();
-    return withLead((message + "\n" + repeated(text, chosen, allowed, "@")).strip(), text);
+    String added = repeated(text, chosen, allowed, "@");
+    Matcher copy = SILENCED.matcher(message);
+    boolean isCopy = copy.matches() && added.contains(copy.group(1));
+    return withLead(isCopy ? added : (message + "\n" + added).strip(), text);
   }
 
   /**

@@ -22,6 +22,9 @@ public record LongText(String message, String file, String whole) {
   /** The nodes' default limit for a message, and the highest that they accept. */
   private static final int MAX_CHARACTERS = 16_384;
 
+  /** Fences, or a mention in a short first line. */
+  private static final Pattern SENTENCE = Pattern.compile("```|^(?=.{0,500}\\R).*(?<!\\w)@\\w");
+
   private static final Pattern FENCES =
       Pattern.compile(
           "(?s)(?<fence>(?<!`)`{4,16}(?=[\\w+#-]*\n)|```)(?<head>[\\w+#-]*(?:\n|\\z))?"
@@ -47,6 +50,8 @@ public record LongText(String message, String file, String whole) {
    */
   public static LongText of(String text) {
     String whole = withCodeEnded(text);
+    String first = text.lines().findFirst().orElse("");
+    String heading = first.length() > Excerpts.MAX_LINE || first.contains("```") ? "" : first;
     List<Token> tokens = Token.in(whole, KnownNames.ANYBODY);
     return tokens.stream()
         .filter(Token::isBlock)
@@ -55,14 +60,14 @@ public record LongText(String message, String file, String whole) {
         .map(block -> new LongText(without(whole, tokens, block), block.text(), whole))
         .filter(parts -> !isTooLong(parts.message))
         .filter(parts -> Excerpts.missing(parts.message, whole).isEmpty())
-        .orElseGet(() -> new LongText(heading(text), text, whole));
+        .orElseGet(() -> new LongText(Excerpts.withLead(heading.strip(), text), text, whole));
   }
 
-  /** Makes a paste the file. Without other words, the message repeats a short first line. */
+  /** Makes a paste the file. Without other words, the message repeats a part of it. */
   public static LongText pasted(String before, String paste, String after) {
     String text = Sanitizer.sendable(paste);
     if ((before + after).isBlank()) {
-      return new LongText(heading(text), paste, withCodeEnded(text));
+      return new LongText(messageOf(text), paste, withCodeEnded(text));
     }
     if (withCodeEnded(before).equals(before)) {
       String whole = (before.isBlank() ? "" : before + "\n") + text + "\n" + after;
@@ -99,16 +104,18 @@ public record LongText(String message, String file, String whole) {
         : new Offer(people, found.stream().filter(Mention::isEverybody).toList(), notifying);
   }
 
-  /** Returns a short first line. In code, {@code @all} is a variable, which backticks silence. */
-  private static String heading(String text) {
-    String first = text.strip().split("\n|```", 2)[0].strip();
-    if (first.length() > Excerpts.MAX_LINE) {
-      return "";
+  /**
+   * Returns the sentence that a paste has brought, or else a short first line that notifies nobody.
+   */
+  private static String messageOf(String paste) {
+    boolean hasSentence = SENTENCE.matcher(paste).find() && CodeDetection.language(paste).isEmpty();
+    String sentence = hasSentence ? of(paste).message : "";
+    String line = paste.strip().split("\n|```", 2)[0].strip();
+    if (!sentence.isEmpty() || line.length() > Excerpts.MAX_LINE) {
+      return sentence;
     }
-    boolean isEverybody = Excerpts.missing(first, "").stream().anyMatch(Mention::isEverybody);
-    return isEverybody && CodeDetection.language(text).isPresent()
-        ? "`" + first.replace("`", "") + "`"
-        : Excerpts.withLead(first, text);
+    String first = Excerpts.withLead(line, "");
+    return Excerpts.missing(first, "").isEmpty() ? first : "`" + line.replace("`", "") + "`";
   }
 
   /** Ends a block that lacks its closing fence. Backticks within a sentence begin none. */
