@@ -44,6 +44,8 @@ final class BackupTables implements AutoCloseable {
           "chat_invitation",
           "chat_reset",
           "chat_push",
+          "chat_mail",
+          "chat_mail_request",
           "chat_push_sender",
           "chat_hook_target",
           "chat_accepted",

@@ -146,6 +146,14 @@ public enum PersonDetails {
           + " = :account ORDER BY 1";
     }
   },
+  /** The e-mail address, without the secret of its links. */
+  EMAIL("email", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT address AS \"address\", status AS \"status\", at AS \"at\" FROM chat_mail"
+          + " WHERE account = :account";
+    }
+  },
   /** Devices that get notifications while the chat is closed there, without their addresses. */
   NOTIFIED_DEVICES("notifiedDevices", false) {
     @Override

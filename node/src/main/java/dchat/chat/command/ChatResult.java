@@ -39,6 +39,8 @@ public sealed interface ChatResult {
     CODE_USED("code-used"),
     /** There were too many wrong codes, so this one wasn't checked. */
     TOO_MANY_CODES("too-many-codes"),
+    /** The account has asked for too many confirmations of e-mail addresses. */
+    TOO_MANY_CONFIRMATIONS("too-many-confirmations"),
     /** The policy demands a second factor of this account. */
     TWO_FACTOR_REQUIRED("two-factor-required"),
     TWO_FACTOR_OFF("two-factor-off"),

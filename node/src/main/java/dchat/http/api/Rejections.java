@@ -107,6 +107,10 @@ public final class Rejections {
       case CODE_USED ->
           unauthorized(ProblemType.CODE_USED, "This code was already used. Wait for the next one.")
               .about("code");
+      case TOO_MANY_CONFIRMATIONS ->
+          Problem.of(
+              ProblemType.TOO_MANY_ATTEMPTS,
+              "You have asked for too many confirmations. Try again tomorrow.");
       case TOO_MANY_CODES -> Problem.of(ProblemType.TOO_MANY_ATTEMPTS, "Too many wrong codes.");
       case TWO_FACTOR_REQUIRED ->
           Problem.of(

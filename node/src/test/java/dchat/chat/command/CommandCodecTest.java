@@ -480,6 +480,14 @@ class CommandCodecTest {
             Optional.of("sre"),
             Optional.of(false)),
         new RecordPush(255, List.of("https://push.example.org/a1")),
+        new MailCommand.SetAddress(ANN, "ann@example.org", "c2VjcmV0"),
+        new MailCommand.RemoveAddress(ANN),
+        new MailCommand.ConfirmAddress(3, 17),
+        new MailCommand.StopMail(3, 17),
+        new MailCommand.RecordMail(
+            Arrays.stream(MailCommand.Kind.values())
+                .map(kind -> new MailCommand.Outcome(3, 17, kind, 255))
+                .toList()),
         new AttentionCommand.ReadThread(ANN, ROOM, "m1", 17, 18),
         new MoveMarker(ANN, GROUP, 255, 17, 300),
         new MoveMarkers(

@@ -1,0 +1,2 @@
+/** The addresses of accounts, and what has been mailed to them. */
+package dchat.chat.mail;
