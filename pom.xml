@@ -46,6 +46,7 @@
     <java-otp.version>0.4.0</java-otp.version>
     <zxing.version>3.5.4</zxing.version>
     <nimbus.version>11.39</nimbus.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
     <logback.version>1.6.10</logback.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
     <snakeyaml.version>2.5</snakeyaml.version>
@@ -257,6 +258,17 @@
             <artifactId>asm</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.eclipse.angus</groupId>
+        <artifactId>angus-mail</artifactId>
+        <version>${angus-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>subethasmtp</artifactId>
+        <version>7.2.2</version>
+        <scope>test</scope>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>

@@ -55,6 +55,7 @@ class ArchitectureTest {
           "dchat.node.join",
           "dchat.node.config",
           "dchat.export",
+          "dchat.mail",
           "dchat.webhook",
           "dchat.push",
           "dchat.sso",

@@ -2,19 +2,10 @@ package dchat.service;
 
 import com.typesafe.config.Config;
 import dchat.chat.command.SsoCommand;
-import dchat.io.ByteOrderMark;
 import dchat.net.Subnet;
-import dchat.tls.Credentials;
-import dchat.tls.TlsException;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -41,7 +32,6 @@ public record OidcSettings(
   public static final String DISCOVERY = "/.well-known/openid-configuration";
 
   private static final String KEY = "dchat.accounts.oidc.";
-  private static final int MAX_SECRET_BYTES = 4096;
   private static final Duration LONGEST_INTERVAL = Duration.ofDays(1);
 
   /**
@@ -60,16 +50,17 @@ public record OidcSettings(
     if (checkEvery.toSeconds() < 1 || checkEvery.compareTo(LONGEST_INTERVAL) > 0) {
       throw new IllegalArgumentException(KEY + "check-every must be 1 s to 1 day");
     }
+    var section = new SettingsSection(config, KEY);
     return Optional.of(
         new OidcSettings(
-            issuer("issuer", required(config, "issuer")),
-            required(config, "client-id"),
-            secret(config),
-            optional(config, "previous-client-secret"),
-            optional(config, "ca-file").map(OidcSettings::trust),
+            issuer("issuer", required(section.optional("issuer"), "issuer")),
+            required(section.optional("client-id"), "client-id"),
+            required(section.secret("client-secret"), "client-secret"),
+            section.optional("previous-client-secret"),
+            section.trust(),
             proxy,
             checkEvery,
-            optional(config, "previous-issuer").map(url -> issuer("previous-issuer", url)),
+            section.optional("previous-issuer").map(url -> issuer("previous-issuer", url)),
             config.getBoolean("allow-unchecked"),
             config.getBoolean("require-groups")));
   }
@@ -111,54 +102,11 @@ public record OidcSettings(
     }
   }
 
-  private static boolean isVariable(Config config, String key) {
-    return optional(config, key).isPresent()
-        && config.getValue(key).origin().description().equals("env variables");
-  }
-
-  private static String secret(Config config) {
-    Optional<String> file = optional(config, "client-secret-file");
-    // A joined server keeps the copied secret in a file. The variable must override it.
-    boolean isReplaced =
-        isVariable(config, "client-secret") && !isVariable(config, "client-secret-file");
-    if (file.isEmpty() || isReplaced) {
-      return required(config, "client-secret");
-    }
-    if (optional(config, "client-secret").isPresent()) {
-      throw new IllegalArgumentException(
-          KEY + "client-secret and client-secret-file contradict each other: set one");
-    }
-    try (InputStream content = Files.newInputStream(Path.of(file.get()))) {
-      byte[] bytes = content.readNBytes(MAX_SECRET_BYTES);
-      String secret = ByteOrderMark.decodeLeniently(bytes).strip();
-      if (secret.lines().count() != 1 || bytes.length == MAX_SECRET_BYTES) {
-        throw new IllegalArgumentException(
-            KEY + "client-secret-file must contain one line with the secret: " + file.get());
-      }
-      return secret;
-    } catch (IOException | InvalidPathException e) {
-      throw new IllegalArgumentException(KEY + "client-secret-file: can't read " + file.get(), e);
-    }
-  }
-
-  private static SSLContext trust(String file) {
-    try {
-      return Credentials.clientContext(Path.of(file), InstantSource.system());
-    } catch (TlsException | InvalidPathException e) {
-      throw new IllegalArgumentException(KEY + "ca-file: " + e.getMessage(), e);
-    }
-  }
-
-  private static String required(Config config, String key) {
-    return optional(config, key)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    KEY + key + " is missing: single sign-on needs issuer, client id and secret"));
-  }
-
-  private static Optional<String> optional(Config config, String key) {
-    return Optional.of(config.getString(key).strip()).filter(value -> !value.isEmpty());
+  private static String required(Optional<String> value, String key) {
+    return value.orElseThrow(
+        () ->
+            new IllegalArgumentException(
+                KEY + key + " is missing: single sign-on needs issuer, client id and secret"));
   }
 
   @Override

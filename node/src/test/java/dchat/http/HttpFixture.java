@@ -36,6 +36,7 @@ import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
 import dchat.service.Jobs;
+import dchat.service.MailSettings;
 import dchat.service.MentionResolver;
 import dchat.service.NodeName;
 import dchat.service.OutboundProxy;
@@ -209,6 +210,11 @@ public final class HttpFixture implements AutoCloseable {
                 clock,
                 ForkJoinPool.commonPool()),
             accountSettings,
+            MailSettings.from(
+                ConfigFactory.parseString(String.join("\n", overrides))
+                    .withFallback(ConfigFactory.load().getConfig("dchat"))
+                    .getConfig("mail"),
+                settings.publicUrl()),
             exclusion::get,
             diskFailure::get,
             () -> {

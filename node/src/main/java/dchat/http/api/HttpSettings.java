@@ -257,6 +257,11 @@ public record HttpSettings(
     return false;
   }
 
+  /** Returns the public host as a URL, without a slash at its end. */
+  public Optional<String> publicUrl() {
+    return publicHost.map(name -> publicScheme + "://" + name);
+  }
+
   /** Returns the public host without its port, unless only this machine can open it. */
   public Optional<String> publicName() {
     return publicHost.map(HttpSettings::hostOf).filter(name -> !Subnet.isLoopback(name));

@@ -71,7 +71,7 @@ public final class Proposals {
             consensus::submitUntilApplied,
             CompletableFuture.delayedExecutor(
                 ReadMarkers.PAUSE.toMillis(), TimeUnit.MILLISECONDS, blocking));
-    publicUrl = settings.publicHost().map(host -> settings.publicScheme() + "://" + host);
+    publicUrl = settings.publicUrl();
     redirects = new Redirects(settings, publicUrl);
   }
 

@@ -42,7 +42,7 @@ public final class ProxyWatch {
   private boolean hasReplacedHost(HttpRequest request, InetAddress peer) {
     Optional<String> origin = request.getHeader("Origin").map(HttpHeader::value);
     return origin.isPresent()
-        && origin.equals(settings.publicHost().map(host -> settings.publicScheme() + "://" + host))
+        && origin.equals(settings.publicUrl())
         && (settings.isProxy(peer) || peer.isLoopbackAddress())
         && Subnet.isLoopback(ClientAddress.host(request))
         && settings.publicName().isPresent();

@@ -9,6 +9,7 @@ import dchat.raft.RaftSettings;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.service.AccountSettings;
+import dchat.service.MailSettings;
 import dchat.service.OutboundProxy;
 import dchat.storage.DataPlace;
 import dchat.storage.PostgresSettings;
@@ -46,6 +47,7 @@ import java.util.regex.Pattern;
  * @param consensus timing and limits of Raft
  * @param clients rules and limits of the HTTP interface
  * @param accounts rules of accounts and sessions
+ * @param mail empty without a mail server
  * @param peerTls keys for the connections between nodes; empty for none
  * @param clientTls keys for HTTPS; empty for plain HTTP
  * @param tlsReloadEvery how often to check for changed key files
@@ -76,6 +78,7 @@ public record NodeSettings(
     RaftSettings consensus,
     HttpSettings clients,
     AccountSettings accounts,
+    Optional<MailSettings> mail,
     Optional<TlsFiles> peerTls,
     Optional<TlsFiles> clientTls,
     Duration tlsReloadEvery,
@@ -117,6 +120,7 @@ public record NodeSettings(
         throw new BadSettings(
             "an observer joins a running cluster: --observer needs --join, or dchat.node.join");
       }
+      HttpSettings clients = checked(() -> HttpSettings.from(http(config, observer)));
       return new NodeSettings(
           id,
           clusterName(config),
@@ -134,12 +138,13 @@ public record NodeSettings(
           presence,
           presenceBind,
           checked(() -> RaftSettings.from(config.getConfig("dchat.raft"))),
-          checked(() -> HttpSettings.from(http(config, observer))),
+          clients,
           checked(
               () ->
                   AccountSettings.from(
                       config.getConfig("dchat.accounts"),
                       OutboundProxy.from(config.getConfig("dchat.http")))),
+          checked(() -> MailSettings.from(config.getConfig("dchat.mail"), clients.publicUrl())),
           peerTls,
           clientTls,
           config.getDuration("dchat.node.tls-reload-every"),
