@@ -5,6 +5,8 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import dchat.http.HttpServer;
 import dchat.http.api.Context;
 import dchat.http.endpoint.cluster.SettingsEndpoint;
+import dchat.mail.MailAddressEndpoint;
+import dchat.mail.MailLinkEndpoint;
 import dchat.node.setup.SetupBackups;
 import dchat.push.PushCheckEndpoint;
 import dchat.push.PushEndpoint;
@@ -29,6 +31,8 @@ public record Integrations(ActorSystem<?> system) implements HttpServer.Extensio
         new SettingsEndpoint(context, system.settings().config(), SetupBackups::current).routes(),
         new SsoEndpoints(context).routes(),
         new LinkEndpoints(context).routes(),
+        new MailAddressEndpoint(context).routes(),
+        new MailLinkEndpoint(context).routes(),
         new PushEndpoint(context).routes(),
         new PushCheckEndpoint(system, context).routes(),
         new HookEndpoints(context).routes(),

@@ -1,6 +1,7 @@
 package dchat.chat.mail;
 
 import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.account.AccountKinds;
 import dchat.chat.event.PublicHistory;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,13 @@ public final class MailAddresses {
   /** Returns the addresses whose confirmation has yet to be sent, oldest first. */
   public List<MailAddress> toConfirm() {
     return select("WHERE to_confirm = 1 ORDER BY since");
+  }
+
+  /** Returns whether an account belongs to a program, which needs neither session nor address. */
+  public boolean isBot(long account) {
+    return reading.withHandle(
+        handle ->
+            handle.select("SELECT ? IN " + AccountKinds.BOTS, account).mapTo(Boolean.class).one());
   }
 
   private List<MailAddress> select(String condition, Object... values) {

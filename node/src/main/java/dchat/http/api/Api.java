@@ -408,9 +408,9 @@ public final class Api {
     };
   }
 
-  /** Leaves out the query and the token of a webhook, which are private. */
+  /** Leaves out the query and the tokens of webhooks and mails, which are private. */
   private static String name(HttpRequest request) {
-    String path = request.getUri().path().replaceFirst("^(/v1/hooks/[^/]*/).*", "$1...");
+    String path = request.getUri().path().replaceFirst("^(/v1/hooks/[^/]*/|/mail/).*", "$1...");
     return request.method().name() + " " + path;
   }
 }

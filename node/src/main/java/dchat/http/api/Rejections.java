@@ -8,6 +8,7 @@ import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.MailCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.PagingCommand;
 import dchat.chat.command.PeopleCommand;
@@ -271,6 +272,7 @@ public final class Rejections {
               "Only owners may do this, and only for a bot that isn't banned.";
           case PeopleCommand.SetDeactivated set ->
               "Only owners may do this, and not to their own account.";
+          case MailCommand.SetAddress set -> "A bot has no e-mail address.";
           case TwoFactorCommand.OfferSecret offer -> "A bot has a token, and no second factor.";
           case TwoFactorCommand.RemoveSecondFactor remove ->
               "Only owners may do this, and not to their own account.";

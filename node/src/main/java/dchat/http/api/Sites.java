@@ -83,12 +83,13 @@ public final class Sites {
   }
 
   /**
-   * Returns whether this may be a message for a webhook. Programs use any name that leads here, and
-   * a page that knows the secret in the path needs no other trick.
+   * Returns whether this may be a message for a webhook, or a link in a mail. Programs use any name
+   * that leads here, and a page that knows the secret in the path needs no other trick.
    */
-  private static boolean isForHook(HttpRequest request) {
+  private static boolean hasSecretPath(HttpRequest request) {
     String path = request.getUri().getPathString();
-    return path.startsWith(HOOKS) && path.indexOf('/', HOOKS.length()) > 0;
+    return path.startsWith(HOOKS) && path.indexOf('/', HOOKS.length()) > 0
+        || path.startsWith("/mail/");
   }
 
   /** Returns why this request is refused; empty if it isn't. */
@@ -96,7 +97,7 @@ public final class Sites {
     if (request.getUri().getHost().address().equals(NO_HOST) && !isProbe(request)) {
       return Optional.of(Problem.of(ProblemType.BAD_REQUEST, "The Host header is missing."));
     }
-    if (isForHook(request)) {
+    if (hasSecretPath(request)) {
       return Optional.empty();
     }
     // An HTTP/1.0 client may name the host in the URL instead, which browsers never do.

@@ -54,6 +54,7 @@ public enum ProblemType {
   UNKNOWN_CODE(404, "unknown-code", "No device is waiting with this code"),
   UNKNOWN_HOOK(404, "unknown-hook", "Unknown webhook"),
   SSO_OFF(404, "sso-off", "Single sign-on isn't set up"),
+  MAIL_OFF(404, "mail-off", "E-mail isn't set up"),
   UNKNOWN_GROUP(404, "unknown-group", "Unknown group"),
   UNKNOWN_PAGE(404, "unknown-page", "Unknown page"),
   METHOD_NOT_ALLOWED(405, "method-not-allowed", "The path doesn't support this method"),

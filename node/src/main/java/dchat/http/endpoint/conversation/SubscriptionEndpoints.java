@@ -19,6 +19,8 @@ import dchat.chat.command.Mentions;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.VisiblePeople;
+import dchat.chat.mail.MailAddress;
+import dchat.chat.mail.MailAddresses;
 import dchat.chat.paging.PageQueries;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
@@ -51,6 +53,8 @@ public final class SubscriptionEndpoints extends ConversationResource {
   /** Clients ask the sender before a message notifies more people. */
   private static final int MAX_UNASKED = 20;
 
+  private static final int MAX_AWAY = 20;
+
   private static final Duration LATEST_REMINDER = Duration.ofDays(10 * 366);
 
   /**
@@ -58,6 +62,7 @@ public final class SubscriptionEndpoints extends ConversationResource {
    *
    * @param unreachable the names of people in it who can't read the conversation
    * @param misnamed those whom it calls by their display name, which isn't a mention
+   * @param away those whom it addresses personally, and whom neither a session nor a mail reaches
    * @param mentions the names in it that mean somebody
    * @param pages the groups that it would page as a new message
    */
@@ -65,6 +70,7 @@ public final class SubscriptionEndpoints extends ConversationResource {
       long notified,
       List<String> unreachable,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Misnamed> misnamed,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> away,
       boolean confirm,
       List<String> mentions,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pages,
@@ -176,7 +182,12 @@ public final class SubscriptionEndpoints extends ConversationResource {
   private HttpResponse preview(Request request, Caller member, Kind kind, String name) {
     Supplier<Conversation> conversation = named(kind, name, Optional.of(member));
     request.parameters();
-    String text = await(request.fields("text")).text("text", settings.maxTextLength());
+    JsonFields fields = await(request.fields("text"));
+    // Clients ask who is away when a direct conversation is opened.
+    String text =
+        kind == Kind.DIRECT
+            ? Valid.text("text", fields.required("text"), settings.maxTextLength())
+            : fields.text("text", settings.maxTextLength());
     VisiblePeople known = peopleVisibleTo(member.id());
     Mentions found = known.filter(mentions.in(text, false), services.accounts()::named);
     Conversation where = conversation.get();
@@ -204,17 +215,45 @@ public final class SubscriptionEndpoints extends ConversationResource {
     }
     boolean confirm = notified > MAX_UNASKED || !unreachable.isEmpty() || !misnamed.isEmpty();
     List<String> pages = pages(found, where, member);
+    List<Long> addressed =
+        Stream.concat(
+                where.partners().stream().map(Conversation.With::partner),
+                found.accounts().stream())
+            .distinct()
+            .filter(known::includes)
+            .filter(mayRead)
+            .toList();
     return Json.response(
         new Preview(
             notified,
             unreachable,
             misnamed,
+            away(addressed),
             confirm,
             found.names(),
             pages,
             pages.isEmpty()
                 ? Optional.empty()
                 : Optional.of(query(() -> called(pages, where, member)))));
+  }
+
+  private List<String> away(List<Long> addressed) {
+    long now = services.clock().millis();
+    var addresses = new MailAddresses(services.history());
+    Predicate<MailAddress> works =
+        to -> services.mail().isPresent() && to.status() == MailAddress.Status.CONFIRMED;
+    return query(
+        () ->
+            addressed.stream()
+                .filter(id -> !services.moderation().isDeactivated(id))
+                .flatMap(id -> services.accounts().withId(id).stream())
+                .filter(account -> account.sessions().stream().noneMatch(it -> it.livesAt(now)))
+                .filter(account -> !addresses.isBot(account.id()))
+                .filter(account -> addresses.of(account.id()).filter(works).isEmpty())
+                .limit(MAX_AWAY)
+                .map(Account::name)
+                .sorted(String.CASE_INSENSITIVE_ORDER)
+                .toList());
   }
 
   private List<String> called(List<String> groups, Conversation where, Caller member) {

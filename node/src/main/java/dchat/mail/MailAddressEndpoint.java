@@ -1,0 +1,91 @@
+package dchat.mail;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.MailCommand.RemoveAddress;
+import dchat.chat.command.MailCommand.SetAddress;
+import dchat.chat.mail.MailAddress;
+import dchat.chat.mail.MailAddresses;
+import dchat.http.api.Consistency;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import dchat.service.Caller;
+import dchat.service.Tokens;
+import java.util.Optional;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/accounts/me/email}: where the sender gets mail while they are away. */
+public final class MailAddressEndpoint extends Endpoint {
+  private final MailAddresses addresses;
+  private final Tokens tokens = new Tokens();
+
+  /** Reads the addresses from this node's tables. */
+  public MailAddressEndpoint(Context context) {
+    super(context);
+    addresses = new MailAddresses(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return api.resource(
+        "/v1/accounts/me/email",
+        () ->
+            concat(
+                get(() -> asMember(this::show)),
+                put(() -> asMember(this::set)),
+                delete(() -> asMember(this::remove))));
+  }
+
+  private HttpResponse show(Request request, Caller member) {
+    await(consistency.await(request, request.parameters(Consistency.PARAMETER)));
+    Optional<MailAddress> stored = query(() -> addresses.of(member.id()));
+    if (stored.isEmpty()) {
+      requireMail();
+    }
+    return Json.response(json(stored));
+  }
+
+  private HttpResponse set(Request request, Caller member) {
+    requireMail();
+    String address = await(request.fields("address")).required("address").strip();
+    if (!SetAddress.isAddress(address)) {
+      throw JsonFields.wrongType("address", "one e-mail address in ASCII, such as ann@example.org");
+    }
+    return proposals.submitAndQuery(
+        request,
+        new SetAddress(member.session(), address, tokens.next()),
+        done ->
+            Responses.of(
+                StatusCodes.OK, json(addresses.of(member.id())).put("index", done.index()), done),
+        reason -> Rejections.of(reason, member.name()).response());
+  }
+
+  private HttpResponse remove(Request request, Caller member) {
+    var command = new RemoveAddress(member.session());
+    return proposals.submit(request, command, member.name(), Responses::ok);
+  }
+
+  private void requireMail() {
+    if (services.mail().isEmpty()) {
+      throw ProblemType.MAIL_OFF.exception("This chat sends no e-mail. Ask an administrator.");
+    }
+  }
+
+  private static ObjectNode json(Optional<MailAddress> stored) {
+    return Json.object()
+        .put("address", stored.map(MailAddress::address).orElse(""))
+        .put("status", stored.map(found -> found.status().code()).orElse("none"));
+  }
+}
