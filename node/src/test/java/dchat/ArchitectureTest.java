@@ -107,6 +107,7 @@ class ArchitectureTest {
           "dchat.chat.health",
           "dchat.chat.imports",
           "dchat.chat.legacy",
+          "dchat.chat.mail",
           "dchat.chat.message",
           "dchat.chat.moderation",
           "dchat.chat.attention",

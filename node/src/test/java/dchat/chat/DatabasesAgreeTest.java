@@ -16,6 +16,7 @@ import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventFeed;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.event.StreamScope;
+import dchat.chat.mail.MailAddresses;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
 import dchat.chat.paging.PageHistory;
@@ -114,6 +115,8 @@ class DatabasesAgreeTest {
         List.of(pages.groups(), pages.nextDue(100), pages.unanswered(), pages.unreached()));
     var push = new PushHistory(chat);
     answers.add(push.sender());
+    var addresses = new MailAddresses(chat);
+    answers.add(List.of(addresses.confirmed(), addresses.toConfirm()));
     var news = new NewsQueries(chat);
     answers.add(news.between(0, 400));
     news.between(300, 400).forEach(one -> answers.add(Set.copyOf(news.audienceOf(one))));
@@ -146,6 +149,7 @@ class DatabasesAgreeTest {
       answers.add(new PageHistory(chat).since(account, 0, Long.MAX_VALUE, 100));
       answers.add(pages.statuses(account, LongStream.range(1, 500).boxed().toList()));
       answers.add(push.devicesOf(account));
+      answers.add(List.of(addresses.of(account), addresses.isBot(account)));
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));
       answers.add(personal.arrival(chat, account, 20, 5));
       var scope = StreamScope.joined(account, List.of("room1"));

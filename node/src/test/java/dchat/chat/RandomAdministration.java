@@ -25,6 +25,7 @@ import dchat.chat.command.AccountCommand.SignIn;
 import dchat.chat.command.AccountCommand.SignInFailed;
 import dchat.chat.command.HealthCommand;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.MailCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.ModerationCommand.CloseReport;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
@@ -493,5 +494,42 @@ final class RandomAdministration {
         1,
         RecordPush.class,
         () -> new RecordPush(a.index(), a.rarely(pushAddress()).stream().toList()));
+    addMail();
+  }
+
+  private void addMail() {
+    all.add(
+        4,
+        MailCommand.SetAddress.class,
+        () ->
+            new MailCommand.SetAddress(
+                a.session(),
+                a.oneOf("a@example.org", "A+b@example.org", "c@example.org"),
+                a.newId()));
+    all.add(1, MailCommand.RemoveAddress.class, () -> new MailCommand.RemoveAddress(a.session()));
+    all.add(
+        3,
+        MailCommand.ConfirmAddress.class,
+        this::mailOutcome,
+        to -> new MailCommand.ConfirmAddress(to.account(), to.since()));
+    all.add(
+        1,
+        MailCommand.StopMail.class,
+        this::mailOutcome,
+        to -> new MailCommand.StopMail(to.account(), to.since()));
+    all.add(
+        3,
+        MailCommand.RecordMail.class,
+        this::mailOutcome,
+        outcome -> new MailCommand.RecordMail(List.of(outcome)));
+  }
+
+  private MailCommand.Outcome mailOutcome() {
+    String[] row = a.any(a.rows("chat_mail").stream()).split("\\|");
+    return new MailCommand.Outcome(
+        Long.parseLong(row[0]),
+        Long.parseLong(row[4]),
+        a.oneOf(MailCommand.Kind.values()),
+        a.index());
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.Role;
+import dchat.chat.mail.MailAddress;
+import dchat.chat.mail.MailAddresses;
 import dchat.http.HttpFixture.Reply;
 import dchat.sso.FakeProvider;
 import java.io.IOException;
@@ -159,6 +161,10 @@ final class CallExamples {
       transcript.supply("$OTP", TotpExamples.code(reply.json(), chat.node.nowMillis));
     } else if (request.path().contains("/totp") && reply.json().has("recoveryCodes")) {
       transcript.supply("$RECOVERY", reply.json().at("/recoveryCodes/0").asText());
+    }
+    if (reply.body().contains("\"unconfirmed\"")) {
+      MailAddress to = new MailAddresses(chat.node.queries).of(chat.account("bob")).orElseThrow();
+      transcript.supply("$LINK", to.confirmPath().substring("/mail/".length()));
     }
     if (reply.body().startsWith("{")) {
       index = reply.json().path("index").asLong(index);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.AccountCommand.DeleteAccount;
+import dchat.chat.command.MailCommand;
 import dchat.http.HttpFixture.Reply;
 import dchat.sso.FakeProvider;
 import java.io.IOException;
@@ -277,6 +278,8 @@ class ExamplesTest extends HttpTest {
     play(MANAGING);
     play(SINGLE_SIGN_ON);
     play(PAGING);
+    chat.apply(new MailCommand.SetAddress(chat.session("ann"), "ann@example.org", "secret"));
+    play("email ann GET /v1/accounts/me/email");
     node.status.set(HttpFixture.following(1, Optional.of(HttpFixture.NODE1)));
     play(ON_A_FOLLOWER);
     assertThat(api.answersExcept(schemasWithExample)).as("answers without an example").isEmpty();

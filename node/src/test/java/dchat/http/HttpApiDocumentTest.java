@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.http.message.ProblemType;
+import dchat.mail.TestMailServer;
 import dchat.manual.ManualPage;
 import dchat.push.FakePushService;
 import dchat.sso.FakeProvider;
@@ -31,8 +32,12 @@ class HttpApiDocumentTest extends HttpTest {
   @Test
   void the_reference_shows_every_call_with_its_least_role_and_an_example() throws Exception {
     try (var push = new FakePushService();
+        var mail = new TestMailServer();
         var provider = new FakeProvider(() -> Instant.ofEpochMilli(node.nowMillis))) {
+      // A confirmation that was sent would add an entry to the log at some time.
+      mail.refuse("bob@example.org", "451 4.3.0 Later");
       start(
+          mail.settings(),
           "push.allowed-services = [\"" + push.origin() + "\"]",
           "hooks.allowed-targets = [\"https://help.example.org\"]",
           provider.settings());

@@ -214,7 +214,7 @@ public final class HttpFixture implements AutoCloseable {
                 ConfigFactory.parseString(String.join("\n", overrides))
                     .withFallback(ConfigFactory.load().getConfig("dchat"))
                     .getConfig("mail"),
-                settings.publicUrl()),
+                settings.publicUrl().or(() -> Optional.of("https://chat.example.org"))),
             exclusion::get,
             diskFailure::get,
             () -> {

@@ -194,6 +194,11 @@ class RoutePermissionsTest extends HttpTest {
       PUT /v1/accounts/me/pause {"until":"soon"} | 401 400 400 400 400 400 403 401 401
       DELETE /v1/accounts/me/pause | 401 200 200 200 200 200 403 401 401
       PUT /v1/accounts/me/quiet-hours {"timeZone":"UTC"} | 401 200 200 200 200 200 403 401 401
+      GET /v1/accounts/me/email | 401 404 404 404 404 404 403 401 401
+      PUT /v1/accounts/me/email {"address":"a@example.org"} | 401 404 404 404 404 404 403 401 401
+      DELETE /v1/accounts/me/email | 401 200 200 200 200 200 403 401 401
+      GET /mail/guess | 404 404 404 404 404 404 404 404 404
+      POST /mail/guess | 404 404 404 404 404 404 404 404 404
       DELETE /v1/accounts/me/quiet-hours | 401 200 200 200 200 200 403 401 401
       GET /v1/accounts/{target}/local-time | 401 200 200 200 200 200 403 401 401
       GET /v1/sso | 200 200 200 200 200 200 200 200 200

@@ -109,8 +109,10 @@ class AwkwardRequestsTest {
     int accepted = 0;
     for (DescribedRoute route : DescribedRoute.all()) {
       // Single sign-on needs a provider, so SsoRefusalsTest has its awkward values.
+      // Addresses need a mail server, and MailAddressTest has theirs.
       if (route.fields().isEmpty()
           || route.name().matches("POST .*/sso(/.*)?")
+          || route.name().matches("(GET|PUT) .*/email|\\w+ /mail/.*")
           || !route.name().matches(System.getProperty("dchat.routes", ".*"))) {
         continue;
       }

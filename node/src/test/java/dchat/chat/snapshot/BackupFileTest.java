@@ -13,6 +13,7 @@ import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AccountCommand.AddBot;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.MailCommand;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
 import dchat.chat.command.RetentionCommand.CleanUp;
@@ -24,12 +25,14 @@ import dchat.chat.command.TwoFactorCommand.OfferSecret;
 import dchat.chat.command.TwoFactorCommand.Purpose;
 import dchat.chat.command.TwoFactorCommand.Secret;
 import dchat.chat.command.TwoFactorCommand.UseCode;
+import dchat.chat.mail.MailAddresses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -121,6 +124,27 @@ class BackupFileTest {
     assertThat(new TwoFactorQueries(source.queries).of(2).recovery()).hasSize(10);
     assertThat(new TwoFactorQueries(target.queries).of(2).recovery()).isEmpty();
     assertThat(new TwoFactorQueries(target.queries).of(2).secret()).contains(secret);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_restored_chat_mails_nothing_from_before_its_backup(boolean confirmed) throws Exception {
+    source.commit(new MailCommand.SetAddress(new SessionRef(2, 3), "carol@example.org", "secret"));
+    if (confirmed) {
+      source.commit(new MailCommand.ConfirmAddress(2, source.chat.lastAppliedIndex()));
+    }
+    source.commit(new CleanUp());
+    Files.write(file, backup());
+
+    target.chat.restore(BackupFile.check(file), RestoredAccess.Tokens.KEEP);
+
+    long end = source.chat.lastAppliedIndex();
+    assertThat(new MailAddresses(source.queries).of(2)).isPresent();
+    assertThat(
+            new MailAddresses(target.queries)
+                .of(2)
+                .map(to -> List.of(to.mailedIndex(), to.pagedIndex())))
+        .isEqualTo(confirmed ? Optional.of(List.of(end, end)) : Optional.empty());
   }
 
   @Test

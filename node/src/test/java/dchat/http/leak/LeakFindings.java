@@ -57,11 +57,20 @@ final class LeakFindings {
     }
     for (String account : LeakModel.ACCOUNTS) {
       if (answer.contains(LeakModel.quietHoursOf(account))
-          && !model.readsQuietHours(reader, account, way)) {
+          && !model.readsOwnSettings(reader, account, way)) {
         add(
             exit + " shows quiet hours",
             "%s gets those of %s from %s".formatted(reader, account, request));
       }
+      if (answer.contains(LeakModel.addressOf(account))
+          && !model.readsOwnSettings(reader, account, way)) {
+        add(
+            exit + " shows an address",
+            "%s gets that of %s from %s".formatted(reader, account, request));
+      }
+    }
+    if (answer.contains(LeakModel.MAIL_SECRET)) {
+      add(exit + " shows the secret of mail links", reader + " " + request);
     }
     for (Text text : owed) {
       if (!shown.contains(text.marker)) {

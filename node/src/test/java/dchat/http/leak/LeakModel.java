@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  */
 final class LeakModel {
   static final String GUEST = "guest";
+  static final String MAIL_SECRET = "secret-of-the-links";
   static final String ADMINISTRATOR = "administrator";
 
   /** Stays an owner, and stays signed in. */
@@ -233,9 +234,13 @@ final class LeakModel {
     return "sun 03:0%d-03:0%d".formatted(ACCOUNTS.indexOf(account), ACCOUNTS.indexOf(account) + 1);
   }
 
+  static String addressOf(String account) {
+    return "mailbox%d@example.org".formatted(ACCOUNTS.indexOf(account));
+  }
+
   // --- who reads what
 
-  boolean readsQuietHours(String reader, String account, Way way) {
+  boolean readsOwnSettings(String reader, String account, Way way) {
     return !deletedAccounts.contains(account)
         && (reader.equals(account) || reader.equals(ADMINISTRATOR) && way == Way.EXPORT);
   }

@@ -6,11 +6,13 @@ import dchat.chat.command.AttentionCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.MailCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.PagingCommand;
 import dchat.chat.command.PushCommand;
 import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.SessionRef;
 import dchat.chat.paging.PageQueries;
 import dchat.http.HttpFixture;
 import dchat.http.PlainClient;
@@ -117,6 +119,15 @@ final class LeakNode implements AutoCloseable {
             Optional.empty());
     apply(new AccountCommand.SignIn(logIn, "test", "127.0.0.1"));
     tokens.put(name, token);
+  }
+
+  void setAddress(String name) {
+    long account = account(name);
+    long session =
+        fixture.chat.accounts().withId(account).orElseThrow().sessions().getLast().index();
+    apply(
+        new MailCommand.SetAddress(
+            new SessionRef(account, session), LeakModel.addressOf(name), LeakModel.MAIL_SECRET));
   }
 
   Answer ask(String person, String method, String path, String body) {

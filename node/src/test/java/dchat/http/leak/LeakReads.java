@@ -27,6 +27,7 @@ final class LeakReads {
   static final Map<String, String> LEFT_OUT =
       Map.of(
           "/openapi.yaml", "a file that never changes",
+          "/mail/{token}", "needs the token from a mail, and shows only an account's name",
           "/v1/cluster/backup", "contains all conversations, and only administrators get it",
           "/v1/cluster/settings", "contains only configuration",
           "/v1/device-codes/{code}", "describes a device that waits to sign in");
