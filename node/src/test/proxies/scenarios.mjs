@@ -83,7 +83,12 @@ const withWrongCa = (printed) => printed.replaceAll('/etc/dchat/ca.pem', `/etc/l
  * @param {() => string} log
  */
 async function keepsSecret(kind, log) {
-  const paths = ['/v1/hooks/id/s3cret', '/v1/hooks/id/s3cret/slack?thread_key=a', '//v1/hooks/id/s3cret'];
+  const paths = [
+    '/v1/hooks/id/s3cret',
+    '/v1/hooks/id/s3cret/slack?thread_key=a',
+    '//v1/hooks/id/s3cret',
+    '/mail/s3cret',
+  ];
   // HAProxy closes connections when it marks a node as down.
   await eventually(async () => {
     const answers = await Promise.all(paths.map((path) => call(path, { method: 'POST', body: { text: 'hi' } })));
@@ -104,7 +109,7 @@ async function secrets() {
   await behindEach(keepsSecret, (kind) => printed[kind]);
 
   const nginx = start(['nginx', '-p', '/run', '-c', BALANCED, '-g', 'daemon off;']);
-  await eventually(() => shell('curl -s -d hi 127.0.0.1:8080/v1/hooks/id/s3cret 127.0.0.1:8080/v1/rooms/other'));
+  await eventually(() => shell('curl -s -d hi 127.0.0.1:8080/{v1/hooks/id,mail}/s3cret 127.0.0.1:8080/v1/rooms/other'));
   const log = nginx.log() + fs.readFileSync('/run/error.log', 'utf8');
   assert.match(log, /rooms\/other/);
   assert.doesNotMatch(log, /s3cret/);

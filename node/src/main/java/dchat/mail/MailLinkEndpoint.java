@@ -18,6 +18,7 @@ import dchat.http.message.Numbers;
 import dchat.service.Outcome;
 import dchat.service.Tokens;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
@@ -90,7 +91,9 @@ public final class MailLinkEndpoint extends Endpoint {
 
   private HttpResponse answer(String token, boolean acts) {
     // A node that lags would call a new link invalid, or say that mails have stopped.
-    if (!await(consensus.awaitLatest().handle((done, failure) -> failure == null))) {
+    try {
+      await(consensus.awaitLatest());
+    } catch (CompletionException noMajority) {
       return tryAgain();
     }
     Optional<Link> found = query(() -> link(token)).filter(Link::works);

@@ -54,7 +54,11 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
 
   void addAll() {
     all.add(1, SetPaging.class, () -> turnOn(group()));
-    all.add(1, StopPaging.class, () -> new StopPaging(a.by(Role.MODERATOR), group()));
+    all.add(
+        1,
+        StopPaging.class,
+        () -> a.any(a.rows("chat_paging").stream()),
+        row -> new StopPaging(a.by(Role.MODERATOR), a.oneOf(row.split("\\|")[0], group())));
     all.add(1, TakePages.class, this::take);
     all.add(2, AdvancePage.class, this::advance);
     all.add(1, SetHookAlarm.class, this::setAlarm);
