@@ -95,6 +95,18 @@ sso:
   # A ConfigMap with ca.crt, if the provider of single sign-on has a certificate from a private CA.
   caConfigMap: ""
 
+# The SMTP server for e-mail to people who are away. It needs "host" above. The NetworkPolicy allows its port.
+mail:
+  host: ""
+  # Port 465 begins with TLS. All others use STARTTLS.
+  port: 587
+  # Such as "Acme Chat <chat@example.org>".
+  from: ""
+  # An existing Secret with user and password, if the server needs them.
+  secret: ""
+  # A ConfigMap with ca.crt, if the server has a certificate from a private CA.
+  caConfigMap: ""
+
 # Full copies that never vote, for more readers, behind the Service RELEASE-readers.
 observers:
   enabled: false
@@ -153,5 +165,5 @@ restoreSkipDamagedFiles: false
 config: ""
 
 # Further variables of all containers, such as [{name: TZ, value: Europe/Berlin}]. The pods for backups don't get
-# those that begin with DCHAT_OIDC_.
+# those that begin with DCHAT_OIDC_ or DCHAT_MAIL_.
 env: []

@@ -9,6 +9,8 @@ Keep the order of lists, because overlays patch them by position.
 {{- $name := $.Release.Name }}
 {{- $votes := eq $component "node" }}
 {{- $providerCa := ($.Values.sso).caConfigMap }}
+{{- $mail := $.Values.mail | default dict }}
+{{- $mailCa := and $mail.host $mail.caConfigMap }}
 {{- $host := printf "$(POD_NAME).%s-%ss.$(POD_NAMESPACE).svc" $name $component -}}
 metadata:
   labels: {{- include "dchat.labels" . | nindent 4 }}
@@ -76,6 +78,27 @@ spec:
         - name: DCHAT_OIDC_CA_FILE
           value: /etc/dchat-sso/ca.crt
         {{- end }}
+        {{- if $mail.host }}
+        - name: DCHAT_MAIL_HOST
+          value: {{ quote $mail.host }}
+        - name: DCHAT_MAIL_PORT
+          value: {{ $mail.port | default 587 | quote }}
+        - name: DCHAT_MAIL_FROM
+          value: {{ quote $mail.from }}
+        {{- if $mail.secret }}
+        {{- range list "user" "password" }}
+        - name: DCHAT_MAIL_{{ upper . }}
+          valueFrom:
+            secretKeyRef:
+              name: {{ quote $mail.secret }}
+              key: {{ . }}
+        {{- end }}
+        {{- end }}
+        {{- end }}
+        {{- if $mailCa }}
+        - name: DCHAT_MAIL_CA_FILE
+          value: /etc/dchat-mail/ca.crt
+        {{- end }}
         {{- with $.Values.env }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -131,6 +154,11 @@ spec:
           mountPath: /etc/dchat-sso
           readOnly: true
         {{- end }}
+        {{- if $mailCa }}
+        - name: mail
+          mountPath: /etc/dchat-mail
+          readOnly: true
+        {{- end }}
   volumes:
     {{- include "dchat.secretVolumes" $ | nindent 4 }}
     - name: config
@@ -142,6 +170,11 @@ spec:
     - name: data
       emptyDir:
         sizeLimit: {{ $.Values.storage.size }}
+    {{- end }}
+    {{- with $mailCa }}
+    - name: mail
+      configMap:
+        name: {{ quote . }}
     {{- end }}
     {{- with $providerCa }}
     - name: sso

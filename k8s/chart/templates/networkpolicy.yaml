@@ -40,6 +40,11 @@ spec:
         - port: 11000
         - port: 9000
     {{- include "dchat.dnsEgress" . | nindent 4 }}
+    {{- if (.Values.mail).host }}
+    - ports:
+        - port: {{ .Values.mail.port | default 587 }}
+          protocol: TCP
+    {{- end }}
     {{- with .Values.networkPolicy.egress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

@@ -2,10 +2,10 @@
 {{ .Values.backup.existingClaim | default (print .Release.Name "-backups") }}
 {{- end }}
 
-{{/* The user's entries of env, except for single sign-on: its client secret decrypts refresh tokens in a backup. */}}
+{{/* The user's entries of env, except for mail and single sign-on, whose secret decrypts refresh tokens in a backup. */}}
 {{- define "dchat.backupEnv" -}}
 {{- range .Values.env }}
-{{- if not (hasPrefix "DCHAT_OIDC_" .name) }}
+{{- if not (regexMatch "^DCHAT_(OIDC|MAIL)_" .name) }}
 {{ toYaml (list .) }}
 {{- end }}
 {{- end }}

@@ -55,6 +55,7 @@ class ChartTest {
       monitoring: {enabled: true}
       backup: {enabled: true}
       sso: {caConfigMap: provider}
+      mail: {host: smtp.test, port: 465, from: "A <a@b.test>", secret: smtp, caConfigMap: relay}
       """;
 
   @TempDir Path temp;
@@ -289,6 +290,27 @@ class ChartTest {
         .contains("{\"name\":\"DCHAT_OIDC_CA_FILE\",\"value\":\"/etc/dchat-sso/ca.crt\"}")
         .contains("{\"name\":\"sso\",\"mountPath\":\"/etc/dchat-sso\"")
         .contains("{\"name\":\"sso\",\"configMap\":{\"name\":\"provider\"");
+  }
+
+  @Test
+  void only_nodes_and_observers_can_use_the_mail_server() throws Exception {
+    String env = "env: [{name: DCHAT_MAIL_PASSWORD_FILE, value: /own}]";
+    Manifests all = render("chat", EVERYTHING.replaceFirst("env: .*", env));
+    assertThat(all.all())
+        .filteredOn(each -> each.tree().toString().contains("DCHAT_MAIL_"))
+        .map(Manifest::kind)
+        .containsExactly("StatefulSet", "StatefulSet");
+    assertThat(all.find("StatefulSet", "chat").tree().toString())
+        .contains(
+            "name=DCHAT_MAIL_PORT, value=465",
+            "name=DCHAT_MAIL_FROM, value=A <a@b.test>",
+            "name=DCHAT_MAIL_PASSWORD, valueFrom={secretKeyRef={name=smtp, key=password}}",
+            "name=DCHAT_MAIL_CA_FILE, value=/etc/dchat-mail/ca.crt",
+            "name=mail, mountPath=/etc/dchat-mail",
+            "name=mail, configMap={name=relay}");
+    assertThat(all.find("NetworkPolicy", "chat-nodes").tree().toString()).contains("port=465");
+    assertThat(render("chat", "mail: null").find("NetworkPolicy", "chat-nodes").tree().toString())
+        .doesNotContain("port=587");
   }
 
   @Test
