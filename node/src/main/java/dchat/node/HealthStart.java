@@ -31,7 +31,7 @@ final class HealthStart {
       NodeSettings settings, Services services, NodeData data, NodeTls tls, Executor blocking) {
     Duration absence = settings.config().getDuration("dchat.node.warn-of-absence-after");
     var tables = new TableSize(data.chat());
-    var shared = new SharedSettings(settings.config(), settings.accounts().oidc());
+    var shared = new SharedSettings(settings.config(), settings.accounts().oidc(), settings.mail());
     // A local disk is checked only on request, because each check writes to it.
     Supplier<Optional<String>> server =
         data.disk().isEmpty() ? data::writeTrouble : Optional::empty;

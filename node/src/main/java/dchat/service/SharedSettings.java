@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 public final class SharedSettings {
   public static final String CLIENT_SECRET = "dchat.accounts.oidc.client-secret";
   public static final String PROVIDER_CA = "dchat.accounts.oidc.ca-file";
+  public static final String MAIL_PASSWORD = "dchat.mail.password";
+  public static final String MAIL_CA = "dchat.mail.ca-file";
   public static final String PROXY = "dchat.http.outbound-proxy.url";
 
   /** The request header that proves possession of the join code. */
@@ -29,7 +31,8 @@ public final class SharedSettings {
   private static final String PREVIOUS_SECRET = "dchat.accounts.oidc.previous-client-secret";
 
   /** The settings that may contain a password. */
-  public static final Set<String> SECRETS = Set.of(CLIENT_SECRET, PREVIOUS_SECRET, PROXY);
+  public static final Set<String> SECRETS =
+      Set.of(CLIENT_SECRET, PREVIOUS_SECRET, PROXY, MAIL_PASSWORD);
 
   /** If these differ, the chat's behaviour depends on which node leads. */
   static final Set<String> MUST_AGREE =
@@ -43,12 +46,18 @@ public final class SharedSettings {
           "dchat.accounts.oidc.require-groups",
           "dchat.http.hooks.allowed-targets",
           "dchat.http.push.allowed-services",
-          "dchat.http.push.contact");
+          "dchat.http.push.contact",
+          "dchat.mail.host",
+          "dchat.mail.port",
+          "dchat.mail.from");
 
   /** A new server starts with these, but may need its own, for example at another site. */
   static final Set<String> MAY_DIFFER =
       Set.of(
           PROVIDER_CA,
+          MAIL_CA,
+          MAIL_PASSWORD,
+          "dchat.mail.user",
           "dchat.accounts.oidc.check-every",
           "dchat.accounts.session-idle",
           "dchat.accounts.session-total",
@@ -70,7 +79,7 @@ public final class SharedSettings {
   private final Map<String, Object> values = new TreeMap<>();
 
   /** Reads them from a node's complete configuration. */
-  public SharedSettings(Config config, Optional<OidcSettings> oidc) {
+  public SharedSettings(Config config, Optional<OidcSettings> oidc, Optional<MailSettings> mail) {
     Config defaults =
         ConfigFactory.defaultReferenceUnresolved()
             .withOnlyPath("dchat")
@@ -82,8 +91,10 @@ public final class SharedSettings {
         values.put(key, value);
       }
     }
-    // It may come from a file.
+    // These may come from files.
     oidc.ifPresent(provider -> values.put(CLIENT_SECRET, provider.clientSecret()));
+    mail.flatMap(MailSettings::login)
+        .ifPresent(login -> values.put(MAIL_PASSWORD, login.password()));
   }
 
   public static boolean isShared(String key) {

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +18,9 @@ class SharedSettingsTest {
   private static Map<String, String> digests(String text) {
     Config config = ConfigFactory.parseString(text).withFallback(ConfigFactory.defaultReference());
     return new SharedSettings(
-            config, OidcSettings.from(config.getConfig("dchat.accounts.oidc"), OutboundProxy.NONE))
+            config,
+            OidcSettings.from(config.getConfig("dchat.accounts.oidc"), OutboundProxy.NONE),
+            Optional.empty())
         .digests();
   }
 

@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigResolveOptions;
 import dchat.node.join.NodeClient;
 import dchat.node.setup.SetupFiles.Content;
 import dchat.node.setup.SetupFiles.Reader;
+import dchat.service.MailSettings;
 import dchat.service.OidcSettings;
 import dchat.service.OutboundProxy;
 import dchat.service.SharedSettings;
@@ -131,6 +132,41 @@ class CopiedSettingsTest {
     assertThat(secret(joined, Map.of("DCHAT_OIDC_CLIENT_SECRET_FILE", file))).isEqualTo("new");
     var both = Map.of("DCHAT_OIDC_CLIENT_SECRET", "new", "DCHAT_OIDC_CLIENT_SECRET_FILE", file);
     assertThatThrownBy(() -> secret(joined, both)).hasMessageContaining("contradict each other");
+  }
+
+  @Test
+  void mail_settings_are_left_out_if_they_would_stop_the_node() throws IOException {
+    String host = "{\"settings\": {\"dchat.mail.host\": \"smtp.test\"}, \"withheld\": [%s]}";
+    var complete = new ObjectMapper().readTree(host.formatted(""));
+    var partial = new ObjectMapper().readTree(host.formatted("\"dchat.mail.password\""));
+
+    assertThat(report(new CopiedSettings(complete, true))).doesNotContain("Not copied");
+    assertThat(report(new CopiedSettings(complete, false))).contains("Not copied: dchat.mail.host");
+    assertThat(report(new CopiedSettings(partial, true))).contains("Not copied: dchat.mail.host");
+  }
+
+  @Test
+  void a_joined_server_keeps_the_mail_password_in_a_file() throws IOException {
+    Path password = Files.writeString(folder.resolve("own"), "hush\n");
+    String mail =
+        "dchat.mail { host = smtp.test, from = \"a@b.test\", user = ann, password-file = \"%s\" }";
+    Config member = resolved(mail.formatted(password), Map.of());
+    var shared = new SharedSettings(member, Optional.empty(), mail(member));
+    Map<String, Content> files = new HashMap<>();
+    files.put(SetupPlan.CONFIG, new Content(Reader.EVERYBODY, ""));
+
+    new CopiedSettings(new ObjectMapper().valueToTree(Map.of("settings", shared.values())), true)
+        .addTo(files, folder);
+
+    String joined = files.get(SetupPlan.CONFIG).text();
+    Files.writeString(folder.resolve("mail-password"), files.get("mail-password").text());
+    assertThat(joined).doesNotContain("hush");
+    assertThat(mail(resolved(joined, Map.of()))).isEqualTo(mail(member));
+    assertThat(SharedSettings.SECRETS).contains(SharedSettings.MAIL_PASSWORD);
+  }
+
+  private static Optional<MailSettings> mail(Config config) {
+    return MailSettings.from(config.getConfig("dchat.mail"), Optional.of("https://chat.test"));
   }
 
   /** Writes the files of a machine that has copied these settings, and returns its dchat.conf. */

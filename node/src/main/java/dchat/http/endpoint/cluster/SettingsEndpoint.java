@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,11 +61,12 @@ public final class SettingsEndpoint extends Endpoint {
 
   private ObjectNode describe(boolean withSecrets) {
     Map<String, Object> all =
-        new SharedSettings(config, services.accountSettings().oidc()).values();
+        new SharedSettings(config, services.accountSettings().oidc(), services.mail()).values();
     Map<String, Object> sent = new TreeMap<>(all);
     sent.keySet().removeIf(key -> !withSecrets && SharedSettings.SECRETS.contains(key));
-    sent.computeIfPresent(
-        SharedSettings.PROVIDER_CA, (key, file) -> certificates(file).orElse(null));
+    for (String ca : List.of(SharedSettings.PROVIDER_CA, SharedSettings.MAIL_CA)) {
+      sent.computeIfPresent(ca, (key, file) -> certificates(file).orElse(null));
+    }
     all.keySet().removeAll(sent.keySet());
     ObjectNode body = Json.object().putPOJO("settings", sent).putPOJO("withheld", all.keySet());
     settings.publicHost().ifPresent(host -> body.put("publicHost", host));
