@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import dchat.http.HttpServer;
 import dchat.http.api.Context;
 import dchat.http.endpoint.cluster.SettingsEndpoint;
+import dchat.mail.MailTestEndpoint;
 import dchat.node.setup.SetupBackups;
 import dchat.push.PushCheckEndpoint;
 import dchat.push.PushEndpoint;
@@ -31,6 +32,7 @@ public record Integrations(ActorSystem<?> system) implements HttpServer.Extensio
         new LinkEndpoints(context).routes(),
         new PushEndpoint(context).routes(),
         new PushCheckEndpoint(system, context).routes(),
+        new MailTestEndpoint(context).routes(),
         new HookEndpoints(context).routes(),
         new HookDeliveries(system, context).routes());
   }

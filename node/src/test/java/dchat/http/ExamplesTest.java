@@ -145,6 +145,7 @@ class ExamplesTest extends HttpTest {
       trust               administrator POST /v1/cluster/trust {"node":"node0"}
       cluster-health      administrator GET /v1/cluster/health
       shared-settings     administrator GET /v1/cluster/settings
+      mail-test           administrator POST /v1/mail/test {"address":"ann@example.org"}
       cluster-change      administrator POST /v1/cluster/leader {"to":"node1"}
       -                   administrator PUT /v1/cluster/members/node2 {"raft":"127.0.0.1:19002"}
       -                   administrator DELETE /v1/cluster/members/node2

@@ -68,6 +68,7 @@ class RoutePermissionsTest extends HttpTest {
       PATCH /v1/policy {"rooms.max":5000} | 401 403 403 403 200 403 403 401 401
       GET /v1/cluster/health | 401 403 403 403 200 403 403 401 401
       GET /v1/cluster/settings | 401 401 401 401 401 401 401 401 401
+      POST /v1/mail/test {"address":"olga@example.org"} | 401 403 403 403 200 403 403 401 401
       GET /v1/clock | 401 403 403 200 200 403 403 401 401
       POST /v1/clock/confirm {"time":"2023-11-14T22:13:20Z"} | 401 403 403 403 200 403 403 401 401
       POST /v1/clock/confirm {"time":"now"} | 401 400 400 400 400 400 403 401 401
@@ -291,6 +292,8 @@ class RoutePermissionsTest extends HttpTest {
           "a step of an import; the messages are marked as imported",
           "POST /v1/imports/slack/direct-messages",
           "an entry would tell moderators who writes to whom; the choice of accounts is audited",
+          "POST /v1/mail/test",
+          "changes nothing in the chat",
           "POST /v1/clock/confirm",
           "changes something only after a jump of the time, and is audited then",
           "DELETE /v1/sso/links/",

@@ -88,6 +88,7 @@ final class ValidRequests {
       PUT /v1/accounts/.name./limited | rooms=<room>
       POST /v1/invitations/.code./acceptance | as=<limitedSession> code=<limitedInvitation>
       POST /v1/invitations | limited!=true rooms!=<room>
+      POST /v1/mail/test | address=olga@example.org
       POST /v1/clock/confirm | time=<now>
       .* /v1/policy.* | sso.admit-domains=example.org sso.groups=oncall=sre
       .* /v1/policy.* | retention=forever rooms.max!=9999

@@ -12,7 +12,12 @@ import java.util.Optional;
  * @param answer a record whose components are fields of the answer, or {@link Reply}
  */
 public record Call<T>(
-    String method, String path, Optional<JsonNode> body, Pages pages, Class<T> answer) {
+    String method,
+    String path,
+    Optional<JsonNode> body,
+    Pages pages,
+    Class<T> answer,
+    boolean isOnce) {
   /** How much of a list to read. */
   public enum Pages {
     FIRST,
@@ -22,25 +27,30 @@ public record Call<T>(
   }
 
   public static <T> Call<T> get(String path, Class<T> answer) {
-    return new Call<>("GET", path, Optional.empty(), Pages.FIRST, answer);
+    return new Call<>("GET", path, Optional.empty(), Pages.FIRST, answer, false);
   }
 
   public static Call<Reply> of(String method, String path) {
-    return new Call<>(method, path, Optional.empty(), Pages.FIRST, Reply.class);
+    return new Call<>(method, path, Optional.empty(), Pages.FIRST, Reply.class, false);
   }
 
   public static Call<Reply> of(String method, String path, JsonNode body) {
-    return new Call<>(method, path, Optional.of(body), Pages.FIRST, Reply.class);
+    return new Call<>(method, path, Optional.of(body), Pages.FIRST, Reply.class, false);
   }
 
   /** Returns the same call with another type of answer. */
   public <U> Call<U> returning(Class<U> type) {
-    return new Call<>(method, path, body, pages, type);
+    return new Call<>(method, path, body, pages, type, isOnce);
   }
 
   /** Returns a call that reads these pages and joins them. */
   public Call<T> reading(Pages wanted) {
-    return new Call<>(method, path, body, wanted, answer);
+    return new Call<>(method, path, body, wanted, answer, isOnce);
+  }
+
+  /** Returns a call that waits for one node's answer, because a retry would repeat its effect. */
+  public Call<T> once() {
+    return new Call<>(method, path, body, pages, answer, true);
   }
 
   /** Converts a reply to the answer of this call. */

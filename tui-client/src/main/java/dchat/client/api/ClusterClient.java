@@ -184,7 +184,14 @@ public final class ClusterClient implements AutoCloseable {
    */
   public <T> Outcome<T> call(Call<T> call, Duration budget, Consumer<Progress> progress) {
     Function<String, Outcome<Reply>> send =
-        path -> request(call.method(), path, call.body(), budget, progress);
+        path -> {
+          Request request = authorized(call.method(), path, call.body());
+          return Delivery.send(
+              transport,
+              call.isOnce() ? request.with(Request.Trait.ONCE).waiting(budget) : request,
+              budget,
+              progress);
+        };
     Outcome<Reply> reply =
         switch (call.pages()) {
           case FIRST -> send.apply(call.path());
@@ -201,16 +208,18 @@ public final class ClusterClient implements AutoCloseable {
       Optional<JsonNode> body,
       Duration budget,
       Consumer<Progress> progress) {
+    return Delivery.send(transport, authorized(method, path, body), budget, progress);
+  }
+
+  private Request authorized(String method, String path, Optional<JsonNode> body) {
     Request request = new Request(method, path);
     body.ifPresent(request::json);
     if (!method.equals("GET")) {
       request.key(UUID.randomUUID().toString());
     }
-    Request authorized =
-        transport.isAdministrator()
-            ? request.with(Request.Trait.ADMINISTRATIVE)
-            : request.as(session());
-    return Delivery.send(transport, authorized, budget, progress);
+    return transport.isAdministrator()
+        ? request.with(Request.Trait.ADMINISTRATIVE)
+        : request.as(session());
   }
 
   /**

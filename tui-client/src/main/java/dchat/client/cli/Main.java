@@ -15,6 +15,7 @@ import dchat.client.cli.accounts.PolicyCommand;
 import dchat.client.cli.cluster.BackupCommand;
 import dchat.client.cli.cluster.ClockCommand;
 import dchat.client.cli.cluster.ClusterCommand;
+import dchat.client.cli.cluster.MailCommand;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.messages.ActivityCommand;
@@ -104,6 +105,7 @@ public final class Main implements Runnable {
           HookCommand.class,
           AuditCommand.class,
           ClockCommand.class,
+          MailCommand.class,
           ClusterCommand.class,
           BackupCommand.class,
           ImportCommand.class,

@@ -87,6 +87,33 @@ class PeopleCommandsTest {
   }
 
   @Test
+  void a_test_mail_prints_the_answer_of_the_mail_server() {
+    String answer = "{\"outcome\":\"%s\",\"node\":\"n1\",\"answer\":\"%s\"}";
+    cluster
+        .node(0)
+        .respond(
+            "/v1/mail/test",
+            answer.formatted("accepted", "250 Ok"),
+            answer.formatted("failed", "535 No"),
+            Examples.answer("mail-test").toString());
+    assertThat(dchat("mail", "test", "ann@example.org")).as("%s", err).isZero();
+    assertThat(received().body()).isEqualTo("{\"address\":\"ann@example.org\"}");
+    assertThat(dchat("mail", "test", "ann@example.org")).isEqualTo(ExitCode.FAILED);
+    assertThat(dchat("mail", "test", "ann@example.org")).isEqualTo(ExitCode.FAILED);
+    assertThat(out.toString())
+        .contains(
+            "n1 sent the mail: 250 Ok", "couldn't send the mail: 535 No", "has no mail server");
+  }
+
+  @Test
+  void a_slow_test_mail_is_not_sent_again_by_another_node() {
+    cluster.node(0).stallAt("/v1/mail/test");
+    assertThat(dchat("mail", "test", "ann@example.org", "--timeout", "2s"))
+        .isEqualTo(ExitCode.UNKNOWN);
+    assertThat(cluster.node(1).requests()).noneMatch(it -> it.path().equals("/v1/mail/test"));
+  }
+
+  @Test
   void messages_are_pinned_and_listed() {
     cluster.node(0).respond("/v1/rooms/ops/messages", Examples.answer("room-messages").toString());
     assertThat(dchat("pin", "ops", "m1")).as("%s", err).isZero();
