@@ -5,6 +5,8 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import dchat.http.HttpServer;
 import dchat.http.api.Context;
 import dchat.http.endpoint.cluster.SettingsEndpoint;
+import dchat.mail.MailAddressEndpoint;
+import dchat.mail.MailLinkEndpoint;
 import dchat.mail.MailTestEndpoint;
 import dchat.node.setup.SetupBackups;
 import dchat.push.PushCheckEndpoint;
@@ -30,6 +32,8 @@ public record Integrations(ActorSystem<?> system) implements HttpServer.Extensio
         new SettingsEndpoint(context, system.settings().config(), SetupBackups::current).routes(),
         new SsoEndpoints(context).routes(),
         new LinkEndpoints(context).routes(),
+        new MailAddressEndpoint(context).routes(),
+        new MailLinkEndpoint(context).routes(),
         new PushEndpoint(context).routes(),
         new PushCheckEndpoint(system, context).routes(),
         new MailTestEndpoint(context).routes(),
