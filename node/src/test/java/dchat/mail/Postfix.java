@@ -55,7 +55,7 @@ final class Postfix implements AutoCloseable {
       smtpd_tls_security_level = encrypt
       smtpd_sasl_auth_enable = yes
       smtpd_sasl_local_domain = mail.test
-      cyrus_sasl_config_path = $config_directory
+      cyrus_sasl_config_path = $config_directory/sasl
       smtpd_client_restrictions = permit_sasl_authenticated, reject
       smtpd_helo_restrictions = reject_invalid_helo_hostname, reject_non_fqdn_helo_hostname
       smtpd_sender_restrictions = reject_unlisted_sender
@@ -139,7 +139,8 @@ final class Postfix implements AutoCloseable {
   private void addUser() throws IOException, InterruptedException {
     Path users = folder.resolve("users");
     Files.writeString(
-        folder.resolve("smtpd.conf"), "mech_list: PLAIN LOGIN\nsasldb_path: " + users + "\n");
+        Files.createDirectories(folder.resolve("sasl")).resolve("smtpd.conf"),
+        "mech_list: PLAIN LOGIN\nsasldb_path: " + users + "\n");
     Process adding =
         new ProcessBuilder(
                 SASLPASSWD, "-p", "-c", "-f", users.toString(), "-u", "mail.test", "dchat")
