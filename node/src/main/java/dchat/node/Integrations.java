@@ -7,6 +7,7 @@ import dchat.http.api.Context;
 import dchat.http.endpoint.cluster.SettingsEndpoint;
 import dchat.mail.MailAddressEndpoint;
 import dchat.mail.MailLinkEndpoint;
+import dchat.mail.MailTestEndpoint;
 import dchat.node.setup.SetupBackups;
 import dchat.push.PushCheckEndpoint;
 import dchat.push.PushEndpoint;
@@ -35,6 +36,7 @@ public record Integrations(ActorSystem<?> system) implements HttpServer.Extensio
         new MailLinkEndpoint(context).routes(),
         new PushEndpoint(context).routes(),
         new PushCheckEndpoint(system, context).routes(),
+        new MailTestEndpoint(context).routes(),
         new HookEndpoints(context).routes(),
         new HookDeliveries(system, context).routes());
   }
