@@ -1,8 +1,6 @@
 package dchat.chat.push;
 
 import dchat.chat.ReadOnlyJdbi;
-import dchat.chat.attention.Cause;
-import dchat.chat.attention.Subscriptions;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.EventRows;
@@ -91,32 +89,18 @@ public final class NewsQueries {
       """
           .formatted(PushHistory.DEVICE, Visibility.readable(":message", "p.account"));
 
-  /**
-   * An edit is news only for those whom it has added. A reply is read in its thread, or in the room
-   * if it was also sent there.
-   */
+  private static final Interest.Sql INTEREST =
+      new Interest.Sql("p.account", ":entry", ":message", ":thread", ":isInRoom", ":author");
+
   private static final String READERS =
       """
-      SELECT %s, CASE WHEN a.log_index = :entry THEN a.cause END AS cause, %s AS level,
-        %s AS has_joined,
+      SELECT %s, %s,
         EXISTS (SELECT 1 FROM chat_pause z WHERE z.account = p.account AND z.until_at > :at)
-          AS is_paused,
-        :entry = :message AND f.since < :message AND :message <= f.last_reply AS follows
-      FROM chat_push p
-      JOIN chat_conversation c ON c.id = :conversation
-      LEFT JOIN chat_activity a ON a.message = :message AND a.account = p.account
-      LEFT JOIN chat_follower f ON f.root = :thread AND f.account = p.account
-      WHERE p.since < :entry AND p.account <> :author AND %s AND coalesce(a.is_read, 0) = 0
-        AND (:entry <> :message OR coalesce(f.marker, 0) < :message)
-        AND (a.log_index = :entry OR :entry = :message AND NOT (:isInRoom AND EXISTS (
-          SELECT 1 FROM chat_membership m
-          WHERE m.conversation = c.id AND m.account = p.account AND m.marker >= :message)))
+          AS is_paused
+      FROM chat_push p JOIN chat_conversation c ON c.id = :conversation
+      %s AND p.since < :entry
       """
-          .formatted(
-              PushHistory.DEVICE,
-              Subscriptions.level("p.account"),
-              Subscriptions.joined("p.account"),
-              Visibility.readable(":message", "p.account"));
+          .formatted(PushHistory.DEVICE, INTEREST.columns(), INTEREST.whereUnread());
 
   private static final String IN_AUDIENCE =
       """
@@ -137,18 +121,9 @@ public final class NewsQueries {
   /**
    * A device of somebody who may read the news, but hasn't done so.
    *
-   * @param cause of the item that the entry has added to the account's activity
-   * @param level the account's notification level for the conversation
    * @param isPaused whether the account has a pause that ends after the entry's time
-   * @param follows whether the entry is a reply in a thread that the account follows
    */
-  public record Reader(
-      Device device,
-      Optional<Cause> cause,
-      String level,
-      boolean hasJoined,
-      boolean isPaused,
-      boolean follows) {}
+  public record Reader(Device device, Interest interest, boolean isPaused) {}
 
   /** Returns the news in a part of the log, in order. Imported and deleted messages are none. */
   public List<News> between(long after, long upTo) {
@@ -230,13 +205,7 @@ public final class NewsQueries {
   }
 
   private static Reader reader(ResultSet row) throws SQLException {
-    return new Reader(
-        PushHistory.device(row),
-        Optional.ofNullable(row.getString("cause")).map(Cause::ofCode),
-        row.getString("level"),
-        row.getBoolean("has_joined"),
-        row.getBoolean("is_paused"),
-        row.getBoolean("follows"));
+    return new Reader(PushHistory.device(row), Interest.read(row), row.getBoolean("is_paused"));
   }
 
   private static Optional<News.Root> root(ResultSet row) throws SQLException {

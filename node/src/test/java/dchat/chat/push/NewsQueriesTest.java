@@ -74,7 +74,7 @@ class NewsQueriesTest {
       News news = queries.at(reply).orElseThrow();
       assertThat(news.message().root()).contains(new News.Root(root, "m1", false));
       assertThat(queries.audienceOf(news))
-          .extracting(NewsQueries.Reader::follows)
+          .extracting(reader -> reader.interest().follows())
           .containsExactly(true);
     }
   }
@@ -121,9 +121,9 @@ class NewsQueriesTest {
             one ->
                 "%s %s %s %s"
                     .formatted(
-                        one.cause().map(Cause::code).orElse("-"),
-                        one.level(),
-                        one.hasJoined(),
+                        one.interest().item().map(Cause::code).orElse("-"),
+                        one.interest().level(),
+                        one.interest().hasJoined(),
                         one.isPaused()))
         .toList();
   }
