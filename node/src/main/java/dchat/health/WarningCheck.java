@@ -57,6 +57,9 @@ final class WarningCheck implements Check {
       case PROXY ->
           new WarningCheck(
               kind, periods, "install/load-balancer", "No node reports a proxy problem any more.");
+      case MAIL ->
+          new WarningCheck(
+              kind, periods, "admin/mail", "No node reports a failing mail server any more.");
     };
   }
 

@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import dchat.http.HttpServer;
 import dchat.http.api.Context;
 import dchat.http.endpoint.cluster.SettingsEndpoint;
+import dchat.mail.MailSender;
 import dchat.node.setup.SetupBackups;
 import dchat.push.PushCheckEndpoint;
 import dchat.push.PushEndpoint;
@@ -16,6 +17,7 @@ import dchat.webhook.HookDeliveries;
 import dchat.webhook.HookEndpoints;
 import dchat.webhook.OutgoingHooks;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -38,9 +40,14 @@ public record Integrations(ActorSystem<?> system) implements HttpServer.Extensio
   @Override
   public List<Cancellable> start(Context context) {
     context.settings().outboundProxy().log();
-    return List.of(
-        OutgoingHooks.start(system, context.settings(), context.services(), context.blocking()),
-        PushSender.start(system, context.settings(), context.services(), context.blocking()),
-        AccessChecks.start(context.services(), context.blocking()));
+    return Stream.concat(
+            Stream.of(
+                OutgoingHooks.start(
+                    system, context.settings(), context.services(), context.blocking()),
+                PushSender.start(
+                    system, context.settings(), context.services(), context.blocking()),
+                AccessChecks.start(context.services(), context.blocking())),
+            MailSender.start(context.services(), context.blocking()).stream())
+        .toList();
   }
 }

@@ -10,6 +10,7 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
+import dchat.service.MailOutcomes;
 import dchat.service.Overload;
 import dchat.service.PushOutcomes;
 import dchat.verification.Difference;
@@ -236,6 +237,15 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
     FunctionCounter.builder("dchat.page.rounds", rounds, RoundCount::total)
         .description("Rounds of pages that nobody had taken")
         .register(registry);
+  }
+
+  void bindMail(MailOutcomes mails) {
+    for (MailOutcomes.Kind kind : MailOutcomes.Kind.values()) {
+      FunctionCounter.builder("dchat.mail.attempts", mails, all -> all.total(kind))
+          .description("Attempts to pass a mail to the mail server")
+          .tag("outcome", name(kind))
+          .register(registry);
+    }
   }
 
   private void bindJvm() {

@@ -36,6 +36,7 @@ import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
 import dchat.service.Jobs;
+import dchat.service.MailOutcomes;
 import dchat.service.MailSettings;
 import dchat.service.MentionResolver;
 import dchat.service.NodeName;
@@ -240,6 +241,7 @@ public final class HttpFixture implements AutoCloseable {
                 () -> isStopping),
             new Overload(),
             new PushOutcomes(clock),
+            new MailOutcomes(clock),
             Optional::empty,
             clock);
     watch =

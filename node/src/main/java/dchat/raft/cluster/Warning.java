@@ -20,7 +20,8 @@ public record Warning(Kind kind, String text) {
     VERSION,
     OVERLOAD,
     SLOW,
-    PROXY;
+    PROXY,
+    MAIL;
 
     public Warning of(String text) {
       return new Warning(this, text);

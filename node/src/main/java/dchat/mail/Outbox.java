@@ -1,0 +1,161 @@
+package dchat.mail;
+
+import dchat.chat.command.MailCommand.Kind;
+import dchat.chat.command.MailCommand.Outcome;
+import dchat.chat.command.MailCommand.RecordMail;
+import dchat.chat.mail.DueQueries.Topic;
+import dchat.chat.mail.MailAddress;
+import dchat.mail.DueMails.Letter;
+import dchat.mail.Mailer.Result;
+import dchat.service.MailOutcomes;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends, retries and records the mails of one leader. It has no timer and no thread. Only the
+ * tables know what is still to be sent, so the next leader begins with an empty outbox.
+ */
+final class Outbox {
+  private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
+  private static final Duration MESSAGES_EVERY = Duration.ofMinutes(1);
+  private static final Duration SHORTEST_RETRY = Duration.ofSeconds(10);
+  private static final Duration LONGEST_RETRY = Duration.ofHours(4);
+
+  /** For each topic, so that no page waits for other mails. Providers allow few connections. */
+  static final int MAX_AT_ONCE = 3;
+
+  private record Key(Topic topic, long account, long since) {}
+
+  private record Retry(long firstMillis, long lastMillis) {
+    boolean isDue(long now) {
+      long pause = (lastMillis - firstMillis) / 2;
+      return Math.abs(now - lastMillis)
+          >= Math.clamp(pause, SHORTEST_RETRY.toMillis(), LONGEST_RETRY.toMillis());
+    }
+  }
+
+  private final DueMails due;
+  private final Mailer mailer;
+  private final MailOutcomes outcomes;
+  private final InstantSource clock;
+  private final Executor senders;
+  private final Map<Topic, Queue<Key>> waiting = new HashMap<>();
+  private final Set<Key> sending = new HashSet<>();
+  private final Map<Key, Outcome> unrecorded = new ConcurrentHashMap<>();
+  private final Map<Key, Retry> retries = new ConcurrentHashMap<>();
+  private long lookedAtMillis;
+
+  /**
+   * @param senders runs each task on another thread, or drops it if this node no longer leads
+   */
+  Outbox(
+      DueMails due, Mailer mailer, MailOutcomes outcomes, InstantSource clock, Executor senders) {
+    this.due = due;
+    this.mailer = mailer;
+    this.outcomes = outcomes;
+    this.clock = clock;
+    this.senders = senders;
+  }
+
+  /**
+   * Records what was sent, and begins to send what is due. Blocks. Only one thread may call this.
+   *
+   * @param commit returns whether the command was applied
+   */
+  void look(Predicate<RecordMail> commit) {
+    List<Key> done = unrecorded.keySet().stream().limit(RecordMail.MAX_OUTCOMES).toList();
+    if (!done.isEmpty()
+        && commit.test(new RecordMail(done.stream().map(unrecorded::get).toList()))) {
+      done.forEach(unrecorded::remove);
+    }
+    queue(Topic.PAGE, due.candidates(Topic.PAGE));
+    queue(Topic.CONFIRMATION, due.candidates(Topic.CONFIRMATION));
+    if (Math.abs(clock.millis() - lookedAtMillis) >= MESSAGES_EVERY.toMillis()) {
+      lookedAtMillis = clock.millis();
+      queue(Topic.MESSAGES, due.candidates(Topic.MESSAGES));
+    }
+  }
+
+  private synchronized void queue(Topic topic, List<MailAddress> candidates) {
+    List<Key> keys =
+        candidates.stream().map(to -> new Key(topic, to.account(), to.since())).toList();
+    Set<Key> wanted = new HashSet<>(keys);
+    retries.keySet().removeIf(key -> key.topic() == topic && !wanted.contains(key));
+    long now = clock.millis();
+    waiting.put(
+        topic,
+        new ArrayDeque<>(
+            keys.stream()
+                .filter(key -> !sending.contains(key) && !unrecorded.containsKey(key))
+                .filter(key -> !retries.containsKey(key) || retries.get(key).isDue(now))
+                // Addresses that hang mustn't occupy the connections before the others.
+                .sorted(Comparator.comparing(retries::containsKey))
+                .toList()));
+    sendNext(topic);
+  }
+
+  private synchronized void sendNext(Topic topic) {
+    while (!waiting.get(topic).isEmpty()
+        && sending.stream().filter(key -> key.topic() == topic).count() < MAX_AT_ONCE) {
+      Key key = waiting.get(topic).remove();
+      sending.add(key);
+      senders.execute(() -> attempt(key));
+    }
+  }
+
+  private void attempt(Key key) {
+    try {
+      due.write(key.topic(), key.account())
+          .filter(letter -> letter.sent().since() == key.since())
+          .ifPresent(letter -> send(key, letter));
+    } finally {
+      synchronized (this) {
+        sending.remove(key);
+        sendNext(key.topic());
+      }
+    }
+  }
+
+  private void send(Key key, Letter letter) {
+    switch (mailer.send(letter.mail())) {
+      case Result.Sent sent -> {
+        outcomes.sent();
+        finish(key, letter.sent());
+      }
+      case Result.NoSuchAddress refused -> {
+        outcomes.refused();
+        finish(key, new Outcome(key.account(), key.since(), Kind.REFUSED, 0));
+      }
+      case Result.Failed(String why) -> {
+        long now = clock.millis();
+        if (!retries.containsKey(key)) {
+          String reason = why.replace(letter.mail().to(), "ADDRESS");
+          LOG.warn(
+              "the mail server didn't accept a mail for account {}: {}", key.account(), reason);
+        }
+        Retry retry =
+            retries.merge(
+                key, new Retry(now, now), (old, last) -> new Retry(old.firstMillis(), now));
+        outcomes.failed(key.account(), key.topic() != Topic.CONFIRMATION, retry.firstMillis());
+      }
+    }
+  }
+
+  private synchronized void finish(Key key, Outcome outcome) {
+    retries.remove(key);
+    unrecorded.put(key, outcome);
+  }
+}
