@@ -5,7 +5,10 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import dchat.http.HttpServer;
 import dchat.http.api.Context;
 import dchat.http.endpoint.cluster.SettingsEndpoint;
+import dchat.mail.MailAddressEndpoint;
+import dchat.mail.MailLinkEndpoint;
 import dchat.mail.MailSender;
+import dchat.mail.MailTestEndpoint;
 import dchat.node.setup.SetupBackups;
 import dchat.push.PushCheckEndpoint;
 import dchat.push.PushEndpoint;
@@ -31,8 +34,11 @@ public record Integrations(ActorSystem<?> system) implements HttpServer.Extensio
         new SettingsEndpoint(context, system.settings().config(), SetupBackups::current).routes(),
         new SsoEndpoints(context).routes(),
         new LinkEndpoints(context).routes(),
+        new MailAddressEndpoint(context).routes(),
+        new MailLinkEndpoint(context).routes(),
         new PushEndpoint(context).routes(),
         new PushCheckEndpoint(system, context).routes(),
+        new MailTestEndpoint(context).routes(),
         new HookEndpoints(context).routes(),
         new HookDeliveries(system, context).routes());
   }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.AccountCommand.DeleteAccount;
+import dchat.chat.command.MailCommand;
 import dchat.http.HttpFixture.Reply;
 import dchat.sso.FakeProvider;
 import java.io.IOException;
@@ -145,6 +146,7 @@ class ExamplesTest extends HttpTest {
       trust               administrator POST /v1/cluster/trust {"node":"node0"}
       cluster-health      administrator GET /v1/cluster/health
       shared-settings     administrator GET /v1/cluster/settings
+      mail-test           administrator POST /v1/mail/test {"address":"ann@example.org"}
       cluster-change      administrator POST /v1/cluster/leader {"to":"node1"}
       -                   administrator PUT /v1/cluster/members/node2 {"raft":"127.0.0.1:19002"}
       -                   administrator DELETE /v1/cluster/members/node2
@@ -277,6 +279,8 @@ class ExamplesTest extends HttpTest {
     play(MANAGING);
     play(SINGLE_SIGN_ON);
     play(PAGING);
+    chat.apply(new MailCommand.SetAddress(chat.session("ann"), "ann@example.org", "secret"));
+    play("email ann GET /v1/accounts/me/email");
     node.status.set(HttpFixture.following(1, Optional.of(HttpFixture.NODE1)));
     play(ON_A_FOLLOWER);
     assertThat(api.answersExcept(schemasWithExample)).as("answers without an example").isEmpty();

@@ -68,6 +68,7 @@ class RoutePermissionsTest extends HttpTest {
       PATCH /v1/policy {"rooms.max":5000} | 401 403 403 403 200 403 403 401 401
       GET /v1/cluster/health | 401 403 403 403 200 403 403 401 401
       GET /v1/cluster/settings | 401 401 401 401 401 401 401 401 401
+      POST /v1/mail/test {"address":"olga@example.org"} | 401 403 403 403 200 403 403 401 401
       GET /v1/clock | 401 403 403 200 200 403 403 401 401
       POST /v1/clock/confirm {"time":"2023-11-14T22:13:20Z"} | 401 403 403 403 200 403 403 401 401
       POST /v1/clock/confirm {"time":"now"} | 401 400 400 400 400 400 403 401 401
@@ -194,6 +195,11 @@ class RoutePermissionsTest extends HttpTest {
       PUT /v1/accounts/me/pause {"until":"soon"} | 401 400 400 400 400 400 403 401 401
       DELETE /v1/accounts/me/pause | 401 200 200 200 200 200 403 401 401
       PUT /v1/accounts/me/quiet-hours {"timeZone":"UTC"} | 401 200 200 200 200 200 403 401 401
+      GET /v1/accounts/me/email | 401 404 404 404 404 404 403 401 401
+      PUT /v1/accounts/me/email {"address":"a@example.org"} | 401 404 404 404 404 404 403 401 401
+      DELETE /v1/accounts/me/email | 401 200 200 200 200 200 403 401 401
+      GET /mail/guess | 404 404 404 404 404 404 404 404 404
+      POST /mail/guess | 404 404 404 404 404 404 404 404 404
       DELETE /v1/accounts/me/quiet-hours | 401 200 200 200 200 200 403 401 401
       GET /v1/accounts/{target}/local-time | 401 200 200 200 200 200 403 401 401
       GET /v1/sso | 200 200 200 200 200 200 200 200 200
@@ -291,6 +297,8 @@ class RoutePermissionsTest extends HttpTest {
           "a step of an import; the messages are marked as imported",
           "POST /v1/imports/slack/direct-messages",
           "an entry would tell moderators who writes to whom; the choice of accounts is audited",
+          "POST /v1/mail/test",
+          "changes nothing in the chat",
           "POST /v1/clock/confirm",
           "changes something only after a jump of the time, and is audited then",
           "DELETE /v1/sso/links/",
