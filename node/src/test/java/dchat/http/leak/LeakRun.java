@@ -224,7 +224,7 @@ final class LeakRun {
     rooms.create(LeakTraces.SECRET_ROOM, LeakTraces.SECRET_ROOM, "bob", true);
     rooms.addMember(model.places.getLast(), "bob", dice.of("eve", "mona", OWNER));
     LeakModel.ACCOUNTS.forEach(people::setQuietHours);
-    LeakModel.ACCOUNTS.forEach(node::setAddress);
+    LeakModel.ACCOUNTS.stream().filter(name -> !"robo".equals(name)).forEach(node::setAddress);
     for (String person : List.of(dice.of("mona", "ann"), dice.of("bob", "eve"))) {
       deliveries.subscribe(person);
     }
