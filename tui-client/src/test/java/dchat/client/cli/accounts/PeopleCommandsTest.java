@@ -106,10 +106,9 @@ class PeopleCommandsTest {
   }
 
   @Test
-  void a_slow_test_mail_is_not_sent_again_by_another_node() {
-    cluster.node(0).stallAt("/v1/mail/test");
-    assertThat(dchat("mail", "test", "ann@example.org", "--timeout", "2s"))
-        .isEqualTo(ExitCode.UNKNOWN);
+  void an_unanswered_test_mail_is_not_sent_again_by_another_node() {
+    cluster.node(0).dieAt("/v1/mail/test");
+    assertThat(dchat("mail", "test", "ann@example.org")).isEqualTo(ExitCode.UNKNOWN);
     assertThat(cluster.node(1).requests()).noneMatch(it -> it.path().equals("/v1/mail/test"));
   }
 
