@@ -16,12 +16,16 @@ import dchat.mail.Mailer.Result;
 import dchat.service.MailSettings;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/mail/test}: sends a test mail from this node, and returns the server's answer. */
 public final class MailTestEndpoint extends Endpoint {
-  /** Shorter than usual, so that a blocked port is reported before the request times out. */
+  /** The answer must arrive before the client gives up, by default after 15 seconds. */
+  private static final int DEADLINE_SECONDS = 12;
+
+  /** Shorter than the deadline, so that a blocked port is reported as such. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   public MailTestEndpoint(Context context) {
@@ -54,10 +58,14 @@ public final class MailTestEndpoint extends Endpoint {
     String text =
         "The chat at %s can send e-mail.\nThe node %s sent this test.\n"
             .formatted(mail.origin(), node);
-    return new SmtpMailer(mail, TIMEOUT)
-        .send(
-            new Mail(
-                "test." + Request.newId(), address, "DChat test mail", text, Optional.empty()));
+    var test =
+        new Mail("test." + Request.newId(), address, "DChat test mail", text, Optional.empty());
+    var late =
+        new Result.Failed("The mail server didn't finish within " + DEADLINE_SECONDS + " seconds.");
+    return await(
+        onVirtualThread(() -> new SmtpMailer(mail, TIMEOUT).send(test))
+            .toCompletableFuture()
+            .completeOnTimeout(late, DEADLINE_SECONDS, TimeUnit.SECONDS));
   }
 
   private static ObjectNode describe(Result result) {

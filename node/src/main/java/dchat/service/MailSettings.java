@@ -59,9 +59,10 @@ public record MailSettings(
     if (!host.matches("[\\w.-]+") && Subnet.address(host).isEmpty()) {
       throw wrong("host must be a name such as smtp.example.org, without scheme and port");
     }
-    int port = config.getInt("port");
+    String given = section.optional("port").orElse("");
+    int port = given.matches("[0-9]{1,5}") ? Integer.parseInt(given) : 0;
     if (port < 1 || port > 65_535) {
-      throw wrong("port must be 1 to 65535, usually 587 or 465, not " + port);
+      throw wrong("port must be 1 to 65535, usually 587 or 465, not '" + given + "'");
     }
     Optional<SSLContext> trust = section.trust();
     return Optional.of(

@@ -54,6 +54,7 @@ class MailSettingsTest {
           host = ""                          | host
           host = "smtp.test:587"             | host
           host = "smtp://ann:hush@smtp.test" | host
+          port = smtp                        | port
           port = 0                           | port
           from = ""                          | from
           from = chat                        | from
