@@ -261,7 +261,11 @@ class OutboxTest {
     pass(20);
 
     chat.node.sql("ALTER TABLE chat_mail RENAME TO gone");
-    assertThat(pass(10 * HOUR)).isEmpty();
+    try {
+      assertThat(pass(10 * HOUR)).isEmpty();
+    } finally {
+      chat.node.sql("ALTER TABLE gone RENAME TO chat_mail");
+    }
   }
 
   private long mention(String author) {
