@@ -20,6 +20,7 @@ function effectOf({ method, path, body }) {
   const [, group] = path.match(/^\/v1\/groups\/(\w+)\/paging$/) ?? [];
   if (group)
     return `paging @${group} ${isPut ? `every ${body.every}${body.then ? ` then @${body.then}` : ''}` : 'off'}`;
+  if (path === '/v1/accounts/me/email') return `email ${isPut ? body.address : 'off'}`;
   if (part === 'me') return `${isPut ? 'join' : 'leave'} #${room}`;
   if (part === 'star') return `${isPut ? 'star' : 'unstar'} #${room}`;
   return part === 'notifications' ? `level #${room} ${body.level}` : `${method} ${path}`;

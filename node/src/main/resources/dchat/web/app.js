@@ -109,6 +109,8 @@ const connection = new Connection(world, (complete) => {
     if (isStale(api.people())) run({ do: 'people' });
     // One after the other, because each parallel request would need a TLS handshake.
     for (const call of accountCalls().filter(isStale)) await refresh(call);
+    // Only once, because a chat without mail would refuse it after each reconnect.
+    if (model.me?.token && !model.data[api.email().path]) refresh(api.email());
   }, me?.token && me === model.me && !model.started ? 1000 : turn);
 });
 

@@ -15,6 +15,7 @@ import { StatusDialog } from './status-dialog.js';
 import { TwoFactorChoice } from './two-factor-dialogs.js';
 import { Remote, advanced, copyable, field, form } from '../page/forms.js';
 import { NAME_HINT, submitTo } from '../page/input.js';
+import { EmailChoice } from '../notifications/email.js';
 import { NotificationChoice } from '../notifications/notification-dialogs.js';
 import { dayIn, timeOf } from '../messages/text.js';
 import { unsentOf } from '../composer/writing.js';
@@ -128,6 +129,7 @@ export const ACCOUNT_DIALOGS = {
     h(NotificationChoice, { model, actions }),
     model.me?.token
       ? [
+          h(EmailChoice, { model, actions }),
           usesPassword(model) && roleOf(model) !== 'bot' && h(TwoFactorChoice, { model, actions }),
           h(ProviderLink, { model, actions }),
           h('h3', null, 'Signed in on'),

@@ -17,6 +17,7 @@ import { PeoplePanel, PinsPanel } from './panels.js';
 import { SearchPanel } from '../search/search-panel.js';
 import { SavedPanel } from '../messages/saved-panel.js';
 import { ClusterPage } from '../cluster/cluster.js';
+import { EmailOffer } from '../notifications/email.js';
 import { NotificationOffer } from '../notifications/offer.js';
 import { PagesPanel } from '../paging/views.js';
 import { Sidebar } from '../rooms/sidebar.js';
@@ -75,6 +76,7 @@ function Pane({ model, pane, actions }) {
     !pane.thread?.covers && !model.admin && h(Trouble, props),
     h(Newcomer, props),
     !model.demo?.guide && h(NotificationOffer, props),
+    h(EmailOffer, props),
     h(Timeline, { ...props, key: pane.visit }),
     h(JoinBar, props),
     h(model.demo?.joining && !model.me ? DemoWelcome : Composer, props));

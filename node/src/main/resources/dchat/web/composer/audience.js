@@ -8,7 +8,7 @@ export const EVERYBODY = ['here', 'channel', 'all', 'everyone'];
 const MANY = 20;
 const MAX_NAMES = 5;
 
-/** @typedef {{notified: number, pages?: string[], called?: string[], unreachable?: string[], misnamed?: {typed: string, accounts: string[]}[]}} Audience */
+/** @typedef {{notified: number, pages?: string[], called?: string[], unreachable?: string[], away?: string[], misnamed?: {typed: string, accounts: string[]}[]}} Audience */
 
 /** Returns what the sender has to confirm; its reason is empty if there is nothing. @param {Audience} audience */
 export function questionFor({ notified, pages = [], called }) {
@@ -28,11 +28,22 @@ function pageWords(groups, called) {
 const shortened = (names) =>
   names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '');
 
-/** Returns a note for the sender about mentions that notify nobody, or an empty string. @param {Audience} audience */
-export function hintFor({ unreachable = [], misnamed = [] }) {
+/** Returns the line about people who have no session and no e-mail address, or an empty string. @param {string[]} names */
+export const awayWords = (names) =>
+  names.length
+    ? `${shortened(names.map((name) => `@${name}`))} ${names.length > 1 ? 'are' : 'is'} signed out and won’t be notified.`
+    : '';
+
+/**
+ * Returns a note for the sender about mentions that notify nobody, or an empty string.
+ *
+ * @param {Audience} audience @param {boolean} [isDirect] such a conversation names those who are away above its input
+ */
+export function hintFor({ unreachable = [], away = [], misnamed = [] }, isDirect) {
   const names = shortened(unreachable.map((name) => `@${name}`));
   return [
     names && `${names} can’t read this conversation and won’t be notified.`,
+    !isDirect && awayWords(away.filter((name) => !unreachable.includes(name))),
     ...misnamed.map(({ typed, accounts }) => `To notify ${typed}, write @${accounts.join(' or @')}.`),
   ]
     .filter(Boolean)

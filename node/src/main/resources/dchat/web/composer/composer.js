@@ -8,7 +8,7 @@ import { returnFocus } from '../page/focus.js';
 import { copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.js';
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
-import { Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
+import { Away, Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
 import { loadFormatRow } from './format-row.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
@@ -61,7 +61,7 @@ export class Composer extends Component {
       h('p', { class: 'typing' }, typing.length > 3 ? 'Several people are typing …' : typing.length > 0 &&
         [typing.map((name, at) => [at > 0 && ' and ', h('bdi', { translate: false }, name)]), ` ${typing.length === 1 ? 'is' : 'are'} typing …`]),
       h(Externals, this.props),
-      !actions.thread && [h(Statuses, this.props), h(ThreadDrafts, this.props)],
+      !actions.thread && [h(Statuses, this.props), h(Away, this.props), h(ThreadDrafts, this.props)],
       h(Obstacle, { ...this.props, text }),
       h(Question, this.props),
       problem && h('p', { class: 'problem', role: 'alert' }, problem),

@@ -19,6 +19,7 @@ import { chatOf, whoOf } from '../state/model.js';
 import { isOpen, openThread } from '../state/panes.js';
 import { oneLine } from '../messages/text.js';
 import { commandKey, isTouch } from '../page/input.js';
+import { awayWords } from './audience.js';
 import { listed, marked } from './excerpts.js';
 import { MAX_CHARACTERS, candidatesIn, isTooLong, offerFor, withoutBlock } from './long-text.js';
 import { isShownIn } from './writing.js';
@@ -151,6 +152,29 @@ export const TooLong = ({ onChoose, ...writing }) =>
 export function Externals({ model, chat }) {
   const words = externalWords(model, chat);
   return words && h('p', { class: 'externals', role: 'status' }, words);
+}
+
+/** @extends {Component<{chat: Key, actions: Actions}, {away?: string[]}>} */
+class AwayLine extends Component {
+  async componentDidMount() {
+    // COMPAT(0.11.0): its nodes refuse an empty text, which shows nothing.
+    const { data } = await this.props.actions.ask(api.audience(this.props.chat, ''), { patience: LOOKUP_TIMEOUT });
+    this.setState({ away: data?.away });
+  }
+
+  render() {
+    const words = awayWords(this.state.away ?? []);
+    return words && h('p', { class: 'their-status', role: 'status' }, words);
+  }
+}
+
+/** Names the people in a direct conversation whom nothing reaches. @param {{model: Model, chat: Chat, actions: Actions}} props */
+export function Away({ model, chat, actions }) {
+  const isPresent = (/** @type {string} */ name) => name === model.me?.name || model.people.connected.includes(name);
+  const absent = chat.kind === 'direct' && model.started ? chat.people.filter((name) => !isPresent(name)) : [];
+  // The key makes it ask again when somebody comes or goes.
+  const key = `${model.me?.token} ${chat.key} ${absent}`;
+  return absent.length > 0 && h(AwayLine, { key, chat: chat.key, actions });
 }
 
 /** The statuses of the people in a direct conversation. @param {{model: Model, chat: Chat}} props */

@@ -15,6 +15,7 @@ import { LEADING_TIME, endFrom, questionAbout } from '../reminders/times.js';
 import { presentKey } from '../rooms/renaming.js';
 import { isLimited } from '../accounts/limited.js';
 import { groupPaging, takeCommand } from '../paging/commands.js';
+import { emailCommand, emailStatus } from '../notifications/email.js';
 import { demoCommands } from '../page/demo.js';
 
 /**
@@ -160,14 +161,18 @@ export const COMMANDS = [
   { names: ['invite'], what: '[NAME …]', does: 'add people to this room; in #general, for moderators: invite people to the chat', run: invite },
   { names: ['name', 'nick'], what: '[NAME]', does: 'change the name that others see', run: (name, model, actions) =>
     name && model.me?.token ? void actions.change(api.setDisplayName(name), api.people()) : name ? 'Write only /name, and enter the name there.' : actions.dialog({ kind: 'account' }) },
+  { names: ['email'], what: '[ADDRESS|off]', does: 'get an e-mail when no device can notify you', run: emailCommand },
   { names: ['login', 'register', 'logout'], does: 'your account', run: (_, model, actions) => actions.dialog({ kind: 'account' }) },
   { names: ['help', '?'], does: 'show keys and commands', run: (_, model, actions) => actions.dialog({ kind: 'help' }) },
 ];
 
 const NOT_FOR_LIMITED = ['rooms', 'create', 'rename', 'archive', 'unarchive', 'invite', 'uninvite', 'ban', 'unban', 'kick'];
 
-/** @param {Model} model */
-export const commandsFor = (model) => [...demoCommands(model), ...COMMANDS].filter(({ names }) => !(NOT_FOR_LIMITED.includes(names[0]) && isLimited(model)));
+/** @param {Model} model @param {Command} command */
+const isAllowed = (model, { names }) => !(NOT_FOR_LIMITED.includes(names[0]) && isLimited(model));
+
+/** Returns the commands for the help and for completion. @param {Model} model */
+export const commandsFor = (model) => [...demoCommands(model), ...COMMANDS].filter((one) => isAllowed(model, one) && (one.run !== emailCommand || emailStatus(model)));
 
 /** @param {Command} command */
 export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
@@ -176,7 +181,7 @@ export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
 export function run({ name, what }, model, actions, pane = model.pane) {
   const command = [...demoCommands(model), ...COMMANDS].find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as text, begin with two slashes.`;
-  if (!commandsFor(model).includes(command)) return `Limited accounts can’t use /${name}.`;
+  if (!isAllowed(model, command)) return `Limited accounts can’t use /${name}.`;
   if (actions.thread && command.names[0] === 'leave' && !what) return 'Write /unfollow to leave this thread, or press Esc to close it.';
   if (what && !command.what) return `Write /${name} without “${what}”.`;
   if (command.what && !command.what.startsWith('[') && !what) return `Something is missing: ${usageOf(command)}`;

@@ -7,6 +7,7 @@ import { choice, form } from '../page/forms.js';
 import { OnCallNote } from '../paging/views.js';
 import { h } from '../preact.js';
 import { chatOf, levelOf } from '../state/model.js';
+import { EmailDialog } from './email.js';
 import { LEVELS, isPaused, pauseEnd } from './levels.js';
 import { HOME_SCREEN, chosen, needsHomeScreen } from './push.js';
 import { PushCheck } from './push-check-view.js';
@@ -79,6 +80,7 @@ function SoundChoice() {
 }
 
 export const NOTIFICATION_DIALOGS = {
+  email: EmailDialog,
   levels: Levels,
   pause: Pause,
   quiet: (/** @type {Props} */ props) => h(QuietDialog, props),

@@ -16,6 +16,7 @@ const SENTENCES = {
   'delete-room': ({ room }) => `#${room} is deleted.`,
   'accept-invitation': () => 'The rooms of this invitation are in your list now.',
   // These show their results themselves.
+  email: () => '',
   quiet: () => '',
   confirm: ({ change }) => (change ? '' : 'Done.'),
 };

@@ -403,6 +403,7 @@ public final class PlainChat {
         case Cmd.CopyLink c -> ask(c, effects);
         // Quotes aren't printed, so a script mustn't wait for them.
         case Cmd.Query<?> q when q.request() instanceof Request.Quoted -> {}
+        case Cmd.Query<?> q when isAside(q.request()) && isPipe() -> {}
         // Scripts are never asked.
         case Cmd.Query<?> q when q.request() instanceof Request.Reach && isPipe() -> {
           questions++;
@@ -419,7 +420,14 @@ public final class PlainChat {
   }
 
   private static boolean isAwaited(Request<?> request) {
-    return !(request instanceof Request.Marker || request instanceof Request.People);
+    return !(request instanceof Request.Marker
+        || request instanceof Request.People
+        || isAside(request));
+  }
+
+  /** Returns whether the answer only adds a remark, which a script doesn't expect. */
+  private static boolean isAside(Request<?> request) {
+    return request instanceof Request.Away || request instanceof Request.OwnEmail;
   }
 
   /** Runs a query, and waits for its answer before the next line. */

@@ -7,6 +7,8 @@ import java.util.Optional;
  * Whom a text would reach.
  *
  * @param unreachable the people it names who can't read the conversation
+ * @param away the people it names, or those of a direct conversation, who have no session and no
+ *     e-mail address
  * @param misnamed display names after an {@code @}, which are no mentions
  * @param mentions the names in it that exist, unless the node is too old to report them
  * @param pages the groups that it would page as a new message
@@ -15,6 +17,7 @@ import java.util.Optional;
 public record Audience(
     int notified,
     List<String> unreachable,
+    List<String> away,
     Optional<List<Misnamed>> misnamed,
     Optional<List<String>> mentions,
     List<String> pages,
@@ -22,7 +25,13 @@ public record Audience(
   /** Lets a message go without a question. */
   public static final Audience NOBODY =
       new Audience(
-          0, List.of(), Optional.empty(), Optional.of(List.of()), List.of(), Optional.empty());
+          0,
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          Optional.of(List.of()),
+          List.of(),
+          Optional.empty());
 
   public Audience {
     unreachable = List.copyOf(unreachable);

@@ -15,7 +15,7 @@ public final class Slash {
   private static final Pattern POSTING = Pattern.compile("/(?:me|msg|dm|query|forward|upload)\\s");
 
   private static final Pattern PRIVATE =
-      Pattern.compile("^/(?:dm|msg|query|forward|report|login|register|pair)\\b");
+      Pattern.compile("^/(?:dm|msg|query|forward|report|login|register|pair|email)\\b");
 
   private Slash() {}
 

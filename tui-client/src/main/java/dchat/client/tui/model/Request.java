@@ -3,6 +3,7 @@ package dchat.client.tui.model;
 import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
+import dchat.client.api.accounts.EmailCalls;
 import dchat.client.api.accounts.GroupCalls.Group;
 import dchat.client.api.accounts.GroupCalls.Groups;
 import dchat.client.api.common.Outcome;
@@ -190,6 +191,22 @@ public sealed interface Request<T> {
     @Override
     public Outcome<Audience> send(ClusterClient client) {
       return client.library().audience(conversation, text);
+    }
+  }
+
+  /** Asks who in a direct conversation can't be reached. No message waits for the answer. */
+  record Away(ConversationId conversation) implements Request<Audience> {
+    @Override
+    public Outcome<Audience> send(ClusterClient client) {
+      return client.library().audience(conversation, "");
+    }
+  }
+
+  /** Reads the reader's e-mail address in the background. */
+  record OwnEmail() implements Request<EmailCalls.Email> {
+    @Override
+    public Outcome<EmailCalls.Email> send(ClusterClient client) {
+      return client.library().current().send(EmailCalls.read());
     }
   }
 

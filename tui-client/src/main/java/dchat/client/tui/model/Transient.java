@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 public enum Transient {
   /** Why an input had no effect. Goes when the reader enters another line, or goes elsewhere. */
   HINT(Line.Kind.ERROR),
+  /** Who can't be reached. Goes when one of the conversation's people connects. */
+  AWAY(Line.Kind.NOTE),
   /** Goes when there is a leader again. */
   NO_LEADER(Line.Kind.WARNING),
   /** The connection or the leader is back. Goes after a minute, or with the connection. */

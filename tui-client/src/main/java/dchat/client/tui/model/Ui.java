@@ -37,8 +37,20 @@ public record Ui(
   /** Which sidebars to show if there is room. */
   public record Sidebars(boolean rooms, boolean people) {}
 
-  /** Whether the reader owns the chat, and whether the last request for that has failed. */
-  public record Role(boolean isOwner, boolean hasFailed) {}
+  /**
+   * Whether the reader owns the chat, and whether the last request for that has failed.
+   *
+   * @param hasMail whether the reader can have an e-mail address
+   */
+  public record Role(boolean isOwner, boolean hasFailed, boolean hasMail) {
+    public Role owner(boolean owns, boolean failed) {
+      return new Role(owns, failed, hasMail);
+    }
+
+    public Role withMail() {
+      return new Role(isOwner, hasFailed, true);
+    }
+  }
 
   static Ui of(int columns, int rows, Settings settings, Instant now) {
     return new Ui(
@@ -49,7 +61,7 @@ public record Ui(
         Instant.EPOCH,
         Alerts.NONE,
         Optional.empty(),
-        new Role(false, false),
+        new Role(false, false, false),
         Gaze.AWAY,
         Optional.empty(),
         List.of());

@@ -99,7 +99,9 @@ final class Audiences {
             .reduce((first, second) -> first + ". " + second);
     Review question = page.isPresent() ? Review.PAGE_QUESTION : Review.QUESTION;
     Review next = warning.isPresent() ? question : Review.DONE;
-    Model warned = warnOfUnreached(model, command, audience);
+    Model warned =
+        AwayNotes.mentioned(
+            warnOfUnreached(model, command, audience), command.conversation(), audience);
     return Step.of(
         change(
             warned, command.id(), p -> p.review(next).delayed(warning.orElse(""), Instant.EPOCH)));
@@ -125,11 +127,13 @@ final class Audiences {
   }
 
   private static String calls(List<String> names) {
+    return names.isEmpty() ? ", but nobody will be called" : " and calls " + shortened(names);
+  }
+
+  static String shortened(List<String> names) {
     int shown = Math.min(names.size(), MAX_NAMES);
     String rest = shown < names.size() ? " and " + (names.size() - shown) + " more" : "";
-    return names.isEmpty()
-        ? ", but nobody will be called"
-        : " and calls " + String.join(", ", names.subList(0, shown)) + rest;
+    return String.join(", ", names.subList(0, shown)) + rest;
   }
 
   private static Model warnOfUnreached(Model model, Command command, Audience audience) {

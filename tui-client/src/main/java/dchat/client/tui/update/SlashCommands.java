@@ -109,6 +109,10 @@ final class SlashCommands {
         "quiet hours: /quiet daily 22:00-7:00",
         exceptPages(QuietCommand::run));
     add(
+        "/email [ADDRESS or off]",
+        "get an e-mail when no device can notify you",
+        member(EmailCommand::run));
+    add(
         "/take [ID or all]",
         "take a page, which ends its rounds; or all of yours",
         member((m, a) -> PageCommands.take(m, a, picker)));
@@ -320,7 +324,10 @@ final class SlashCommands {
     Stream<Usage> extras =
         model.extras().stream()
             .map(e -> new Usage("THIS CLUSTER", "/" + e.name(), e.usage(), e.help()));
-    Stream<Usage> allowed = usages.stream().filter(one -> CommandAccess.allows(model, one.name()));
+    Stream<Usage> allowed =
+        usages.stream()
+            .filter(one -> CommandAccess.allows(model, one.name()))
+            .filter(one -> model.ui().role().hasMail() || !EmailCommand.NAME.equals(one.name()));
     return Stream.concat(extras, allowed).toList();
   }
 

@@ -33,7 +33,6 @@ import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Transient;
 import dchat.client.tui.model.Typing;
-import dchat.client.tui.model.Ui;
 import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.view.RoomsPane;
 import dchat.client.tui.view.Timeline;
@@ -117,6 +116,7 @@ public final class Update {
             .then(Marks::update)
             .then(Badges::update)
             .then(PageWatch::update)
+            .then(after -> AwayNotes.follow(model, after))
             .then(after -> Step.of(RoomsPane.follow(model, after, msg)))
             .then(after -> Typing.report(model, after))
             .then(after -> Preferences.keepList(model, after));
@@ -289,7 +289,8 @@ public final class Update {
 
   /** Owners see more in the status line. The answer also says when the session expires. */
   private static Step readRole(Model model) {
-    Model asking = model.ui(model.ui().role(new Ui.Role(model.ui().role().isOwner(), false)));
+    Model asking =
+        model.ui(model.ui().role(model.ui().role().owner(model.ui().role().isOwner(), false)));
     return model.identity() instanceof Identity.Member
         ? Step.of(
             asking,
@@ -306,7 +307,7 @@ public final class Update {
   private static Step onRole(Model model, Outcome<Boolean> owns) {
     boolean hasFailed = owns instanceof Outcome.Failed && !(owns instanceof Outcome.Rejected);
     boolean isOwner = owns.answer().orElse(hasFailed && model.ui().role().isOwner());
-    return Step.of(model.ui(model.ui().role(new Ui.Role(isOwner, hasFailed))));
+    return Step.of(model.ui(model.ui().role(model.ui().role().owner(isOwner, hasFailed))));
   }
 
   private static Step onHeartbeat(Model model, StreamEvent.Heartbeat beat) {
@@ -361,6 +362,7 @@ public final class Update {
     return RoomLookup.check(Rooms.settle(model, after, Optional.empty()), unlisted)
         .then(OwnRooms::moveToAccount)
         .then(Update::readRole)
+        .then(EmailCommand::check)
         .then(Outgoing::pump);
   }
 

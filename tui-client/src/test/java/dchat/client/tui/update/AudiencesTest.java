@@ -17,7 +17,14 @@ import org.junit.jupiter.api.Test;
 
 class AudiencesTest {
   private static final Audience MANY =
-      new Audience(34, List.of(), Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+      new Audience(
+          34,
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          Optional.empty());
 
   private final TestClient c =
       TestClient.live(100, 24).signedIn(new Session("ann", "token")).connect();
@@ -33,6 +40,7 @@ class AudiencesTest {
             reaches(
                     new Audience(
                         1,
+                        List.of(),
                         List.of(),
                         Optional.empty(),
                         Optional.empty(),
@@ -61,6 +69,7 @@ class AudiencesTest {
                     new Audience(
                         0,
                         List.of(),
+                        List.of(),
                         Optional.of(List.of(dana)),
                         Optional.empty(),
                         List.of(),
@@ -77,6 +86,7 @@ class AudiencesTest {
             new Audience(
                 20,
                 List.of("dana"),
+                List.of(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
@@ -94,6 +104,7 @@ class AudiencesTest {
                     new Audience(
                         21,
                         List.of("bob"),
+                        List.of(),
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),

@@ -24,6 +24,7 @@ class KeysPageTest {
   @Test
   void the_manual_shows_the_help_of_the_chat() throws IOException {
     var client = new TestClient(Optional.of("ann"), 80, 24);
+    client.model = client.model.ui(client.model.ui().role(client.model.ui().role().withMail()));
     var picker = new Picker(client.view.timeline(), () -> "id", true);
     List<Usage> commands = new SlashCommands(() -> "id", picker).usages(client.model);
     String content =

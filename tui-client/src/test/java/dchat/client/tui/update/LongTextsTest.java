@@ -102,7 +102,13 @@ class LongTextsTest {
     List<String> names = notified(c.requests(Request.Reach.class).getLast().text());
     Audience audience =
         new Audience(
-            0, List.of(), Optional.empty(), Optional.of(names), List.of(), Optional.empty());
+            0,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.of(names),
+            List.of(),
+            Optional.empty());
     return c.answerLast(Request.Reach.class, new Outcome.Done<>(audience));
   }
 

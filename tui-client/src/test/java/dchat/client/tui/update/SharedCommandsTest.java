@@ -91,6 +91,11 @@ class SharedCommandsTest {
       case "star" -> (isPut ? "star #" : "unstar #") + room;
       case "notifications" -> "level #" + room + " " + ann.levels.get(room);
       case "paging" -> "paging @" + room + (isPut ? paging() : " off");
+      case "email" ->
+          "email "
+              + (isPut
+                  ? c.actions().getLast().body().orElseThrow().get("address").asText()
+                  : "off");
       default -> change;
     };
   }

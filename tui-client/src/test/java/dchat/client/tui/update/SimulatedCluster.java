@@ -106,6 +106,8 @@ final class SimulatedCluster implements SimulationCluster {
           case Request.OneRoom(ConversationId id) -> answers.room(id).map(Room::of);
           case Request.Message(MessageLink link) -> answers.message(link.index());
           case Request.Reach reach -> new Outcome.Done<>(Audience.NOBODY);
+          case Request.Away away -> new Outcome.Done<>(Audience.NOBODY);
+          case Request.OwnEmail email -> new Outcome.Rejected<>("not-found", "no mail");
           case Request.Saved saved -> new Outcome.Done<>(List.of());
           case Request.Search search -> new Outcome.Done<>(new SearchResults(List.of()));
           default -> throw new IllegalArgumentException("not simulated: " + request);

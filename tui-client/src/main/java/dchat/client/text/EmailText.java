@@ -1,0 +1,31 @@
+package dchat.client.text;
+
+import dchat.client.api.accounts.EmailCalls.Email;
+import java.util.List;
+
+/** Describes the reader's e-mail address. */
+public final class EmailText {
+  public static final String REMOVED = "you get no e-mails";
+
+  private EmailText() {}
+
+  /**
+   * Returns the status and the next step.
+   *
+   * @param command how the reader sets an address in this client
+   */
+  public static List<String> describe(Email email, String command) {
+    String template =
+        switch (email.status()) {
+          case "confirmed" -> "e-mail notifications go to %1$s";
+          case "unconfirmed" ->
+              "to confirm %1$s, open the link in the e-mail that DChat sends there;"
+                  + " %2$s %1$s sends it again";
+          case "stopped" -> "you have stopped e-mails to %1$s; %2$s %1$s sends a new confirmation";
+          case "refused" ->
+              "the mail server refused %1$s, so you get no e-mails; %2$s ADDRESS changes it";
+          default -> REMOVED + "; %2$s ADDRESS turns them on";
+        };
+    return List.of(template.formatted(email.address(), command));
+  }
+}
