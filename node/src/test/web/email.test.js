@@ -69,9 +69,10 @@ test('a refused address is pointed out even after the offer was dismissed', () =
 });
 
 test('/email reports the status that the node has answered', async () => {
-  async function noticeAfter(what, outcome) {
+  async function noticeAfter(what, outcome, later = 'unconfirmed') {
     let notice = '';
-    const actions = { change: async () => outcome, read() {}, set: (change) => (notice = change.notice) };
+    const model = () => ({ ...knowing({ status: later }), notice });
+    const actions = { change: async () => outcome, read() {}, model, set: (change) => (notice = change.notice) };
     run({ name: 'email', what }, START, actions);
     await new Promise(setImmediate);
     return notice;
@@ -79,6 +80,7 @@ test('/email reports the status that the node has answered', async () => {
   const done = (status) => ({ ok: true, data: { address: 'a@b.org', status } });
   assert.match(await noticeAfter('a@b.org', done('unconfirmed')), /^To confirm a@b.org, open the link/);
   assert.equal(await noticeAfter('a@b.org', done('confirmed')), 'E-mail notifications go to a@b.org.');
+  assert.equal(await noticeAfter('a@b.org', done('unconfirmed'), 'refused'), '', 'an outdated notice goes');
   assert.equal(await noticeAfter('off', { ok: true }), 'You get no e-mails.');
   assert.equal(await noticeAfter('a@b.org', { ok: false }), '');
 });

@@ -15,8 +15,9 @@ import { keep, recall } from '../storage/storage.js';
 
 const OFFERED = 'offered-email';
 
-/** By then, the mail server has usually accepted or refused the confirmation. */
-const RECHECK_DELAY = 20_000;
+/** No event reports that an address was confirmed or refused, so the page checks for five minutes. */
+const CHECKS = 60;
+const CHECK_INTERVAL = 5000;
 
 /** Returns nothing unless the chat is known to send mail. @param {Model} model @returns {string | undefined} */
 export const emailStatus = (model) => model.data[api.email().path]?.status;
@@ -35,8 +36,18 @@ async function save(actions, address, send = actions.change) {
   const { ok, data } = await send(address ? api.setEmail(address) : api.removeEmail(), api.email());
   if (!ok) return;
   keep(OFFERED, true);
-  actions.set({ notice: emailWords(address ? data : { status: 'none' }), drawer: false });
-  if (address) actions.read(api.email(), { delay: RECHECK_DELAY });
+  const notice = emailWords(address ? data : { status: 'none' });
+  actions.set({ notice, drawer: false });
+  if (data?.status === 'unconfirmed') awaitConfirmation(actions, notice);
+}
+
+/** @param {Actions} actions @param {string} notice asks for the confirmation, and goes when that is outdated */
+async function awaitConfirmation(actions, notice) {
+  for (let left = CHECKS; left > 0; left--) {
+    await actions.read(api.email(), { delay: CHECK_INTERVAL });
+    const model = actions.model();
+    if (emailStatus(model) !== 'unconfirmed') return model.notice === notice && actions.set({ notice: '' });
+  }
 }
 
 /** @param {string} typed @param {Model} model @param {Actions} actions */
@@ -64,7 +75,7 @@ export function EmailDialog({ model, actions, ...state }) {
         h(
           'p',
           { class: 'buttons' },
-          email.status !== 'confirmed' && button('Send the confirmation again', () => submit(email)),
+          email.status !== 'confirmed' && h('button', null, 'Send the confirmation again'),
           button('Remove address', () => submit({})),
         ),
       ],

@@ -89,6 +89,13 @@ class GroupAndStatusCommandsTest {
     assertThat(sent("pause", "--off")).isEqualTo("DELETE /v1/accounts/me/pause");
   }
 
+  @Test
+  void an_email_address_is_set_and_removed() {
+    assertThat(sent("account", "email", "ann@example.org"))
+        .isEqualTo("PUT /v1/accounts/me/email {'address':'ann@example.org'}");
+    assertThat(sent("account", "email", "--off")).isEqualTo("DELETE /v1/accounts/me/email");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -96,6 +103,7 @@ class GroupAndStatusCommandsTest {
         "pause 25:00",
         "pause 2020-01-01",
         "pause 2h --off",
+        "account email ann@example.org --off",
         "away --until 2h",
         "away back --clear",
         "away rude --account bob"
