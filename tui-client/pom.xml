@@ -90,6 +90,10 @@
       <groupId>com.deque.html.axe-core</groupId>
       <artifactId>playwright</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.github.davidmoten</groupId>
+      <artifactId>subethasmtp</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
