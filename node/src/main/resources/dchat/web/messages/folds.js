@@ -148,8 +148,11 @@ export const openingOf = (mentions) => pastMentions(OPENING_ROWS, mentions);
 /** @type {(block: Block, limit: number) => Kept} */
 function keptOf(block, limit) {
   const rows = Math.min(limit, block.rows > MAX_ROWS ? LONG_BLOCK_ROWS : block.rows);
-  const end = Math.min(PASSAGE_ROWS, Math.floor(rows / 2));
-  const kept = { start: pastMentions(rows - end, block.mentions), end };
+  const total = pastMentions(rows, block.mentions);
+  const passages = block.mentions.filter((row) => row < total).map((row) => row + PASSAGE_ROWS);
+  const start = Math.max(rows - Math.min(PASSAGE_ROWS, Math.floor(rows / 2)), ...passages);
+  // A mention near the beginning takes its rows from the end, except for the last one.
+  const kept = { start, end: Math.max(1, rows - start) };
   return savedBy(block, kept) > 0 ? kept : { start: block.rows, end: 0 };
 }
 

@@ -69,7 +69,7 @@ final class Fold {
     List<Integer> mentions = options.reader().rowsIn(rows).stream().limit(MAX_MENTIONS).toList();
     List<Row> shown = rows;
     for (int limit = MAX_ROWS; limit >= PASSAGE_ROWS; limit--) {
-      shown = without(middleOfBlocks(limit), mentions, PASSAGE_ROWS);
+      shown = without(middleOfBlocks(limit, mentions), mentions, PASSAGE_ROWS);
       if (shown.size() <= screen) {
         return shown;
       }
@@ -82,14 +82,23 @@ final class Fold {
   }
 
   /** Returns the rows to hide if no block may exceed a limit. Errors are often at the end. */
-  private BitSet middleOfBlocks(int limit) {
+  private BitSet middleOfBlocks(int limit, List<Integer> mentions) {
     BitSet hidden = new BitSet();
     int from = 0;
     for (Part part : parts) {
       int size = part.rows().size();
       int kept = Math.min(limit, size > MAX_ROWS ? LONG_BLOCK_ROWS : size);
-      int end = Math.min(PASSAGE_ROWS, kept / 2);
-      hidden.set(from + kept - end, from + size - end);
+      int start = kept - Math.min(PASSAGE_ROWS, kept / 2);
+      for (int mention : mentions) {
+        if (mention >= from && mention - from <= Math.max(kept, start)) {
+          start = Math.max(start, mention - from + PASSAGE_ROWS);
+        }
+      }
+      // A mention near the beginning takes its rows from the end, except for the last one.
+      int end = Math.max(1, kept - start);
+      if (start + end < size) {
+        hidden.set(from + start, from + size - end);
+      }
       from += size;
     }
     hidden.andNot(prose);
@@ -98,7 +107,7 @@ final class Fold {
 
   /** Returns all rows but a beginning of about two passages, and an end of one. */
   private BitSet middle(int passage) {
-    BitSet hidden = middleOfBlocks(passage);
+    BitSet hidden = middleOfBlocks(passage, List.of());
     int from = 0;
     for (int kept = 1; kept < 2 * passage; kept++) {
       from = hidden.nextClearBit(from) + 1;
