@@ -16,6 +16,8 @@ import { MAX_EXCERPTS, MAX_ROWS, openingOf, shorten } from './folds.js';
 /** The pixels of the header and the input. The pane's own height would change with each line of a draft. */
 const AROUND_PANE = 170;
 
+const OUTPUT = { class: 'cited end output', dir: 'ltr', translate: false };
+
 /** The messages that the reader has unfolded. They stay so when they leave the page and return. */
 const unfolded = new Set();
 
@@ -94,7 +96,8 @@ export class Folding extends Component {
     const isFolded = box.classList.toggle('folded', isLong && !isOpen);
     blocks.forEach(({ scale, scrollbar }, at) => {
       parts[at].classList.toggle('shortened', isFolded && kept[at].end > 0);
-      parts[at].style.cssText = `--kept: ${kept[at].start * scale * row + scrollbar + 1}px; --end: ${kept[at].end}lh`;
+      parts[at].style.cssText =
+        `--kept: ${kept[at].start * scale * row + scrollbar + 1}px; --end: ${kept[at].end * scale * row}px`;
     });
     if (isFolded && isCut) {
       const opening = openingOf(rowsOf(body, cited.filter(isInView), row));
@@ -125,13 +128,15 @@ export class Folding extends Component {
           one.pieces.filter((piece) => piece.line === line),
         ),
       );
+      // Only a whole copy of a table has the same columns.
+      const end = line.table ? element.props.children : fold.endOf(line).map(draw);
       return h(
         'div',
         { class: 'part' },
         h('div', null, element),
         excerpts,
         button(showAll(line.code?.trimEnd().split('\n').length ?? 0)),
-        h('p', { class: 'cited end', dir: 'ltr', translate: false }, h('span', null, fold.endOf(line).map(draw))),
+        h('p', { class: 'cited end', ...(!line.table && OUTPUT) }, h('span', null, end)),
       );
     };
     return h(

@@ -241,6 +241,18 @@ class BrowserExamplesIT {
   }
 
   @Test
+  void the_end_of_a_folded_table_has_the_tables_columns() {
+    Locator row =
+        post(
+            "| zone | count |\n|---|---|\n| a long name | 1 |\n"
+                + "| a | 7 |\n".repeat(30)
+                + "| z | 99 |");
+    assertThat(row.evaluate(VISIBLE, List.of("|", "99"))).isEqualTo(List.of("99"));
+    assertThat(row.locator(".end td").last().boundingBox().x)
+        .isCloseTo(row.locator("th").nth(1).boundingBox().x, within(1.0));
+  }
+
+  @Test
   void a_phones_keyboard_folds_nothing() {
     page.setViewportSize(390, 850);
     Locator row = post("x\n".repeat(25) + "end");
