@@ -65,7 +65,7 @@ public sealed interface StreamEvent {
   record RoleChanged(String role) implements StreamEvent {}
 
   /**
-   * Messages have expired, or a person was erased.
+   * Messages have expired or a person was erased, or the stream may have missed that.
    *
    * @param messages the log indexes of those that are gone or have changed; empty if any may be
    */

@@ -104,7 +104,7 @@ public final class EventJson {
   }
 
   public static ChatEvent.Standing standing(JsonNode node) {
-    // Events other than messages have only the flags. COMPAT(0.11.0): so do its messages.
+    // Events other than messages have only the flags, and so have some messages stored by 0.11.0.
     boolean isMember = node.path("member").asBoolean() || node.has("from");
     var byFlags = isMember ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GUEST;
     return ChatEvent.Standing.of(node.path("authorKind").asText())

@@ -3,6 +3,8 @@ package dchat.client.tui.update;
 import dchat.client.api.ConversationId;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageLink;
+import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Excerpt;
 import dchat.client.tui.model.Line;
@@ -11,9 +13,11 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.PlaceState;
 import dchat.client.tui.model.Quotes;
+import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -55,8 +59,41 @@ final class Forgetting {
         all.stream()
             .filter(room -> erased.messages().isEmpty() && !room.topic().isEmpty())
             .map(Conversation::id);
-    return forget(model, next, one -> erased.affects(one.index()))
-        .then(m -> RoomLookup.check(m, rooms));
+    Step step =
+        erased.messages().isEmpty()
+            ? recheck(model, next)
+            : forget(model, next, one -> erased.affects(one.index()));
+    return step.then(m -> RoomLookup.check(m, rooms));
+  }
+
+  /** Asks a node about each copy outside of the conversations, because any may be gone. */
+  static Step recheck(Model before, Model after) {
+    Stream<Excerpt> inNotices =
+        after.chat().ids().stream()
+            .flatMap(id -> after.chat().room(id).places().values().stream())
+            .flatMap(place -> place.lines().stream())
+            .filter(Line::isLocal)
+            .flatMap(notice -> Excerpt.in(notice).stream());
+    List<Cmd> checks =
+        Stream.concat(inNotices, shown(before, after))
+            .distinct()
+            .map(copy -> check(before, copy))
+            .toList();
+    return new Step(after, checks).then(m -> listedAgain(m, any -> true));
+  }
+
+  private static Cmd check(Model before, Excerpt copy) {
+    Predicate<ChatEvent> hasFile =
+        now ->
+            !(before.pane().mode() instanceof Mode.Preview page)
+                || shown(before, before).noneMatch(copy::equals)
+                || now.details().files().contains(page.file());
+    return new Cmd.Query<>(
+        new Request.Quoted(new MessageLink(Optional.empty(), copy.index())),
+        (m, outcome) ->
+            outcome.answer().filter(now -> !Line.of(now).isTakenBack()).filter(hasFile).isPresent()
+                ? Step.of(m)
+                : forget(before, m, copy::equals));
   }
 
   private static Step forget(Model before, Model after, Predicate<Excerpt> isGone) {
@@ -65,23 +102,28 @@ final class Forgetting {
     for (ConversationId id : after.chat().ids()) {
       next = next.change(id, room -> room.each(s -> s.loaded(all -> all.withoutNotices(quotes))));
     }
-    return switch (next.pane().mode()) {
-      case Mode.Choosing list
-          when list.source() instanceof Source.Forward(Line line, var comment, var from)
-              && isGone.test(Excerpt.of(from, line)) ->
-          closed(next);
-      case Mode.Choosing list
-          when list.loaded().entries().stream()
-              .flatMap(entry -> Excerpt.in(entry).stream())
-              .anyMatch(isGone) ->
-          Lists.readAgain(next, list);
-      case Mode.Preview page when sources(before, page).anyMatch(isGone) -> closed(next);
-      default -> Step.of(next);
-    };
+    return shown(before, next).anyMatch(isGone)
+        ? Step.of(Prompts.back(next).note("that message is no longer available"))
+        : listedAgain(next, isGone);
   }
 
-  private static Step closed(Model model) {
-    return Step.of(Prompts.back(model).note("that message is no longer available"));
+  private static Step listedAgain(Model model, Predicate<Excerpt> isAffected) {
+    return model.pane().mode() instanceof Mode.Choosing list
+            && list.loaded().entries().stream()
+                .flatMap(entry -> Excerpt.in(entry).stream())
+                .anyMatch(isAffected)
+        ? Lists.readAgain(model, list)
+        : Step.of(model);
+  }
+
+  /** Returns the message that is being forwarded, or those whose file is previewed. */
+  private static Stream<Excerpt> shown(Model before, Model after) {
+    return switch (after.pane().mode()) {
+      case Mode.Choosing list when list.source() instanceof Source.Forward what ->
+          Stream.of(Excerpt.of(what.from(), what.line()));
+      case Mode.Preview page -> sources(before, page);
+      default -> Stream.empty();
+    };
   }
 
   /** Returns the loaded or linked messages that have a previewed file. */

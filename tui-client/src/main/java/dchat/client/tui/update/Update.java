@@ -359,6 +359,7 @@ public final class Update {
         chat.ids().stream()
             .filter(id -> chat.room(id).isArchived() || chat.room(id).gone().isPresent());
     return RoomLookup.check(Rooms.settle(model, after, Optional.empty()), unlisted)
+        .then(m -> Forgetting.recheck(model, m))
         .then(OwnRooms::moveToAccount)
         .then(Update::readRole)
         .then(Outgoing::pump);

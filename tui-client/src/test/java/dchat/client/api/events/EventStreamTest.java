@@ -165,6 +165,15 @@ class EventStreamTest {
   }
 
   @Test
+  void any_message_may_have_been_erased_if_a_replay_is_incomplete() throws Exception {
+    long before = cluster.say("ann", "before");
+    cluster.say("ann", "after");
+    open(OptionalLong.of(before));
+    assertThat(await(text("after").or(StreamEvent.Erased.class::isInstance)))
+        .isEqualTo(new StreamEvent.Erased(Optional.empty()));
+  }
+
+  @Test
   void it_begins_with_a_snapshot_and_continues_after_it() throws Exception {
     cluster.say("ann", "before");
     open(OptionalLong.empty());

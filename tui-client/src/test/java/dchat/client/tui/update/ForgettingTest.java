@@ -12,6 +12,7 @@ import dchat.client.tui.model.Loaded;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Source;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ForgettingTest {
   private static final ConversationId OPS = ConversationId.room("ops");
   private static final ChatEvent SECRET = event(5, ChatEvent.Type.CHAT, "the secret", "m");
+  private static final StreamEvent ANY_ERASED = new StreamEvent.Erased(Optional.empty());
 
   private final TestClient c =
       TestClient.live(160, 24)
@@ -40,7 +42,33 @@ class ForgettingTest {
         new StreamEvent.Happened(event(9, ChatEvent.Type.ROOM_DELETE, "", "room 9")),
         new StreamEvent.Happened(event(9, ChatEvent.Type.MESSAGE_DELETE, "", "m")),
         new StreamEvent.Erased(Optional.of(Set.of(5L))),
-        new StreamEvent.Erased(Optional.empty()));
+        ANY_ERASED,
+        new StreamEvent.Snapshot(9, List.of(), List.of()));
+  }
+
+  private TestClient lose(StreamEvent loss) {
+    c.stream(loss);
+    return c.requests(Request.Quoted.class).isEmpty()
+        ? c
+        : c.answerLast(Request.Quoted.class, new Outcome.Rejected<>("unknown-message", "gone"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("losses")
+  void forwarding_ends_with_its_message(StreamEvent loss) {
+    assertThat(c.enter("/forward look").model.pane().mode()).isInstanceOf(Mode.Choosing.class);
+    assertThat(lose(loss).screen()).contains("no longer available").doesNotContain("secret");
+  }
+
+  @Test
+  void the_erasure_of_somebody_else_leaves_reminders_and_forwarding_alone() {
+    c.stream(new StreamEvent.Reminded(8, 5))
+        .answerLast(Request.Message.class, new Outcome.Done<>(SECRET));
+    Mode forwarding = c.enter("/forward look").model.pane().mode();
+    assertThat(c.stream(ANY_ERASED).model.pane().mode()).isEqualTo(forwarding);
+    c.answerLast(Request.Quoted.class, new Outcome.Done<>(SECRET));
+    assertThat(c.model.pane().mode()).isEqualTo(forwarding);
+    assertThat(c.texts("ops")).anyMatch(text -> text.startsWith("reminder:"));
   }
 
   @ParameterizedTest
@@ -50,7 +78,7 @@ class ForgettingTest {
         .answerLast(Request.Message.class, new Outcome.Done<>(SECRET))
         .type("my answer");
     assertThat(c.screen()).contains("reminder: bob in #ops: the secret");
-    assertThat(c.stream(loss).screen()).contains("my answer").doesNotContain("secret");
+    assertThat(lose(loss).screen()).contains("my answer").doesNotContain("secret");
   }
 
   @ParameterizedTest
