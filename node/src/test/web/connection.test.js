@@ -37,6 +37,20 @@ function failOver(t, state, { link = { phase: 'live' }, silence = 0, standby = '
   });
 }
 
+test('tabs that share a stream learn once that it may have missed an erasure', async (t) => {
+  t.mock.method(globalThis, 'fetch', async () => new Response('event: cluster\ndata: {}\n\n'));
+  const model = () => ({ cursor: 1, chats: {}, pane: { chat: '@bob' }, link: {} });
+  const [leader, follower] = [[], []].map((got) => {
+    const dispatch = ({ events = [] }) => got.push(...events.map(({ type }) => type));
+    return { got, connection: new Connection({ nodes: new Nodes(first, []), model, dispatch }, () => {}) };
+  });
+  const channel = { postMessage: (news) => follower.connection.tabs.take(news) };
+  Object.assign(leader.connection.tabs, { leads: true, channel });
+  await leader.connection.read(first);
+  assert.deepEqual(follower.got, ['missed', 'cluster']);
+  assert.deepEqual(leader.got, follower.got);
+});
+
 test('a page of a small team moves to the next node at once', async (t) => {
   assert.deepEqual(await failOver(t, {}), { pauses: [], node: second });
 });

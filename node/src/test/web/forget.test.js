@@ -111,14 +111,14 @@ test('after missed events, only what a node refuses is dropped', async (context)
   const node = { messages: [line(1), line(2), SECRET], isDown: true };
   const page = pageWith(context, everywhere(), node);
   const { chats, drafts, dialog } = page.model;
-  page.dispatch({ type: 'missed' });
+  page.receive('missed', { index: null });
   await page.pass(15);
   node.isDown = false;
   await page.pass(30);
   assert.equal(page.model.chats['#ops'].lines, chats['#ops'].lines);
   assert.deepEqual([page.model.drafts, page.model.dialog], [drafts, dialog]);
   node.messages.pop();
-  page.dispatch({ type: 'missed' });
+  page.receive('missed', { index: null });
   await page.pass(30);
   assert.deepEqual([texts(page.model, '#ops'), page.model.dialog], [[], null]);
 });
@@ -128,7 +128,7 @@ test('a node that lags behind a loaded message has no say about it', async (cont
   const before = opened({ me: MEMBER });
   const model = { ...withChat(before, '#general', { lines: [ahead] }), dialog: { kind: 'report', line: ahead } };
   const page = pageWith(context, model, { messages: [], applied: 49 });
-  page.dispatch({ type: 'missed' });
+  page.receive('missed', { index: null });
   await page.pass(30);
   assert.deepEqual([page.model.chats['#general'].lines, page.model.dialog], [[ahead], model.dialog]);
 });

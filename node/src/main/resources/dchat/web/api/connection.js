@@ -222,8 +222,10 @@ export class Connection {
     this.wasOnline = true;
     this.dispatch({ type: 'connected', node });
     this.connected(complete);
-    if (cursor && !response.headers.has('X-DChat-Replay')) this.dispatch({ type: 'missed' });
-    await readEvents(response, (events) => {
+    // As an event, this also reaches the tabs that follow this one.
+    const missed = cursor && !response.headers.has('X-DChat-Replay') ? [{ type: 'missed', id: null, data: {} }] : [];
+    await readEvents(response, (arrived) => {
+      const events = [...missed.splice(0), ...arrived];
       if (signal.aborted || this.tabs.follows || token !== this.model().me?.token) return;
       const before = this.model().cursor;
       this.deliver(events, node);

@@ -98,6 +98,8 @@ const HANDLERS = {
   dm_reaction_delete: withLines,
   erased: (model, { messageIndexes: indexes }) =>
     [model, [{ do: 'recheck', indexes }, ...(indexes ? recountAfter(model, indexes) : [{ do: 'rooms' }, { do: 'people' }, { do: 'unread' }])]],
+  /** The stream has resumed without the events that nodes don't store. */
+  missed: (model) => [model, [{ do: 'recheck', isMissed: true }]],
   read(model, data, event) {
     const [next, commands] = withChange(model, data, event);
     return [next, [...commands, ...checkReminders(model)]];

@@ -82,9 +82,6 @@ const HANDLERS = {
     return { ...model, membersOnly: true, dialog: model.dialog ?? (model.me?.ended ? null : { kind: 'sign-in' }) };
   },
 
-  /** The stream has resumed without the events that nodes don't store. */
-  missed: (model) => [model, [{ do: 'recheck', isMissed: true }]],
-
   cut: (model, { now }) =>
     model.link.phase === 'offline' ? model : { ...model, link: { ...model.link, phase: 'offline', since: now } },
 
