@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.command.AccountCommand.ChangePassword;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Role;
+import dchat.raft.RaftActor;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +82,14 @@ class AuditEntriesTest extends HttpTest {
 
     assertThat(sentences("olga", "a message")).hasSize(2);
     assertThat(sentences("olga", "dan")).isEmpty();
+  }
+
+  @Test
+  void an_export_that_cannot_be_recorded_is_refused() {
+    node.raft = propose -> Optional.of(new RaftActor.Overloaded("too many proposals"));
+
+    assertThat(chat.ask("olga", "GET", "/v1/accounts/dan/export", "").status()).isEqualTo(503);
+    assertThat(chat.ask("dan", "GET", "/v1/accounts/dan/export", "").status()).isEqualTo(200);
   }
 
   @Test
