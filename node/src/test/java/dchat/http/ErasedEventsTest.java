@@ -8,6 +8,8 @@ import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.RetentionCommand.EraseGuest;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -74,5 +76,34 @@ class ErasedEventsTest extends HttpTest {
         .singleElement()
         .asString()
         .endsWith("\"type\":\"erased\",\"messageIndexes\":[" + old + "," + reply + "]}");
+  }
+
+  @Test
+  void expiry_names_private_messages_only_to_their_readers() {
+    List.of("ann", "bob", "eve").forEach(name -> chat.join(name, 100 * HOUR));
+    Person ann = new Person(node, "ann", "token-ann");
+    chat.createPrivateRoom("ann", "board");
+    olga.put("/v1/accounts/eve/limited", "{\"rooms\":[]}");
+    olga.patch("/v1/policy", "{\"retention\":\"2d\"}");
+    long open = write("open", "{\"text\":\"hi\"}");
+    List<Long> closed =
+        Stream.of("/v1/rooms/board/messages/m1", "/v1/dms/bob/messages/m2")
+            .map(path -> ann.put(path, "{\"text\":\"hi\"}").json().path("index").asLong())
+            .toList();
+    cleanUp(54);
+
+    assertThat(expiredFor("ann")).contains(open).containsAll(closed);
+    assertThat(expiredFor("bob")).containsExactly(open, closed.getLast());
+    assertThat(expiredFor("olga")).containsExactly(open);
+    assertThat(expiredFor("eve")).isEmpty();
+  }
+
+  private List<Long> expiredFor(String name) {
+    return Pattern.compile("\"messageIndexes\":\\[([\\d,]+)")
+        .matcher(chat.ask(name, "GET", "/v1/events?follow=false&after=0", "").body())
+        .results()
+        .flatMap(list -> Stream.of(list.group(1).split(",")))
+        .map(Long::valueOf)
+        .toList();
   }
 }

@@ -52,6 +52,9 @@ final class EventRing<F> {
 
     /** Returns the frame for a reader. Only readers with the same cause, or none, share one. */
     F frame(OptionalLong account) {
+      if (event instanceof PersonalEvent.MessagesErased erased) {
+        return render.apply(erased.forReader(account.orElse(0)));
+      }
       if (account.isEmpty()) {
         return sharedFrame();
       }
@@ -268,6 +271,7 @@ final class EventRing<F> {
     return IntStream.range(firstAfter(after), firstAfter(upTo))
         .mapToObj(i -> slot(i).event)
         .filter(event -> isUnstored(event) && scope.includes(event))
+        .map(scope::shown)
         .toList();
   }
 

@@ -5,6 +5,7 @@ import dchat.chat.command.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** An event that only some accounts may see. */
 public sealed interface PersonalEvent extends Event {
@@ -114,9 +115,25 @@ public sealed interface PersonalEvent extends Event {
   /**
    * Messages have expired, or a person was erased. Clients have to check their copies.
    *
-   * @param messages the log indexes of those that are gone or have changed; empty if any may be
+   * @param parts those that are gone or have changed, by conversation; empty if any may be
    */
-  record MessagesErased(long index, Optional<List<Long>> messages) implements PersonalEvent {
+  record MessagesErased(long index, Optional<List<Part>> parts) implements PersonalEvent {
+    /** The log indexes of some messages, and their readers as in {@link Addressed}. */
+    public record Part(List<Long> messages, Set<Long> accounts, boolean toOthers) {}
+
+    /** Leaves out the conversations of others, because an index tells when somebody has written. */
+    MessagesErased forReader(long account) {
+      Predicate<Part> mayRead = part -> part.accounts.contains(account) != part.toOthers;
+      return new MessagesErased(index, parts.map(all -> all.stream().filter(mayRead).toList()));
+    }
+
+    public long[] messages() {
+      return parts.orElse(List.of()).stream()
+          .flatMapToLong(part -> part.messages.stream().mapToLong(Long::longValue))
+          .sorted()
+          .toArray();
+    }
+
     @Override
     public boolean concerns(long account) {
       return true;
@@ -124,7 +141,7 @@ public sealed interface PersonalEvent extends Event {
 
     @Override
     public int weight() {
-      return WEIGHT + 10 * messages.map(List::size).orElse(0);
+      return WEIGHT + 10 * messages().length;
     }
   }
 

@@ -140,6 +140,13 @@ public final class StreamScope {
     };
   }
 
+  /** Returns an event that no table has as the reader gets it. */
+  Event shown(Event event) {
+    return event instanceof PersonalEvent.MessagesErased erased
+        ? erased.forReader(account.orElse(0))
+        : event;
+  }
+
   private boolean wants(ChatEvent event) {
     return !joinedOnly
         || !FollowedRooms.SCOPED_TYPES.contains(event.type())

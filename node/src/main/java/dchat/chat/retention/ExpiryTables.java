@@ -200,7 +200,17 @@ public class ExpiryTables {
     List<Long> roots = due.stream().map(Event::thread).filter(root -> root > 0).toList();
     return roots.isEmpty()
         ? erased
-        : erased.and(expire(roots, isOld, index)).and(new Erased(0, 0, roots));
+        : erased.and(new Erased(0, 0, located(roots))).and(expire(roots, isOld, index));
+  }
+
+  /** Must precede the erasure, which may take a direct conversation with it. */
+  List<Erased.Message> located(List<Long> events) throws SQLException {
+    return sql.list(
+        "SELECT e.log_index, e.conversation, m.account FROM chat_event e LEFT JOIN chat_membership"
+            + " m ON e.conversation < 0 AND m.conversation = e.conversation WHERE e.log_index"
+            + among(events)
+            + " ORDER BY 1, 3",
+        row -> new Erased.Message(row.getLong(1), row.getLong(2), row.getLong(3)));
   }
 
   /** Erases those of these events that meet the condition and have no replies. */
@@ -219,10 +229,11 @@ public class ExpiryTables {
         sql.list(
             "SELECT log_index FROM chat_reference WHERE message" + among(due),
             row -> row.getLong(1)));
+    List<Erased.Message> messages = located(changed);
     Erased erased = threads.erase(index, "log_index" + among(due));
     return erased.events() == 0
         ? Erased.NOTHING
-        : erased.and(new Erased(0, Collections.max(events), changed));
+        : erased.and(new Erased(0, Collections.max(events), messages));
   }
 
   /** Takes direct conversations off the lists if nothing is left of them. */

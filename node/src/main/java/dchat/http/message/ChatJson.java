@@ -247,8 +247,8 @@ public final class ChatJson {
           json.writeStringField("role", changed.role().code());
       case PersonalEvent.Reminded reminded ->
           json.writeNumberField("messageIndex", reminded.message());
-      case PersonalEvent.MessagesErased(long index, var messages) when messages.isPresent() -> {
-        long[] indexes = messages.get().stream().mapToLong(Long::longValue).toArray();
+      case PersonalEvent.MessagesErased erased when erased.parts().isPresent() -> {
+        long[] indexes = erased.messages();
         json.writeFieldName("messageIndexes");
         json.writeArray(indexes, 0, indexes.length);
       }
