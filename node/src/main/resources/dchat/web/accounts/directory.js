@@ -55,7 +55,7 @@ export const guestsWrite = (model) => !model.membersOnly && (model.data[POLICY]?
 
 /** @param {Model} model @param {{authorKind?: AuthorKind, member?: boolean, gone?: boolean, from?: string}} message @returns {AuthorKind} */
 export const kindOf = (model, { authorKind, member, gone, from }) =>
-  // COMPAT(0.11.0): its nodes don't state the kind, and what they stored doesn't tell webhooks from guests.
+  // What 0.11.0 and earlier have stored doesn't tell webhooks from guests, so no node states the kind of those messages.
   // Where guests can't write, a name without an account is probably a webhook's.
   authorKind ?? (member || from ? 'member' : gone ? 'gone' : guestsWrite(model) ? 'guest' : 'webhook');
 

@@ -113,7 +113,7 @@ function Header({ model, actions, chat }) {
     words ? h('button', { class: 'topic', title: words, onClick: about }, words) : h('span', { class: 'topic' }),
     model.narrow && h(AudioPlayer, { compact: true, actions }),
     // The role may arrive late. This button then moves only what is to its left.
-    isModerator(model) && h('button', { class: 'quiet tool', title: 'Administration', onClick: administer }, icon('manage'), h('span', { class: 'label' }, 'Admin'), reportsBadge(model, actions)),
+    isModerator(model) && h('button', { class: 'quiet tool', title: 'Administration', onClick: administer }, icon('manage'), h('span', { class: 'label' }, 'Admin'), !model.narrow && reportsBadge(model, actions)),
     h('button', { class: 'quiet tool', title: chat.kind === 'room' ? 'Topic, members, notifications, leave, rename, archive' : 'Star, notifications, leave', 'aria-label': `About ${chat.key}`, onClick: about }, icon('info'), h('span', { class: 'label' }, 'About')),
     toggle('search', 'Search', 'search'),
     toggle('pins', 'Pinned', 'pin'),

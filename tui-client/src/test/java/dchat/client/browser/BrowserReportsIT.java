@@ -54,6 +54,7 @@ class BrowserReportsIT {
       DemoInBrowser.press(ann, "Back to the chat");
       DemoInBrowser.reload(ann);
       assertThat(ann.locator(".lines .who .name")).hasText(new String[] {"~max", "max deleted"});
+      assertThat(ann.locator(".top .tool .badge")).hasCount(0);
       assertThat(ann.locator(".top .badge:visible")).containsText("2");
       Screenshots.takeIfWanted(ann, Path.of("target/authors.png"));
     }
