@@ -48,6 +48,8 @@ export class Dialog extends Component {
         },
         // The browser reports "close" only with its next frame. By then, the reader may have opened this dialog again.
         onCancel: (/** @type {Event} */ event) => event.target === this.box && actions.dialog(null),
+        onKeyDown: (/** @type {KeyboardEvent} */ event) =>
+          event.key === 'Escape' && this.box?.querySelector('[data-shown-once]') && event.preventDefault(),
         // Also called after the dialog was removed, when the next one may be open.
         onClose: () => this.box && actions.dialog(null),
         // Somebody who selects a text may let go of the mouse outside.

@@ -79,6 +79,7 @@ record SecondFactors(DemoInBrowser demo, Page bob, Path home) {
     page.keyboard().press("Enter");
     assertThat(page.locator(".recovery-codes li")).hasCount(10);
     page.mouse().click(2, 2);
+    page.keyboard().press("Escape");
     picture(page, "codes-" + page.viewportSize().width);
     List<String> codes = page.locator(".recovery-codes li").allInnerTexts();
     Path saved = page.waitForDownload(() -> press(page, "Download")).path();
