@@ -7,6 +7,7 @@ import { effects } from './app/effects.js';
 import { forget, forgetUnused, upload } from './files/files.js';
 import { closeCoversByKey } from './page/covers.js';
 import { watchDoubleClicks } from './page/double-click.js';
+import { dropRefusal } from './files/file-actions.js';
 import { playback } from './files/playback.js';
 import { settleFocus, watchFocus } from './page/focus.js';
 import { commandKey, isComposing, shortcutOf } from './page/input.js';
@@ -113,7 +114,8 @@ const connection = new Connection(world, (complete) => {
 });
 
 const actions = actionsOf({ ...world, run, watcher, push });
-acceptFiles((files, pane, thread = openThread(model)) => actions.inPane(thread?.covers ? threadPane(thread.id) : pane).attachHere(files));
+acceptFiles((files, pane, thread = openThread(model), problem = dropRefusal(model)) =>
+  (problem ? actions.set({ problem }) : actions.inPane(thread?.covers ? threadPane(thread.id) : pane).attachHere(files)));
 
 /** @param {import('./app/update.js').Message} message @param {import('./app/update.js').Handlers} [handlers] */
 function dispatch(message, handlers) {

@@ -240,7 +240,7 @@ export const WRITING = {
       preparing: null,
       drafts: Object.fromEntries(Object.entries(model.drafts).map(([key, draft]) => [key, replaced(draft)])),
       outbox: isRefused ? model.outbox : model.outbox.map(replaced),
-      problem: isRefused && Object.values(model.drafts).some(has) ? result : model.problem,
+      problem: isRefused && Object.values(model.drafts).some(has) ? `${model.problem} ${result}`.trim() : model.problem,
     };
   },
 

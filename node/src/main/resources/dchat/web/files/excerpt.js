@@ -19,7 +19,7 @@ const UNREADABLE = 'This file can’t be shown.';
 
 /** @param {SharedFile} file */
 export const hasExcerpt = ({ name, size }) =>
-  (/\.(txt|log|conf|ini|properties)$/i.test(name) || languageOfFile(name) !== '') && size <= MAX_SIZE;
+  (/\.(txt|log|csv|md|conf|ini|properties)$/i.test(name) || languageOfFile(name) !== '') && size <= MAX_SIZE;
 
 /** Its height is fixed, so that nothing moves when the text arrives. @extends {Component<Props, {text: string, open: boolean}>} */
 export class Excerpt extends Component {

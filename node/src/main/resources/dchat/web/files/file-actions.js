@@ -8,13 +8,20 @@
 
 import { POLICY } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
-import { MOST_FILES, attachedTo, draftOf } from '../composer/writing.js';
+import { MOST_FILES, attachedTo, draftOf, obstacle } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
 import { whoOf } from '../state/model.js';
 import { downloadWithRetries } from './downloads.js';
 import { enqueue, forget, prepared, upload } from './files.js';
 import { portrait } from './photos.js';
 import { saveFile } from './save.js';
+
+/** Says why a dropped or pasted file would be attached in vain. @param {import('../state/model.js').Model} model */
+export function dropRefusal(model) {
+  const { dialog, admin, chats, pane } = model;
+  if (dialog || admin) return 'Go back to the conversation to add files.';
+  return chats[pane.chat]?.archived ? obstacle(model, pane.chat) : '';
+}
 
 /** Adds files to a pane's next message, one after the other. @param {World} world @param {string} pane @param {File[]} files */
 export function attach(world, pane, files) {
@@ -25,6 +32,8 @@ export function attach(world, pane, files) {
   if (draftOf(model(), chat, pane).about?.act === 'edit')
     return fail('Files can’t be added to a message that was sent. Finish editing, then send them.');
   const who = whoOf(model().me);
+  // Refusals are added up, and some come later.
+  fail('');
   for (const file of files) {
     if (attachedTo(model(), chat, pane).length >= MOST_FILES)
       return fail(`A message can have ${MOST_FILES} files. Send the others with the next one.`);
@@ -32,7 +41,7 @@ export function attach(world, pane, files) {
     const onStart = () => who === whoOf(model().me) && dispatch({ type: 'set', change });
     const queued = enqueue(file, model().data[POLICY]?.['files.max-mib'], onStart);
     if (typeof queued === 'string') {
-      fail(queued);
+      fail(`${model().problem} ${queued}`.trim());
       continue;
     }
     const { placeholder, ready } = queued;
