@@ -14,6 +14,7 @@ import dchat.client.demo.DemoNode;
 import dchat.client.fake.WebBrowser;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -181,12 +182,25 @@ class BrowserIT {
         () ->
             assertThat(ann.evaluate("navigator.serviceWorker.controller !== null"))
                 .isEqualTo(true));
+    eventually(
+        DemoInBrowser.TIMEOUT,
+        () ->
+            assertThat(ann.evaluate("performance.getEntriesByType('resource').map(r => r.name)"))
+                .asString()
+                .contains("format-buttons.js"));
     home.kill();
     ann.reload();
     assertThat(lines(ann).last()).hasText("is anybody here?");
     say(ann, "still talking");
     assertThat(lines(ann).last()).hasText("still talking");
     assertThat(ann.locator(".outgoing")).hasCount(0);
+    ann.keyboard().type("done :tada:");
+    assertThat(ann.locator("#line")).hasValue(Pattern.compile("done 🎉"));
+    ann.keyboard().press("Enter");
+    say(ann, "```java\nclass Done {}\n```");
+    assertThat(ann.locator("pre span").getByText("class")).isVisible();
+    ann.getByLabel("Formatting").click();
+    assertThat(ann.getByLabel("Bold")).isVisible();
     say(ann, "/help");
     Page guide = ann.waitForPopup(() -> ann.getByText("User guide").click());
     assertThat(guide.getByText("Edit or delete a message").last()).isVisible();
