@@ -72,7 +72,7 @@ final class LeakNode implements AutoCloseable {
   private static boolean isInBackground(RaftActor.Propose propose) {
     LogCommand command = CommandCodec.decode(propose.command());
     return command instanceof AccountCommand.KeepAlive
-        || command instanceof ModerationCommand.Note
+        || command instanceof ModerationCommand.Note note && !note.action().equals("export")
         || command instanceof PushCommand.RecordPush;
   }
 
