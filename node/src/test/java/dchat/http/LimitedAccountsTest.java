@@ -450,27 +450,13 @@ class LimitedAccountsTest extends HttpTest {
     GET /v1/restrictions
     GET /v1/reports
     GET /v1/rooms/project/preview
-    GET /v1/accounts/bob/export
+    GET /v1/accounts/ann/export
     PUT /v1/rooms/project/members/bob
     PUT /v1/rooms/general/members/ann
     POST /chat {'type':'room_add','user':'ann','room':'general'}
     """
         .lines()
         .forEach(request -> assertProblem(ask("ann", request), 403, "limited-account"));
-  }
-
-  @Test
-  void a_limited_account_exports_its_own_data_without_strangers_or_hidden_rooms() {
-    chat.createRoom("ann", "plans");
-    chat.post("ann", "plans", "in a lost room");
-    done("olga", "PUT /v1/accounts/ann/limited {'rooms':['project']}");
-    done("olga", "PATCH /v1/rooms/plans {'name':'merger'}");
-    done("olga", "PUT /v1/restrictions/r {'kind':'mute','account':'ann','room':'merger'}");
-    done("ann", "PUT /v1/dms/eve/messages/d {'text':'in private'}");
-
-    assertThat(done("ann", "GET /v1/accounts/ann/export").toString())
-        .contains("in a lost room", "in private")
-        .doesNotContain("merger", "olga");
   }
 
   @Test

@@ -7,6 +7,7 @@ import { faceOf, nameWithAccount } from './faces.js';
 import { Approval } from './code-dialogs.js';
 import { SignInAgain } from './expiry.js';
 import { keptInvitation } from './invitation.js';
+import { isLimited } from './limited.js';
 import { Proof, ProviderButton, ProviderLink, providerOf, usesPassword } from './provider-dialogs.js';
 import { roleOf } from '../state/model.js';
 import { Status } from './people.js';
@@ -136,7 +137,7 @@ export const ACCOUNT_DIALOGS = {
               device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change(api.endSession(device.id), api.sessions()) }, 'End session')))) }),
           h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'enter-code' }) }, 'Add a device …')),
           advanced(h('p', { class: 'buttons' },
-            h('button', { disabled: state.isExporting, onClick: actions.exportData }, state.isExporting ? 'One moment …' : 'Download my data'),
+            !isLimited(model) && h('button', { disabled: state.isExporting, onClick: actions.exportData }, state.isExporting ? 'One moment …' : 'Download my data'),
             h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …'))),
         ]
       : [

@@ -345,7 +345,9 @@ final class LeakReads {
               .orElse(dice.of(ACCOUNTS));
       boolean isOwn = ACCOUNTS.contains(reader) && !(dice.percent(70) && model.moderates(reader));
       String person = isOwn ? reader : other;
-      boolean isComplete = isOwn && model.isLetIn(reader) || reader.equals(LeakModel.ADMINISTRATOR);
+      boolean isComplete =
+          isOwn && model.isLetIn(reader) && !model.limited.contains(reader)
+              || reader.equals(LeakModel.ADMINISTRATOR);
       get(
           "/v1/accounts/" + person + "/export",
           Way.EXPORT,

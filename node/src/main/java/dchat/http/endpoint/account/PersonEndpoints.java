@@ -7,7 +7,6 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Page;
 import dchat.chat.account.Account;
 import dchat.chat.account.LinkQueries;
 import dchat.chat.account.PeopleQueries;
@@ -127,15 +126,17 @@ public final class PersonEndpoints extends Endpoint {
     request.parameters();
     Person person = find(name);
     boolean own = by.member().isPresent() && by.id() == person.account();
-    if (own) {
-      return export(person, OptionalLong.empty(), services.moderation().isLimited(by.id()));
+    if (!own) {
+      require(Role.OWNER, by);
+      String target = person.account() == 0 ? name : Note.targetOf(person.account());
+      HttpResponse audited =
+          proposals.submit(request, new Note(by.origin(), "export", target), name, Responses::ok);
+      if (!audited.status().isSuccess()) {
+        return audited;
+      }
     }
-    require(Role.OWNER, by);
-    String target = person.account() == 0 ? name : Note.targetOf(person.account());
-    HttpResponse audited =
-        proposals.submit(request, new Note(by.origin(), "export", target), name, Responses::ok);
     // Owners see no more than elsewhere. Administrators could read a backup anyway.
-    return audited.status().isSuccess() ? export(person, by.account(), false) : audited;
+    return export(person, own ? OptionalLong.empty() : by.account());
   }
 
   /**
@@ -162,16 +163,12 @@ public final class PersonEndpoints extends Endpoint {
         .or(() -> history.former(name));
   }
 
-  /**
-   * @param isLimited whether to leave out the names of people and rooms beyond the person's limit
-   */
-  private HttpResponse export(Person person, OptionalLong reader, boolean isLimited) {
-    OptionalLong ofRooms = isLimited ? OptionalLong.of(person.account()) : reader;
+  private HttpResponse export(Person person, OptionalLong reader) {
     LongAnswer answer =
         new LongAnswer(blocking)
             .with(about(person))
             .with(query(() -> profile(person.account(), reader.isEmpty())))
-            .with(postingRights(person.account(), ofRooms))
+            .with(postingRights(person.account(), reader))
             .<Written>with(
                 "messages",
                 last ->
@@ -185,17 +182,14 @@ public final class PersonEndpoints extends Endpoint {
             .<AuditEntry>with(
                 "audit",
                 last ->
-                    isLimited
-                        ? new Page<>(List.of(), false)
-                        : history.auditOf(
-                            person, reader, last.map(AuditEntry::index).orElse(0L), AT_A_TIME),
+                    history.auditOf(
+                        person, reader, last.map(AuditEntry::index).orElse(0L), AT_A_TIME),
                 AuditEndpoint::json);
     for (PersonDetails kind : PersonDetails.values()) {
-      OptionalLong as =
-          kind == PersonDetails.ROOMS || kind == PersonDetails.RESTRICTIONS ? ofRooms : reader;
       answer.<Detail>with(
           kind.field(),
-          last -> history.details(kind, person, as, last.map(Detail::number).orElse(0L), AT_A_TIME),
+          last ->
+              history.details(kind, person, reader, last.map(Detail::number).orElse(0L), AT_A_TIME),
           PersonEndpoints::json);
     }
     return await(answer.response());
