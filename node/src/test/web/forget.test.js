@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { effects } from './app/effects.js';
 import { update } from './app/update.js';
 import { Trouble } from './page/trouble.js';
+import { remind } from './reminders/remind.js';
 import { withChat } from './state/model.js';
 import { MEMBER, after, line, opened, receive, texts, typed, withLoader, wordsIn } from './sample.js';
 
@@ -92,6 +93,21 @@ for (const open of ['#ops', '#general']) {
       assertForgotten(page.model);
     });
 }
+
+test('the confirmation of a reminder goes with the message that it quotes', async (context) => {
+  const model = after(opened({ me: MEMBER }, ['chat', SECRET]), { type: 'open', chat: '#ops' });
+  model.data = { '/v1/saved': { messages: [] } };
+  remind('off', model, { set: (change) => Object.assign(model, change) }, model.chats['#ops']);
+  assert.match(model.notice, /the secret/);
+  for (const event of [REMOVAL, DELETION]) {
+    assert.doesNotMatch(JSON.stringify({ ...receive(model, event)[0], journal: null }), /secret/);
+    assert.equal(receive({ ...model, notice: 'Text copied.' }, event)[0].notice, 'Text copied.');
+  }
+  const page = pageWith(context, model, { messages: [] });
+  page.receive('erased', { index: 9 });
+  await page.pass(30);
+  assert.equal(page.model.notice, '');
+});
 
 test('a response that a removal has overtaken brings nothing back', () => {
   const [model] = receive(everywhere(), REMOVAL);

@@ -35,11 +35,12 @@ function objection(typed, now) {
 /** @param {Key} chat @param {Message} message @param {number | null} time null removes it */
 const call = (chat, { id }, time) => api.setReminder(chat, id, time === null ? null : new Date(time).toISOString());
 
-/** @param {Message} message @param {number | null} time @param {number} now */
-const confirmation = (message, time, now) =>
-  time === null
-    ? `No reminder of “${beginning(message)}”.`
-    : `Reminder set for ${whenWords(time, now)}: “${beginning(message)}”`;
+/** @param {Key} chat @param {Message} message @param {number | null} time @param {number} now */
+function confirmation(chat, message, time, now) {
+  const quote = `“${beginning(message)}”`;
+  const notice = time === null ? `No reminder of ${quote}.` : `Reminder set for ${whenWords(time, now)}: ${quote}`;
+  return { notice, quoting: { notice, chat, message: { id: message.id, index: message.index } } };
+}
 
 /** `/remind`. @type {import('../composer/slash.js').Command['run']} */
 export function remind(typed, model, actions, chat) {
@@ -52,10 +53,10 @@ export function remind(typed, model, actions, chat) {
   if (problem) return problem;
   // The call that removes a time would save the message.
   if (time === null && model.data[SAVED]?.messages && !isSaved(model, line)) {
-    return void actions.set({ notice: confirmation(line, time, model.now) });
+    return void actions.set(confirmation(chat.key, line, time, model.now));
   }
   actions.change(call(chat.key, line, time), api.saved()).then((/** @type {{ok: boolean}} */ { ok }) => {
-    if (ok) actions.set({ notice: confirmation(line, time, model.now) });
+    if (ok) actions.set(confirmation(chat.key, line, time, model.now));
   });
 }
 
@@ -69,7 +70,7 @@ class Remind extends Component {
     const problem = typed === null ? '' : objection(typed, now);
     if (problem) return actions.dialog({ problem });
     const { ok } = await actions.submit(call(chat, line, time), api.saved());
-    if (ok) actions.set({ notice: confirmation(line, time, now) });
+    if (ok) actions.set(confirmation(chat, line, time, now));
   }
 
   render() {

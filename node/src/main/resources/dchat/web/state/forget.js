@@ -25,7 +25,7 @@ export const listedIn = (found) =>
 
 /** Returns the copies that are in no list. @param {Model} model @returns {{chat: Key, message: Copy}[]} */
 export function singleCopies(model) {
-  const { drafts, dialog, playing, reminders } = model;
+  const { drafts, dialog, playing, reminders, quoting } = model;
   const quoted = Object.entries(drafts).flatMap(([key, { about }]) =>
     about?.act === 'reply' && about.line.user ? { chat: chatOfDraft(key), message: about.line } : [],
   );
@@ -35,6 +35,7 @@ export function singleCopies(model) {
   return [
     ...quoted,
     ...others,
+    ...(quoting ? [quoting] : []),
     ...(dialog?.line ? [{ chat: dialog.chat ?? chatIn(model, dialog.line), message: dialog.line }] : []),
   ];
 }
@@ -70,7 +71,7 @@ export function forget(model, isGone) {
     const message = messageOf(entry);
     return !((message.room || message.from) && isGone(chatIn(model, message), message));
   };
-  const { search, dialog, playing } = model;
+  const { search, dialog, playing, quoting } = model;
   const data = mapValues(model.data, (found) => {
     const field = LISTS.find((name) => Array.isArray(found?.[name]) && !found[name].every(stays));
     return field ? { ...found, [field]: found[field].filter(stays) } : found;
@@ -88,6 +89,9 @@ export function forget(model, isGone) {
     search: search.found?.some((hit) => !stays(hit)) ? { ...search, found: search.found.filter(stays) } : search,
     reminders: model.reminders.every(stays) ? model.reminders : model.reminders.filter(stays),
     playing: playing && stays(playing) ? playing : null,
+    ...(quoting && isGone(quoting.chat, quoting.message)
+      ? { quoting: null, notice: model.notice === quoting.notice ? '' : model.notice }
+      : {}),
     ...(closes && { dialog: null, notice: 'That message is no longer available.' }),
   };
 }
