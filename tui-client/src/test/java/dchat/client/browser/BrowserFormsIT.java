@@ -11,8 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -177,6 +179,23 @@ class BrowserFormsIT {
     eventually(
         TIMEOUT, () -> assertThat(read("accounts/ann/holdings").required("sessions")).isEmpty());
     later.context().close();
+  }
+
+  @Test
+  void many_attachments_leave_room_for_the_input() {
+    Page page = phone("fay", 450);
+    FilePayload file = new FilePayload("the minutes of Monday.txt", "text/plain", new byte[] {'a'});
+    page.locator(".composer input[type=file]")
+        .setInputFiles(Collections.nCopies(10, file).toArray(FilePayload[]::new));
+    assertThat(page.locator(".attached li")).hasCount(10);
+    assertThat(page.locator(".composer .send")).isInViewport();
+    page.context().close();
+  }
+
+  private Page phone(String name, int height) {
+    Page page = demo.member(name);
+    page.setViewportSize(390, height);
+    return page;
   }
 
   private void clickOutside(Page page) {
