@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import './composer/format-buttons.js';
 import { TOOLS } from './composer/format-row.js';
+import { formatEnded } from './composer/markup.js';
 import { parse } from './composer/writing.js';
 import { linesOf } from './messages/format.js';
 
@@ -86,6 +87,24 @@ for (const [label] of FORMATS) {
       assert.match(parse(pressed(label, marked)).what, /^bob\s/, marked);
   });
 }
+
+/** Returns a text after an edit at its cursor, which is at the bar. */
+function edited(editAt, marked) {
+  const text = marked.replace('|', '');
+  const edit = editAt(text, marked.indexOf('|'));
+  return edit ? text.slice(0, edit.from) + edit.text + text.slice(edit.to) : text;
+}
+
+test('an open format ends without spaces, and other signs stay as typed', () => {
+  for (const [marked, expected] of [
+    ['**urgent |**', '**urgent**'],
+    ['a **_b c |_**\nd', 'a **_b c_**\nd'],
+    ['word~~|~~', 'word'],
+  ])
+    assert.equal(edited(formatEnded, marked), expected);
+  for (const marked of ['**a **|', '2 |**', '**a*|*', '__init_|_', '`_a |_`', '**a |** b', '```\n**a |**\n```'])
+    assert.equal(edited(formatEnded, marked), marked.replace('|', ''));
+});
 
 test('formats respect the markup that is there', () => {
   for (const [label, marked, expected] of [

@@ -11,6 +11,7 @@ import { whoOf } from '../state/model.js';
 import { Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
 import { loadFormatRow } from './format-row.js';
+import { formatEnded } from './markup.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
@@ -88,6 +89,7 @@ export class Composer extends Component {
         ref: this.take,
         onInput: (/** @type {any} */ event) => this.editing || this.typed(event.currentTarget, /historyUndo|insertFrom(Paste|Drop)/.test(event.inputType)),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
+        onBeforeInput: (/** @type {any} */ event) => event.inputType === 'insertLineBreak' && this.breakLine(event),
         onPaste: (/** @type {ClipboardEvent} */ event) => this.paste(event),
         onBlur: () => this.completion.close(),
       }),
@@ -253,6 +255,7 @@ export class Composer extends Component {
     const { model, actions, chat } = this.props;
     if (!this.input) return;
     this.completion.close();
+    this.editAtCursor(formatEnded);
     // The screen may be behind, so what counts is the input itself.
     const typed = this.ready(this.input.value);
     const files = actions.attached(chat.key);
@@ -328,6 +331,21 @@ export class Composer extends Component {
     actions.attachHere([new File([file], 'text.txt', { type: 'text/plain' })]);
     // The file may be refused, and the text has no other copy.
     if (actions.attached(chat.key).length > count) this.edit(this.input, { from: 0, to: this.input.value.length, text: message, start: message.length, end: message.length });
+  }
+
+  /** @param {InputEvent} event */
+  breakLine(event) {
+    if (!this.input || !this.editAtCursor(formatEnded)) return;
+    event.preventDefault();
+    replaceText(this.input, '\n');
+  }
+
+  /** Returns whether there was something to edit. @param {typeof formatEnded} editAt */
+  editAtCursor(editAt) {
+    const { input } = this;
+    const edit = input && input.selectionStart === input.selectionEnd && editAt(input.value, input.selectionStart);
+    if (edit) this.edit(input, edit);
+    return Boolean(edit);
   }
 
   /** Applies an edit without completing names or emoji in it. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */

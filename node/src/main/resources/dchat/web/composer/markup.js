@@ -146,6 +146,23 @@ export function toggled(text, start, end, sign) {
   return { from, to, text: written, start: from + head, end: from + written.length - tail };
 }
 
+/**
+ * Ends the formats that the cursor is in at the end of a line. Their signs would stay visible after a space, which phone
+ * keyboards add to each word, on the next line, or around nothing.
+ *
+ * @param {string} text @param {number} at @returns {Edit | undefined}
+ */
+export function formatEnded(text, at) {
+  const [closing] = text.slice(at).match(/^(?:\*\*|_|~~)+(?=\n|$)/) ?? [''];
+  const line = text.slice(0, at).replace(/^[^]*\n/, '');
+  const start = line.indexOf([...closing].reverse().join(''));
+  if (!closing || start < 0 || blockAt(text, at)) return undefined;
+  const written = line.slice(start + closing.length).trim() ? closing : '';
+  const from = at - line.length + (written ? line.trimEnd().length : start);
+  const cursor = from + written.length;
+  return { from, to: at + closing.length, text: written, start: cursor, end: cursor };
+}
+
 /** @param {string} text @param {number} at @param {string} sign @returns {Edit} */
 function toggledAt(text, at, sign) {
   /** @param {number} from @param {number} to @param {string} written @param {number} cursor */

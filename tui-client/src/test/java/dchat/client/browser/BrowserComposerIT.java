@@ -23,6 +23,7 @@ class BrowserComposerIT {
       Page page = demo.member("ann");
       page.setViewportSize(390, 700);
       assertFormatsByMouseAndKeyboard(page);
+      assertFormatsEndWithTheirLine(page);
       assertSlashNeedsTheButton(page);
       assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
       assertThat(demo.browser.errors()).isEmpty();
@@ -54,6 +55,18 @@ class BrowserComposerIT {
     page.setViewportSize(390, 700);
     input.press("Enter");
     assertThat(lines(page).last()).containsText("very good");
+  }
+
+  private static void assertFormatsEndWithTheirLine(Page page) {
+    press(page, "Bold");
+    page.keyboard().type("urgent ");
+    page.keyboard().press("Shift+Enter");
+    press(page, "Italic");
+    page.keyboard().type("today ");
+    assertThat(page.locator("#line")).hasValue("**urgent**\n_today _");
+    press(page, "Send");
+    assertThat(lines(page).last()).containsText("today");
+    assertThat(lines(page).last()).not().containsText("today _");
   }
 
   private static void assertSlashNeedsTheButton(Page page) {
