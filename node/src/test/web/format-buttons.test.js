@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import './composer/format-buttons.js';
 import { TOOLS } from './composer/format-row.js';
-import { formatEnded } from './composer/markup.js';
+import { formatEnded, nextItem } from './composer/markup.js';
 import { parse } from './composer/writing.js';
 import { linesOf } from './messages/format.js';
 
@@ -104,6 +104,17 @@ test('an open format ends without spaces, and other signs stay as typed', () => 
     assert.equal(edited(formatEnded, marked), expected);
   for (const marked of ['**a **|', '2 |**', '**a*|*', '__init_|_', '`_a |_`', '**a |** b', '```\n**a |**\n```'])
     assert.equal(edited(formatEnded, marked), marked.replace('|', ''));
+});
+
+test('a new line continues a list, and an empty item ends it', () => {
+  for (const [marked, expected] of [
+    ['- eggs|', '- eggs\n- '],
+    ['a\n  * eggs|milk', 'a\n  * eggs\n  * milk'],
+    ['- eggs\n- |', '- eggs\n'],
+  ])
+    assert.equal(edited(nextItem, marked), expected);
+  for (const marked of ['|- eggs', '- |eggs', 'a - b|', '- a\nb|', '```\n- a|'])
+    assert.equal(edited(nextItem, marked), marked.replace('|', ''));
 });
 
 test('formats respect the markup that is there', () => {

@@ -11,7 +11,7 @@ import { whoOf } from '../state/model.js';
 import { Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
 import { loadFormatRow } from './format-row.js';
-import { formatEnded } from './markup.js';
+import { formatEnded, nextItem } from './markup.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
@@ -335,9 +335,11 @@ export class Composer extends Component {
 
   /** @param {InputEvent} event */
   breakLine(event) {
-    if (!this.input || !this.editAtCursor(formatEnded)) return;
-    event.preventDefault();
-    replaceText(this.input, '\n');
+    const hasEnded = this.editAtCursor(formatEnded);
+    // Somebody who writes Markdown without the buttons types the next dash, too.
+    const continues = this.state.formats && this.editAtCursor(nextItem);
+    if (hasEnded || continues) event.preventDefault();
+    if (hasEnded && !continues && this.input) replaceText(this.input, '\n');
   }
 
   /** Returns whether there was something to edit. @param {typeof formatEnded} editAt */

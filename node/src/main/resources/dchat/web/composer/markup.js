@@ -163,6 +163,14 @@ export function formatEnded(text, at) {
   return { from, to: at + closing.length, text: written, start: cursor, end: cursor };
 }
 
+/** Begins the next item of a list, or removes an empty one. @param {string} text @param {number} at @returns {Edit | undefined} */
+export function nextItem(text, at) {
+  const [, sign, words] = text.slice(0, at).match(/(?:^|\n)( *[-*] )(.*)$/) ?? [];
+  if (!sign || blockAt(text, at) || (!words && /^./.test(text.slice(at)))) return undefined;
+  const [from, written] = words ? [at, `\n${sign}`] : [at - sign.length, ''];
+  return { from, to: at, text: written, start: from + written.length, end: from + written.length };
+}
+
 /** @param {string} text @param {number} at @param {string} sign @returns {Edit} */
 function toggledAt(text, at, sign) {
   /** @param {number} from @param {number} to @param {string} written @param {number} cursor */

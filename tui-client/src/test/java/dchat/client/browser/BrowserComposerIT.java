@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dchat.client.fake.WebBrowser;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ class BrowserComposerIT {
       page.setViewportSize(390, 700);
       assertFormatsByMouseAndKeyboard(page);
       assertFormatsEndWithTheirLine(page);
+      assertListContinuesOnlyWithTheButtons(page);
       assertSlashNeedsTheButton(page);
       assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
       assertThat(demo.browser.errors()).isEmpty();
@@ -67,6 +69,22 @@ class BrowserComposerIT {
     press(page, "Send");
     assertThat(lines(page).last()).containsText("today");
     assertThat(lines(page).last()).not().containsText("today _");
+  }
+
+  private static void assertListContinuesOnlyWithTheButtons(Page page) {
+    Locator input = page.locator("#line");
+    press(page, "List");
+    for (String item : List.of("eggs", "milk", "")) {
+      page.keyboard().type(item);
+      page.keyboard().press("Shift+Enter");
+    }
+    assertThat(input).hasValue("- eggs\n- milk\n");
+    press(page, "Formatting");
+    assertThat(page.locator(".formats")).hasCount(0);
+    page.keyboard().type("- tea");
+    page.keyboard().press("Shift+Enter");
+    assertThat(input).hasValue("- eggs\n- milk\n- tea\n");
+    input.clear();
   }
 
   private static void assertSlashNeedsTheButton(Page page) {
