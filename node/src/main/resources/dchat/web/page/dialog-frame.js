@@ -4,6 +4,10 @@
 import { Component, h } from '../preact.js';
 /** @import { Actions } from '../app/actions.js' */
 
+/** @param {HTMLInputElement} field */
+const isChanged = (field) =>
+  field.isConnected && (/checkbox|radio/.test(field.type) || field.value !== field.defaultValue);
+
 /**
  * The browser's own dialog keeps the focus inside and closes on Escape.
  *
@@ -17,9 +21,17 @@ export class Dialog extends Component {
 
   /** Whether closing would lose the reader's input, or what can't be shown again. */
   hasSomethingToLose() {
-    const isChanged = (/** @type {HTMLInputElement} */ field) =>
-      field.isConnected && (/checkbox|radio/.test(field.type) || field.value !== field.defaultValue);
     return [...this.edited].some(isChanged) || Boolean(this.box?.querySelector('[data-shown-once], [data-changed]'));
+  }
+
+  /** Stops the buttons outside the form of a changed field with `data-save-first`, because they leave the dialog. @param {any} event */
+  guard(event) {
+    const button = event.target.closest('button');
+    const field = [...this.edited].find((one) => one.matches('[data-save-first]') && isChanged(one));
+    if (!button || !field || button.form === field.form) return;
+    event.stopPropagation();
+    this.props.actions.dialog({ problem: 'Save or cancel your change first.' });
+    field.focus();
   }
 
   componentDidMount() {
@@ -59,7 +71,7 @@ export class Dialog extends Component {
         onInput: (/** @type {any} */ { target }) => target.form && this.edited.add(target),
         onClick: (/** @type {Event} */ event) => this.outside && event.target === this.box && actions.dialog(null),
       },
-      h('div', { class: 'inside' }, children),
+      h('div', { class: 'inside', onClickCapture: (/** @type {Event} */ event) => this.guard(event) }, children),
       problem && h('p', { class: 'trouble', role: 'alert' }, problem),
       h('button', { class: 'quiet dismiss', 'aria-label': 'Close dialog', onClick: () => actions.dialog(null) }, '×'),
     );

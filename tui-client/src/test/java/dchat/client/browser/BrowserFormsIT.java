@@ -198,6 +198,18 @@ class BrowserFormsIT {
     return page;
   }
 
+  @Test
+  void a_typed_topic_stops_the_other_buttons_of_its_dialog() {
+    press(olga, "About #general");
+    Locator topic = olga.locator("dialog [name=topic]");
+    topic.pressSequentially("Plans");
+    press(olga, "Mark as read");
+    assertThat(olga.locator("dialog .problem")).hasText("Save or cancel your change first.");
+    assertThat(topic).hasValue("Plans");
+    press(olga, "Save");
+    assertThat(olga.locator(".troubles")).containsText("The settings of #general are saved.");
+  }
+
   private void clickOutside(Page page) {
     page.mouse().click(3, 3);
   }
