@@ -210,6 +210,27 @@ class BrowserFormsIT {
     assertThat(olga.locator(".troubles")).containsText("The settings of #general are saved.");
   }
 
+  @Test
+  void a_phone_shows_whom_a_button_removes() {
+    Page page = phone("gil", 760);
+    http.send(
+        "POST",
+        url("accounts"),
+        "",
+        Map.of("name", "alex", "password", PASSWORD, "displayName", "Alexandra Petrova"));
+    String token = (String) page.evaluate("JSON.parse(localStorage['dchat.me']).token");
+    http.send("PUT", url("rooms/plans"), token, Map.of("private", true));
+    http.send("PUT", url("rooms/plans/members/alex"), token, Map.of());
+    page.navigate(demo.page("plans").toString());
+    assertThat(page.locator("#line")).hasAttribute("placeholder", "Write to #plans");
+    press(page, "Menu");
+    press(page, "About");
+    Locator name = page.locator(".members li > :first-child").first();
+    assertThat(name).containsText("Alexandra Petrova");
+    assertThat(name.evaluate("(name) => name.scrollWidth - name.clientWidth")).isEqualTo(0);
+    page.context().close();
+  }
+
   private void clickOutside(Page page) {
     page.mouse().click(3, 3);
   }
