@@ -96,7 +96,7 @@ export class QuietDialog extends Component {
     }
     const stored = data.hours && (await actions.ask(api.unread(), { after: data.index })).data?.quietHours;
     const words = stored ? windowsWords(windowsOf(stored.periods)) : `Quiet hours: ${data.hours || 'none'}.`;
-    actions.set({ notice: data.timeZone ? `${words} Time zone: ${data.timeZone}.` : words });
+    actions.set({ notice: data.timeZone ? `${words} Time zone: ${data.timeZone}.` : words, drawer: false });
   }
 
   /** Save stays in sight while the form scrolls, so a refusal has to come into sight too. @param {Props} old */

@@ -231,6 +231,18 @@ class BrowserFormsIT {
     page.context().close();
   }
 
+  @Test
+  void a_phone_shows_that_quiet_hours_are_saved() {
+    Page page = phone("hal", 760);
+    press(page, "Conversations");
+    page.locator("nav .me").click();
+    press(page, "Quiet hours …");
+    press(page, "Save");
+    assertThat(page.locator(".troubles")).containsText("Quiet hours");
+    assertThat(page.locator("nav .me")).not().isInViewport();
+    page.context().close();
+  }
+
   private void clickOutside(Page page) {
     page.mouse().click(3, 3);
   }
