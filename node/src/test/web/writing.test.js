@@ -141,6 +141,11 @@ test('a refused reaction says why', () => {
   assert.deepEqual([model.outbox, model.problem], [[], 'Too many.']);
 });
 
+test('a reaction that is refused in another room names that room', () => {
+  const model = after(opened({ me: MEMBER }), { type: 'react', chat: '#general', line: line(1), emoji: '👍', id: 'r1', at: AT }, { type: 'open', chat: '#ops' }, { type: 'delivery', id: 'r1', change: { state: 'rejected', reason: 'This room is archived.' } });
+  assert.equal(model.problem, 'Your change in #general isn’t sent. This room is archived.');
+});
+
 test('a message that an earlier visit had already sent leaves the outbox', () => {
   const outbox = [{ id: 'x', chat: '#general', who: '~ann', user: 'ann', text: 'old', at: AT, cluster: 'c1', state: 'waiting' }];
   const delivered = (index) => after(opened({ outbox }), { type: 'delivery', id: 'x', change: { state: 'sent', index } });

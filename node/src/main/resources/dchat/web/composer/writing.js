@@ -5,7 +5,7 @@
  * stays there until that person decides.
  */
 
-import { isDeactivated } from '../accounts/directory.js';
+import { isDeactivated, titleOf } from '../accounts/directory.js';
 import { NOTHING_UNREAD, chatOf, reloaded, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf } from '../state/conversation.js';
 import { forget } from '../state/forget.js';
@@ -322,7 +322,10 @@ export const WRITING = {
     if (change.state === 'sent') model = withConfirmation(model, line);
     if (change.state === 'rejected' && line.forwardedTo) model = { ...model, notice: `Not forwarded to ${line.forwardedTo}. ${change.reason}` };
     if (change.state === 'sent' && change.index === undefined) return withLine(model, id);
-    if (change.state === 'rejected' && !isText(line)) return { ...withLine(model, id), problem: change.reason };
+    if (change.state === 'rejected' && !isText(line)) {
+      const where = isOpen(model, line.chat) ? '' : `Your change in ${titleOf(model, chatOf(model, line.chat))} isn’t sent. `;
+      return { ...withLine(model, id), problem: where + change.reason };
+    }
     const next = withoutPassed(withLine(model, id, change));
     // The stream has an unjoined room's messages only while it is open, so joining can't wait for the event.
     const joins = change.state === 'sent' && !line.kind && (!line.thread || line.alsoInRoom) && !chatOf(model, line.chat).gone;
