@@ -47,7 +47,8 @@ function clicked(event) {
 
 /** Keeps the focus where the first click has put it. Text that hasn't moved is still selected. @param {MouseEvent} event */
 function pressed(event) {
-  if (isSecondHalf(event) && controlOf(event.target) !== previous?.control) event.preventDefault();
+  const control = controlOf(event.target);
+  if (isSecondHalf(event) && (control !== previous?.control || control?.matches('button'))) event.preventDefault();
 }
 
 export function watchDoubleClicks() {
