@@ -35,6 +35,7 @@ class TiersTest {
           "AwkwardBytesTest",
           "BrowserBasicsIT",
           "BrowserIT",
+          "BrowserWalkIT",
           "LeaderKilledTest",
           "LinearizabilityTest",
           "OldDataClusterTest",

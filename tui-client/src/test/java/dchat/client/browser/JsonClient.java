@@ -14,6 +14,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -40,14 +41,22 @@ final class JsonClient implements AutoCloseable {
    * @param body maps and lists, which are sent as JSON
    */
   JsonNode send(String method, URI url, String token, Object body) {
-    return parsed(
-        answer(
-            request(url, token)
-                .header("Content-Type", "application/json")
-                .header("Idempotency-Key", UUID.randomUUID().toString())
-                .header("Prefer", "forward")
-                .method(method, BodyPublishers.ofString(JSON.valueToTree(body).toString()))
-                .build()));
+    return parsed(answer(json(method, url, token, body)));
+  }
+
+  /** Returns nothing if the server refuses the request. */
+  Optional<JsonNode> sendIfAllowed(String method, URI url, String token, Object body) {
+    HttpResponse<String> answer = response(json(method, url, token, body));
+    return answer.statusCode() < 300 ? Optional.of(parsed(answer.body())) : Optional.empty();
+  }
+
+  private static HttpRequest json(String method, URI url, String token, Object body) {
+    return request(url, token)
+        .header("Content-Type", "application/json")
+        .header("Idempotency-Key", UUID.randomUUID().toString())
+        .header("Prefer", "forward")
+        .method(method, BodyPublishers.ofString(JSON.valueToTree(body).toString()))
+        .build();
   }
 
   void put(URI url, String token, byte[] content) {
@@ -72,10 +81,14 @@ final class JsonClient implements AutoCloseable {
     return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
   }
 
-  private String answer(HttpRequest request) {
+  private HttpResponse<String> response(HttpRequest request) {
     var last = new AtomicReference<HttpResponse<String>>();
     eventually(DemoInBrowser.TIMEOUT, () -> last.set(attempt(request)));
-    HttpResponse<String> answer = last.get();
+    return last.get();
+  }
+
+  private String answer(HttpRequest request) {
+    HttpResponse<String> answer = response(request);
     assertThat(answer.statusCode()).as("%s: %s", request, answer.body()).isBetween(200, 299);
     return answer.body();
   }
