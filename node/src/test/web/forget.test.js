@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { effects } from './app/effects.js';
 import { update } from './app/update.js';
 import { Trouble } from './page/trouble.js';
+import { remind } from './reminders/remind.js';
 import { withChat } from './state/model.js';
 import { MEMBER, after, line, opened, receive, texts, typed, withLoader, wordsIn } from './sample.js';
 
@@ -93,6 +94,21 @@ for (const open of ['#ops', '#general']) {
     });
 }
 
+test('the confirmation of a reminder goes with the message that it quotes', async (context) => {
+  const model = after(opened({ me: MEMBER }, ['chat', SECRET]), { type: 'open', chat: '#ops' });
+  model.data = { '/v1/saved': { messages: [] } };
+  remind('off', model, { set: (change) => Object.assign(model, change) }, model.chats['#ops']);
+  assert.match(model.notice, /the secret/);
+  for (const event of [REMOVAL, DELETION]) {
+    assert.doesNotMatch(JSON.stringify({ ...receive(model, event)[0], journal: null }), /secret/);
+    assert.equal(receive({ ...model, notice: 'Text copied.' }, event)[0].notice, 'Text copied.');
+  }
+  const page = pageWith(context, model, { messages: [] });
+  page.receive('erased', { index: 9 });
+  await page.pass(30);
+  assert.equal(page.model.notice, '');
+});
+
 test('a response that a removal has overtaken brings nothing back', () => {
   const [model] = receive(everywhere(), REMOVAL);
   const messages = [SECRET, line(2)];
@@ -111,14 +127,14 @@ test('after missed events, only what a node refuses is dropped', async (context)
   const node = { messages: [line(1), line(2), SECRET], isDown: true };
   const page = pageWith(context, everywhere(), node);
   const { chats, drafts, dialog } = page.model;
-  page.dispatch({ type: 'missed' });
+  page.receive('missed', { index: null });
   await page.pass(15);
   node.isDown = false;
   await page.pass(30);
   assert.equal(page.model.chats['#ops'].lines, chats['#ops'].lines);
   assert.deepEqual([page.model.drafts, page.model.dialog], [drafts, dialog]);
   node.messages.pop();
-  page.dispatch({ type: 'missed' });
+  page.receive('missed', { index: null });
   await page.pass(30);
   assert.deepEqual([texts(page.model, '#ops'), page.model.dialog], [[], null]);
 });
@@ -128,7 +144,7 @@ test('a node that lags behind a loaded message has no say about it', async (cont
   const before = opened({ me: MEMBER });
   const model = { ...withChat(before, '#general', { lines: [ahead] }), dialog: { kind: 'report', line: ahead } };
   const page = pageWith(context, model, { messages: [], applied: 49 });
-  page.dispatch({ type: 'missed' });
+  page.receive('missed', { index: null });
   await page.pass(30);
   assert.deepEqual([page.model.chats['#general'].lines, page.model.dialog], [[ahead], model.dialog]);
 });

@@ -7,6 +7,7 @@ import { effects } from './app/effects.js';
 import { forget, forgetUnused, upload } from './files/files.js';
 import { closeCoversByKey } from './page/covers.js';
 import { watchDoubleClicks } from './page/double-click.js';
+import { dropRefusal } from './files/file-actions.js';
 import { playback } from './files/playback.js';
 import { settleFocus, watchFocus } from './page/focus.js';
 import { commandKey, isComposing, shortcutOf } from './page/input.js';
@@ -38,6 +39,7 @@ import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
 import { Reloader, formerPosition } from './page/reloader.js';
+import { preload } from './page/preload.js';
 import { scriptUrl } from './page/scripts.js';
 import { requests } from './page/requests.js';
 import { following } from './rooms/sections.js';
@@ -115,7 +117,8 @@ const connection = new Connection(world, (complete) => {
 });
 
 const actions = actionsOf({ ...world, run, watcher, push });
-acceptFiles((files, pane, thread = openThread(model)) => actions.inPane(thread?.covers ? threadPane(thread.id) : pane).attachHere(files));
+acceptFiles((files, pane, thread = openThread(model), problem = dropRefusal(model)) =>
+  (problem ? actions.set({ problem }) : actions.inPane(thread?.covers ? threadPane(thread.id) : pane).attachHere(files)));
 
 /** @param {import('./app/update.js').Message} message @param {import('./app/update.js').Handlers} [handlers] */
 function dispatch(message, handlers) {
@@ -333,3 +336,4 @@ if (me?.token) accountCalls().forEach((call) => refresh(call));
 new Reloader(world);
 paint();
 forgetUnused();
+preload(world);

@@ -146,6 +146,31 @@ export function toggled(text, start, end, sign) {
   return { from, to, text: written, start: from + head, end: from + written.length - tail };
 }
 
+/**
+ * Ends the formats that the cursor is in at the end of a line. Their signs would stay visible after a space, which phone
+ * keyboards add to each word, on the next line, or around nothing.
+ *
+ * @param {string} text @param {number} at @returns {Edit | undefined}
+ */
+export function formatEnded(text, at) {
+  const [closing] = text.slice(at).match(/^(?:\*\*|_|~~)+(?=\n|$)/) ?? [''];
+  const line = text.slice(0, at).replace(/^[^]*\n/, '');
+  const start = line.indexOf([...closing].reverse().join(''));
+  if (!closing || start < 0 || blockAt(text, at)) return undefined;
+  const written = line.slice(start + closing.length).trim() ? closing : '';
+  const from = at - line.length + (written ? line.trimEnd().length : start);
+  const cursor = from + written.length;
+  return { from, to: at + closing.length, text: written, start: cursor, end: cursor };
+}
+
+/** Begins the next item of a list, or removes an empty one. @param {string} text @param {number} at @returns {Edit | undefined} */
+export function nextItem(text, at) {
+  const [, sign, words] = text.slice(0, at).match(/(?:^|\n)( *[-*] )(.*)$/) ?? [];
+  if (!sign || blockAt(text, at) || (!words && /^./.test(text.slice(at)))) return undefined;
+  const [from, written] = words ? [at, `\n${sign}`] : [at - sign.length, ''];
+  return { from, to: at, text: written, start: from + written.length, end: from + written.length };
+}
+
 /** @param {string} text @param {number} at @param {string} sign @returns {Edit} */
 function toggledAt(text, at, sign) {
   /** @param {number} from @param {number} to @param {string} written @param {number} cursor */

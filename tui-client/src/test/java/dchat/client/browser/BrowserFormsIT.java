@@ -11,8 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.FilePayload;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -177,6 +179,68 @@ class BrowserFormsIT {
     eventually(
         TIMEOUT, () -> assertThat(read("accounts/ann/holdings").required("sessions")).isEmpty());
     later.context().close();
+  }
+
+  @Test
+  void many_attachments_leave_room_for_the_input() {
+    Page page = phone("fay", 450);
+    FilePayload file = new FilePayload("the minutes of Monday.txt", "text/plain", new byte[] {'a'});
+    page.locator(".composer input[type=file]")
+        .setInputFiles(Collections.nCopies(10, file).toArray(FilePayload[]::new));
+    assertThat(page.locator(".attached li")).hasCount(10);
+    assertThat(page.locator(".composer .send")).isInViewport();
+    page.context().close();
+  }
+
+  private Page phone(String name, int height) {
+    Page page = demo.member(name);
+    page.setViewportSize(390, height);
+    return page;
+  }
+
+  @Test
+  void a_typed_topic_stops_the_other_buttons_of_its_dialog() {
+    press(olga, "About #general");
+    Locator topic = olga.locator("dialog [name=topic]");
+    topic.pressSequentially("Plans");
+    press(olga, "Mark as read");
+    assertThat(olga.locator("dialog .problem")).hasText("Save or cancel your change first.");
+    assertThat(topic).hasValue("Plans");
+    press(olga, "Save");
+    assertThat(olga.locator(".troubles")).containsText("The settings of #general are saved.");
+  }
+
+  @Test
+  void a_phone_shows_whom_a_button_removes() {
+    Page page = phone("gil", 760);
+    http.send(
+        "POST",
+        url("accounts"),
+        "",
+        Map.of("name", "alex", "password", PASSWORD, "displayName", "Alexandra Petrova"));
+    String token = (String) page.evaluate("JSON.parse(localStorage['dchat.me']).token");
+    http.send("PUT", url("rooms/plans"), token, Map.of("private", true));
+    http.send("PUT", url("rooms/plans/members/alex"), token, Map.of());
+    page.navigate(demo.page("plans").toString());
+    assertThat(page.locator("#line")).hasAttribute("placeholder", "Write to #plans");
+    press(page, "Menu");
+    press(page, "About");
+    Locator name = page.locator(".members li > :first-child").first();
+    assertThat(name).containsText("Alexandra Petrova");
+    assertThat(name.evaluate("(name) => name.scrollWidth - name.clientWidth")).isEqualTo(0);
+    page.context().close();
+  }
+
+  @Test
+  void a_phone_shows_that_quiet_hours_are_saved() {
+    Page page = phone("hal", 760);
+    press(page, "Conversations");
+    page.locator("nav .me").click();
+    press(page, "Quiet hours …");
+    press(page, "Save");
+    assertThat(page.locator(".troubles")).containsText("Quiet hours");
+    assertThat(page.locator("nav .me")).not().isInViewport();
+    page.context().close();
   }
 
   private void clickOutside(Page page) {

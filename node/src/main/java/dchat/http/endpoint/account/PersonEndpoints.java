@@ -129,7 +129,11 @@ public final class PersonEndpoints extends Endpoint {
     if (!own) {
       require(Role.OWNER, by);
       String target = person.account() == 0 ? name : Note.targetOf(person.account());
-      services.consensus().submitAndForget(new Note(by.origin(), "export", target));
+      HttpResponse audited =
+          proposals.submit(request, new Note(by.origin(), "export", target), name, Responses::ok);
+      if (!audited.status().isSuccess()) {
+        return audited;
+      }
     }
     // Owners see no more than elsewhere. Administrators could read a backup anyway.
     return export(person, own ? OptionalLong.empty() : by.account());
