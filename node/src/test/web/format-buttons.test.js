@@ -137,3 +137,18 @@ test('formats respect the markup that is there', () => {
   ])
     assert.equal(pressed(label, marked), expected, marked);
 });
+
+test('a format that begins inside a word takes the whole word, and the cursor stays at its letter', () => {
+  for (const [label, marked, expected] of [
+    ['Strikethrough', 'un|', '~~un|~~'],
+    ['Bold', 'so ha|ppy now', 'so **ha|ppy** now'],
+    ['Italic', '|happy', '_|happy_'],
+    ['Bold', '**ha|ppy**', 'ha|ppy'],
+    ['Italic', '**|**', '**_|_**'],
+    ['Bold', '日本|', '日本**|**'],
+  ]) {
+    const at = marked.indexOf('|');
+    const { text, start, end } = press(label, { text: marked.replace('|', ''), start: at, end: at });
+    assert.equal(`${text.slice(0, start)}|${text.slice(end)}`, expected);
+  }
+});

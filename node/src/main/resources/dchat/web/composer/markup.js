@@ -74,6 +74,7 @@ export function toggledBlock(text, from, to) {
  * Replaces the text between `from` and `to`, and then selects from `start` to `end`.
  *
  * @typedef {{from: number, to: number, text: string, start: number, end: number}} Edit
+ * @typedef {'**' | '_' | '~~'} Sign
  */
 
 /** The signs of lists or quotes, the signs of formats, the words, and the same signs after them. No format includes the outer parts. */
@@ -108,7 +109,7 @@ function widened(text, start, end, sign) {
 /**
  * Formats the selected words, or takes their format away. Without a selection, begins or ends the format at the cursor.
  *
- * @param {string} text @param {number} start @param {number} end @param {'**' | '_' | '~~'} sign @returns {Edit}
+ * @param {string} text @param {number} start @param {number} end @param {Sign} sign @returns {Edit}
  */
 export function toggled(text, start, end, sign) {
   if (start < end || start <= text.indexOf('/')) [start, end] = afterCommand(text, start, end);
@@ -171,13 +172,25 @@ export function nextItem(text, at) {
   return { from, to: at, text: written, start: from + written.length, end: from + written.length };
 }
 
-/** @param {string} text @param {number} at @param {string} sign @returns {Edit} */
+/** Formats the word at the cursor, inside which signs would stay visible. @param {string} text @param {number} at @param {Sign} sign */
+function toggledWord(text, at, sign) {
+  const begins = BEFORE.test(text.slice(0, at).match(/([^*_~])[*_~]*$/)?.[1] ?? '');
+  const ends = AFTER.test(text.slice(at).replace(/^[*_~]+/, ''));
+  const [from, to] = afterCommand(text, begins ? at : at - 1, ends ? at : at + 1);
+  if (from === to) return undefined;
+  const edit = toggled(text, from, to, sign);
+  const moved = at + (edit.text.length - (edit.to - edit.from)) / 2;
+  const cursor = Math.min(Math.max(moved, edit.start), edit.end);
+  return { ...edit, start: cursor, end: cursor };
+}
+
+/** @param {string} text @param {number} at @param {Sign} sign @returns {Edit} */
 function toggledAt(text, at, sign) {
   /** @param {number} from @param {number} to @param {string} written @param {number} cursor */
   const edit = (from, to, written, cursor) => ({ from, to, text: written, start: cursor, end: cursor });
   const before = text.slice(0, at);
   const next = at + sign.length;
-  if (!text.startsWith(sign, at)) return edit(at, at, sign + sign, next);
+  if (!text.startsWith(sign, at)) return toggledWord(text, at, sign) ?? edit(at, at, sign + sign, next);
   if (before.endsWith(sign)) return edit(at - sign.length, next, '', at - sign.length);
   // A sign after a space would close nothing.
   const spaces = before.match(/ *$/)?.[0] ?? '';
