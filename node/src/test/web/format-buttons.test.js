@@ -152,3 +152,17 @@ test('a format that begins inside a word takes the whole word, and the cursor st
     assert.equal(`${text.slice(0, start)}|${text.slice(end)}`, expected);
   }
 });
+
+const finished = (label, text) => globalThis.formatButtons(TOOLS).FINISHERS[label](text);
+
+test('a link is sent with its scheme, or as words if it has no URL', () => {
+  for (const [text, expected] of [
+    ['see [docs](wiki.test/x).', 'see [docs](https://wiki.test/x).'],
+    ['[docs](wiki.test/a_(b) )', '[docs](https://wiki.test/a_(b))'],
+    ['[Ann](ann@wiki.test)', '[Ann](mailto:ann@wiki.test)'],
+    ['[a](https://) [b]()', 'a b'],
+  ])
+    assert.equal(finished('Link', text), expected);
+  for (const text of ['[a](http://b.test)', '[a](ftp://b.test)', 'f[0](x)', '`[a](b.test)`', '```\n[a](b.test)\n```'])
+    assert.equal(finished('Link', text), text);
+});

@@ -37,6 +37,7 @@ export class Composer extends Component {
     super();
     /** @type {State} */ this.state = { problem: '' };
     this.completion = new Completion(this);
+    /** Repairs of the markup that buttons have written into this draft. @type {Set<(text: string) => string>} */ this.finishers = new Set();
     /** @type {HTMLTextAreaElement | null} */ this.input = null;
     /** @type {HTMLInputElement | null} */ this.chooser = null;
     /** The text isn't an attribute, because an earlier one would replace what was typed since the last painting. */
@@ -290,11 +291,13 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.input.value = actions.draft(chat.key);
+    this.finishers.clear();
   }
 
   /** Returns a text as it is sent. @param {string} text */
   ready(text) {
-    return this.completion.finished(text.replace(/^\n+/, '').trimEnd());
+    const repaired = [...this.finishers].reduce((rest, finish) => finish(rest), text);
+    return this.completion.finished(repaired.replace(/^\n+/, '').trimEnd());
   }
 
   /** @param {ClipboardEvent} event */

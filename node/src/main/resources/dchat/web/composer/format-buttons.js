@@ -3,7 +3,7 @@
 
 /** @type {any} */ (globalThis).formatButtons = (/** @type {typeof import('./format-row.js').TOOLS} */ tools) => {
   /** @typedef {(text: string, start: number, end: number) => import('./markup.js').Edit} Format */
-  const { h, commandKey, afterCommand, blocksIn, toggled, toggledBlock } = tools;
+  const { h, commandKey, afterCommand, blockAt, blocksIn, toggled, toggledBlock } = tools;
   const URL = /^(?:https?:\/\/|mailto:)\S+$/;
 
   /** @param {string} text @param {number} start @param {number} end */
@@ -82,6 +82,18 @@
     return toggledBlock(text, top, bottom);
   }
 
+  /** Adds the scheme that people don't type. Without a URL, only the words are left. @param {string} text */
+  const withLinksFinished = (text) =>
+    text.replace(/`[^`\n]+`|\[([^[\]\n]*)\]\(((?:[^\s()]|\([^\s()]*\))*) ?\)/g, (all, words, url, at) => {
+      if (url === undefined || blockAt(text, at)) return all;
+      if (!url || url === 'https://') return words;
+      if (/^[^@/:]+@[^@/:]+$/.test(url)) return `[${words}](mailto:${url})`;
+      return /^[^/:]+[./]\w|^[\w-]+:\d/.test(url) ? `[${words}](https://${url})` : all;
+    });
+
+  /** These repair a message when it is sent, but only if their button was pressed for it. @type {Record<string, (text: string) => string>} */
+  const FINISHERS = { Link: withLinksFinished };
+
   /** Each format has a label, the key of its shortcut, an edit and an icon. @type {[string, string, Format, string][]} */
   const FORMATS = [
     ['Bold', 'B', (...at) => toggled(...at, '**'), 'M6 4h4.500a3 3 0 0 1 0 6H6zM6 10h5.500a3 3 0 0 1 0 6H6z'],
@@ -105,11 +117,12 @@
 
   /** @param {import('./composer.js').Composer} composer */
   function view(composer) {
-    /** @param {Format} format */
-    function apply(format) {
+    /** @param {string} label @param {Format} format */
+    function apply(label, format) {
       const { input } = composer;
       if (!input) return;
       input.focus();
+      if (FINISHERS[label]) composer.finishers.add(FINISHERS[label]);
       composer.edit(input, format(input.value, input.selectionStart, input.selectionEnd));
     }
     /** @param {KeyboardEvent & {target: HTMLElement}} event */
@@ -129,7 +142,7 @@
           class: 'quiet',
           title: key ? `${label} (${commandKey()} ${key})` : label,
           'aria-label': label,
-          onClick: () => apply(format),
+          onClick: () => apply(label, format),
         },
         h('svg', { viewBox: '0 0 20 20', class: 'icon', 'aria-hidden': 'true' }, h('path', { d: path })),
       ),
@@ -139,5 +152,5 @@
     return h('div', { class: 'formats', role: 'toolbar', 'aria-label': 'Formats', onMouseDown, onKeyDown }, buttons);
   }
 
-  return { FORMATS, view };
+  return { FORMATS, FINISHERS, view };
 };

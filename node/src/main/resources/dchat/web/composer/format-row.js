@@ -4,10 +4,10 @@
 import { h } from '../preact.js';
 import { commandKey } from '../page/input.js';
 import { scriptUrl } from '../page/scripts.js';
-import { afterCommand, blocksIn, toggled, toggledBlock } from './markup.js';
+import { afterCommand, blockAt, blocksIn, toggled, toggledBlock } from './markup.js';
 
 /** What the buttons' script uses. It can't import anything, because it isn't part of the bundle. */
-export const TOOLS = { h, commandKey, afterCommand, blocksIn, toggled, toggledBlock };
+export const TOOLS = { h, commandKey, afterCommand, blockAt, blocksIn, toggled, toggledBlock };
 
 /** @typedef {import('./composer.js').Composer} Composer */
 

@@ -25,6 +25,7 @@ class BrowserComposerIT {
       page.setViewportSize(390, 700);
       assertFormatsByMouseAndKeyboard(page);
       assertFormatsEndWithTheirLine(page);
+      assertLinkNeedsNoScheme(page);
       assertListContinuesOnlyWithTheButtons(page);
       assertSlashNeedsTheButton(page);
       assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
@@ -69,6 +70,14 @@ class BrowserComposerIT {
     press(page, "Send");
     assertThat(lines(page).last()).containsText("today");
     assertThat(lines(page).last()).not().containsText("today _");
+  }
+
+  private static void assertLinkNeedsNoScheme(Page page) {
+    page.keyboard().type("docs");
+    page.keyboard().press("ControlOrMeta+a");
+    press(page, "Link");
+    page.keyboard().type("wiki.test/x\n");
+    assertThat(page.locator(".lines a[href='https://wiki.test/x']")).hasText("docs");
   }
 
   private static void assertListContinuesOnlyWithTheButtons(Page page) {
