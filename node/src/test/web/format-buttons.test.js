@@ -166,3 +166,15 @@ test('a link is sent with its scheme, or as words if it has no URL', () => {
   for (const text of ['[a](http://b.test)', '[a](ftp://b.test)', 'f[0](x)', '`[a](b.test)`', '```\n[a](b.test)\n```'])
     assert.equal(finished('Link', text), text);
 });
+
+test('a list of one item gets its bullet, and an empty item is dropped', () => {
+  for (const [text, expected] of [
+    ['- eggs', '• eggs'],
+    ['Buy:\n- eggs\n- ', 'Buy:\n• eggs\n'],
+    ['- eggs\n- milk\n- ', '- eggs\n- milk\n'],
+    ['- eggs\nor\n- tea\n- milk', '• eggs\nor\n- tea\n- milk'],
+  ])
+    assert.equal(finished('List', text), expected);
+  for (const text of ['- a\n\n- b', '- a\n  more\n- b', '- a\n  * b', '1. a\n- b', '```\n- a\n```'])
+    assert.equal(finished('List', text), text);
+});

@@ -91,8 +91,19 @@
       return /^[^/:]+[./]\w|^[\w-]+:\d/.test(url) ? `[${words}](https://${url})` : all;
     });
 
+  /** A dash makes a list only with a second item, so a single one gets a real bullet. @param {string} draft */
+  function withListsFinished(draft) {
+    const text = draft.replace(/^- $/gm, (all, at) => (blockAt(draft, at) ? all : ''));
+    const isItem = (/** @type {string} */ line) => /^\s*(?:[-*]|\d+\.) /.test(line);
+    return text.replace(/^- /gm, (sign, at) => {
+      const neighbours = [text.slice(0, at).split('\n').reverse(), text.slice(at).split('\n').slice(1)];
+      const hasOthers = neighbours.some((lines) => isItem(lines.find((one) => isItem(one) || /^\S/.test(one)) ?? ''));
+      return hasOthers || blockAt(text, at) ? sign : '• ';
+    });
+  }
+
   /** These repair a message when it is sent, but only if their button was pressed for it. @type {Record<string, (text: string) => string>} */
-  const FINISHERS = { Link: withLinksFinished };
+  const FINISHERS = { Link: withLinksFinished, List: withListsFinished };
 
   /** Each format has a label, the key of its shortcut, an edit and an icon. @type {[string, string, Format, string][]} */
   const FORMATS = [
