@@ -218,6 +218,7 @@ test('every conversation says that a message elsewhere needs its sender', () => 
   for (const state of ['asking', 'rejected']) {
     const change = { state, reason: 'Why.' };
     assert.equal(note(stopped(change)), '');
+    assert.equal(UnsentNote({ model: stopped(change, { type: 'open', chat: '#ops' }) }).props.class, 'trouble', 'a note is green');
     assert.match(note(stopped(change, { type: 'open', chat: '#ops' })), /Your message to #general isn’t sent\. Why\./);
   }
   assert.equal(note(stopped({ state: 'unknown' }, { type: 'open', chat: '#ops' })), '');

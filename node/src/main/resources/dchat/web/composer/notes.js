@@ -63,7 +63,7 @@ export function UnsentNote({ model, actions }) {
     else actions.open(chat);
   }
   const words = `Your ${kind ? 'change in' : 'message to'} ${titleOf(model, chatOf(model, chat))} isn’t sent. ${reason}`;
-  return h('p', { class: 'trouble note' }, h('span', null, words), h('button', { onClick: show }, 'Show'));
+  return h('p', { class: 'trouble' }, h('span', null, words), h('button', { onClick: show }, 'Show'));
 }
 
 /** Enter doesn't answer it, because a double Enter could post a password. @param {{text: string, answer: (isYes: boolean) => void}} props */
