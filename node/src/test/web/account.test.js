@@ -55,7 +55,7 @@ test('the last use of a session has no time of day, which nodes know only roughl
   tab.model = { ...tab.model, now: Date.parse(AT) };
   tab.dialog({ kind: 'account' });
   const list = partOf(tab, ({ type }) => type === Remote).props.show({ sessions: [{ createdAt: AT, lastUsed: AT }] });
-  assert.match(wordsIn(list), /last used around today(?!,)/);
+  assert.match(wordsIn(list), /last used today(?!,)/);
 });
 
 test('"Saved" goes when the name is edited again, even before the answer', async () => {

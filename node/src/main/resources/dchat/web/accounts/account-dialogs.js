@@ -46,7 +46,7 @@ const passwordWords = (model) => (usesPassword(model) ? 'Change password' : 'Set
  * @param {{createdAt: string, lastUsed: string}} session @param {number} now
  */
 const sessionWords = ({ createdAt, lastUsed }, now) =>
-  `Signed in ${dayIn(createdAt, now)}, ${timeOf(createdAt)}; last used around ${dayIn(lastUsed, now)}`;
+  `Signed in ${dayIn(createdAt, now)}, ${timeOf(createdAt)}; last used ${dayIn(lastUsed, now)}`;
 
 /** Until somebody has chosen an account, it follows the name. @param {any} event */
 function proposeAccount({ target }) {

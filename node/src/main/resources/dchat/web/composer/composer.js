@@ -68,7 +68,7 @@ export class Composer extends Component {
       h(Question, this.props),
       problem && h('p', { class: 'problem', role: 'alert' }, problem),
       about && h('p', { class: 'about' },
-        h('span', null, about.act === 'edit' ? 'Editing your message' : !about.line.user ? 'Replying to an earlier reply' : ['Replying to ', h('b', { translate: false }, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
+        h('span', null, about.act === 'edit' ? 'Editing your message' : !about.line.user ? 'Replying to a message' : ['Replying to ', h('b', { translate: false }, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
         h('button', { class: 'quiet', 'aria-label': 'Stop', onClick: () => this.leave() }, '×')),
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
       model.preparing?.pane === pane.id && model.preparing.chat === chat.key && h('p', { class: 'about', role: 'status' }, h('span', null, `Preparing ${model.preparing.name} …`)),

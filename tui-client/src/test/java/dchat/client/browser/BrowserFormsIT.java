@@ -163,7 +163,7 @@ class BrowserFormsIT {
     say(ann, "my own words");
     assertThat(DemoInBrowser.lines(ann).last()).containsText("my own words");
     ann.locator("nav .me").click();
-    assertThat(ann.locator("dialog .rows li")).containsText("last used around today");
+    assertThat(ann.locator("dialog .rows li")).containsText("last used today");
     ann.getByText("Advanced").click();
     Path export = ann.waitForDownload(() -> press(ann, "Download my data")).path();
     assertThat(export).content().contains("my own words");
