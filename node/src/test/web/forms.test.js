@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PeoplePicker } from './accounts/people-picker.js';
 import { api } from './api/calls.js';
+import { Nodes } from './api/nodes.js';
 import { requests } from './page/requests.js';
 import { MEMBER, after, opened, withLoader } from './sample.js';
 
@@ -40,4 +41,16 @@ test('text that is left in a picker counts only if it is the whole name of one p
   for (const text of ['', ' ', 'Bob']) assert.deepEqual(picked(text), ['bob']);
   for (const text of ['ev', 'eva', 'nobody', 'old', 'max', 'eve evan']) assert.equal(picked(text), 'refused', text);
   assert.equal(picked('eve', { limit: { others: 1 } }), 'refused');
+});
+
+test('"No node answers" goes when a node answers, even if the stream never broke', async () => {
+  let model = opened({ me: MEMBER });
+  const nodes = Object.assign(new Nodes('https://chat.test.example', []), { ask: async () => ({ status: 0 }) });
+  const dispatch = (message) => (model = after(model, message));
+  const { change } = requests(withLoader({ nodes, model: () => model, dispatch }));
+  await change(api.pause());
+  await nodes.noted({ status: 0 });
+  assert.match(model.problem, /No node answers/);
+  await nodes.noted({ status: 200 });
+  assert.match(model.problem, /^Connected again\. Your last action may have failed/);
 });

@@ -47,6 +47,7 @@ export class Nodes {
   /** The requests under way. @type {Set<{node: string, stop: () => void}>} */ watched = new Set();
   /** @type {(recovered: boolean) => void} */ wake = () => {};
   recovery = new Promise((resolve) => (this.wake = resolve));
+  /** Each is called once, after the next definite answer. @type {(() => void)[]} */ onAnswer = [];
 
   /**
    * @param {string} origin   the node that sent the page
@@ -242,6 +243,7 @@ export class Nodes {
   noted(answer) {
     const { node, status } = answer;
     if (!isPassing(answer)) this.failures = 0;
+    if (!isPassing(answer)) this.onAnswer.splice(0).forEach((call) => call());
     if (node !== this.current) return answer;
     if (!isPassing(answer) && this.stream.hasLeader) this.settledAt = 0;
     this.failedAt = (!status || status >= 500) && this.stream.hasLeader && this.all.length > 1 ? [...this.failedAt, Date.now()] : [];
@@ -344,8 +346,10 @@ export function isPassing({ status, data }) {
   return status === 0 || status === 302 || status === 408 || status >= 500 || data?.code === 'redirected-as-get';
 }
 
+export const NO_ANSWER = 'No node answers. Try again in a moment.';
+
 /** Returns what a person should read about a refusal. @param {Answer} answer */
 export function reasonOf({ status, data }) {
-  if (status === 0 && !data) return 'No node answers. Try again in a moment.';
+  if (status === 0 && !data) return NO_ANSWER;
   return data?.detail ?? data?.title ?? `The node answered ${status}.`;
 }

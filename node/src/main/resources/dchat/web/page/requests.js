@@ -11,9 +11,12 @@
  */
 
 import { OBSOLETE, send, sessionClient } from '../api/client.js';
+import { NO_ANSWER } from '../api/nodes.js';
 import { whoOf } from '../state/model.js';
 import { newId } from '../composer/outbox.js';
 import { confirmationOf } from './confirmations.js';
+
+const ANSWERS_AGAIN = 'Connected again. Your last action may have failed, so check it.';
 
 /** @param {World} world */
 export function requests({ nodes, model, dispatch, load }) {
@@ -24,7 +27,13 @@ export function requests({ nodes, model, dispatch, load }) {
   /** On a phone, the list of rooms would cover the notice. */
   const confirm = (/** @type {string} */ notice) =>
     notice && dispatch({ type: 'set', change: { notice, drawer: false } });
-  const fail = (/** @type {string} */ problem) => dispatch({ type: 'set', change: { problem } });
+
+  /** @param {string} problem */
+  function fail(problem) {
+    dispatch({ type: 'set', change: { problem } });
+    // Just removing the bar would hide the failure from somebody who has put the phone away.
+    if (problem === NO_ANSWER) nodes.onAnswer.push(() => model().problem === NO_ANSWER && fail(ANSWERS_AGAIN));
+  }
 
   /** Returns a check that the reader hasn't typed or gone elsewhere since. Only then may a response change the view. */
   function watchReader() {
