@@ -7,6 +7,7 @@ import { REACTIONS } from '../emoji/emoji.js';
 import { quickReactions } from '../emoji/quick-reactions.js';
 import { copied } from '../page/input.js';
 import { PATHS } from '../page/icons.js';
+import { roomKey } from '../state/conversation.js';
 import { summaryOf } from '../threads/threads.js';
 import { linkTo } from './links.js';
 import { isSaved } from './saved.js';
@@ -42,6 +43,9 @@ export const ICONS = {
  * @prop {() => void} act
  */
 
+/** Returns who may pin in a message's room, once that has been read. @param {import('../state/model.js').Line} line @param {import('../state/model.js').Model} model */
+export const pinningOf = (line, model) => line.room && model.data[api.pinning(roomKey(line.room)).path];
+
 /**
  * Returns what the reader may do with a message.
  *
@@ -55,6 +59,7 @@ export function deedsFor(line, model, actions) {
   const own = line.member && line.user === me?.name;
   const writes = me && !actions.archived();
   const posts = model.chats[actions.current()]?.mayPost !== false;
+  const pins = !pinningOf(line, model)?.restricted || actions.rules();
   const saved = isSaved(model, line);
   /** A dialog is about this message, even if another conversation is opened meanwhile. @param {string} kind */
   const dialog = (kind) => () => actions.dialog({ kind, line, chat: actions.current() });
@@ -83,7 +88,7 @@ export function deedsFor(line, model, actions) {
     me && { key: 'f', label: 'Forward', icon: 'forward', behind: true, act: dialog('forward') },
     me?.token && { key: 'm', label: 'Remind me', icon: 'remind', behind: true, act: dialog('remind') },
     me?.token && { key: 'u', label: 'Mark unread', icon: 'unread', behind: true, act: () => actions.markUnread(actions.current(), line) },
-    writes && posts && me.token && { key: 'p', label: line.pinned ? 'Unpin' : 'Pin', icon: 'pin', behind: true, act: pin },
+    writes && posts && pins && me.token && { key: 'p', label: line.pinned ? 'Unpin' : 'Pin', icon: 'pin', behind: true, act: pin },
     me && (own || (line.room && actions.rules())) && { key: 'd', label: 'Delete', icon: 'remove', behind: true, act: dialog('delete-message') },
     !own && line.room && me?.token && { key: '!', label: 'Report', icon: 'report', behind: true, act: dialog('report') },
   ].filter(Boolean);
@@ -124,11 +129,12 @@ function fixInPlace(menu) {
   menu.style.left = `${left - origin.left}px`;
 }
 
-/** @extends {Component<{deeds: Deed[]}, {menu: '' | 'up' | 'down'}>} */
+/** @extends {Component<{deeds: Deed[], refresh: (again: boolean) => void}, {menu: '' | 'up' | 'down'}>} */
 export class DeedBar extends Component {
   dismiss = (/** @type {any} */ { target }) => this.state.menu && !target.closest?.('.deeds') && this.setState({ menu: '' });
 
   componentDidMount() {
+    this.props.refresh(false);
     for (const type of DISMISSING) addEventListener(type, this.dismiss, { passive: true });
   }
 
@@ -140,10 +146,11 @@ export class DeedBar extends Component {
   toggle({ currentTarget }) {
     const list = currentTarget.closest('.lines').getBoundingClientRect();
     const side = currentTarget.getBoundingClientRect().top > list.top + list.height / 2 ? 'up' : 'down';
+    if (!this.state.menu) this.props.refresh(true);
     this.setState({ menu: this.state.menu ? '' : side });
   }
 
-  /** @param {{deeds: Deed[]}} props */
+  /** @param {DeedBar['props']} props */
   render({ deeds }) {
     const { menu } = this.state;
     const front = deeds.filter(({ emoji, behind }, at) => !behind && (!emoji || at < quickReactions().length));

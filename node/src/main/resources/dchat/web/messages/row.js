@@ -6,9 +6,10 @@
  * @import { Line, Model } from '../state/model.js'
  */
 
+import { api } from '../api/calls.js';
 import { Files } from '../files/attachments.js';
 import { content } from './content.js';
-import { DeedBar, deedsFor } from './deeds.js';
+import { DeedBar, deedsFor, pinningOf } from './deeds.js';
 import { PEOPLE, POLICY, hasAccount, kindOf, shownName, statusOf } from '../accounts/directory.js';
 import { faceOf, nameTag, statusTag } from '../accounts/faces.js';
 import { h } from '../preact.js';
@@ -32,6 +33,7 @@ export const inputsOf = (line, model) => [
   model.data[PEOPLE],
   model.data[POLICY],
   model.data[SAVED],
+  pinningOf(line, model)?.restricted,
   statusOf(model, line.user),
   summaryOf(model, line),
   summaryOf(model, line).replies && dayOf(model.now),
@@ -114,9 +116,15 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       Object.keys(line.reactions ?? {}).length > 0 && reactions(line, model, actions),
     ),
     summaryButton(line, model, actions),
-    active && h(DeedBar, { deeds: deedsFor(line, model, actions) }),
+    active && h(DeedBar, { deeds: deedsFor(line, model, actions), refresh: pinningReader(line, model, actions) }),
   );
 }
+
+/** No event reports who may pin, so the first bar in a room reads it, and each menu again. @param {Line} line @param {Model} model @param {Actions} actions */
+const pinningReader = (line, model, actions) => (/** @type {boolean} */ again) => {
+  const isNeeded = line.room && model.me?.token && !actions.rules() && (again || !pinningOf(line, model));
+  if (isNeeded) actions.read(api.pinning(actions.current()));
+};
 
 /** The first words of the message that is answered. @param {Line} line @param {Model} model @param {Actions} actions */
 const quote = (line, model, actions) =>
