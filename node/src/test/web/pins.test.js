@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { api } from './api/calls.js';
+import { PinsPanel } from './app/panels.js';
 import { deedsFor } from './messages/deeds.js';
-import { MEMBER, line, opened } from './sample.js';
+import { MEMBER, line, opened, wordsIn } from './sample.js';
 
 Object.defineProperty(globalThis, 'localStorage', { value: { getItem() {} }, configurable: true });
 
@@ -15,4 +16,9 @@ test('where pinning is restricted, only those who may pin are offered it', () =>
       ({ label }) => label === 'Pin',
     );
   assert.deepEqual([offers(false, false), offers(true, true), offers(true, false)], [true, true, false]);
+});
+
+test('the empty list names a way to pin that needs no keyboard', () => {
+  const model = having(api.messages('#general', { pinned: true, limit: 200 }), { messages: [] });
+  assert.match(wordsIn(PinsPanel({ model, actions })), /More > Pin/);
 });

@@ -56,7 +56,7 @@ export function PinsPanel({ model, actions }) {
       show: ({ messages }) => messages.length
         ? h('ol', null, messages.toReversed().map((line) =>
             h('li', { key: line.index }, hit(line.from ? { ...line, user: line.from, member: true } : line, model, actions))))
-        : h('p', { class: 'faint' }, 'Nothing is pinned here.', model.me?.token && ' To pin a message, choose it and press P.'),
+        : h('p', { class: 'faint' }, 'Nothing is pinned here.', model.me?.token && ' Point at a message or tap it, and choose More > Pin.'),
     }),
     conversationOf(chat).kind === 'room' && model.me?.token && actions.rules() && h(Remote, { key: `who ${chat}`, model, actions, call: api.pinning(chat), show: only }));
 }

@@ -31,7 +31,7 @@ export function SavedPanel({ model, actions }) {
       : h(
           'p',
           { class: 'faint' },
-          'Nothing is saved. Point at a message or tap it, and choose the bookmark. Only you see this list.',
+          'Nothing is saved. Point at a message or tap it, and choose More > Save for later. Only you see this list.',
         );
   return h('div', null, h(Remote, { model, actions, call: api.saved(), revision, show }));
 }
