@@ -77,7 +77,7 @@ export class Composer extends Component {
       unconfirmed && h(SlipQuestion, { text: unconfirmed, answer: (isYes) => this.answerSlip(isYes) }),
       h(FormatOffer, { offer: offerOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(text),
-      formats?.(this),
+      !unconfirmed && formats?.(this),
       h('textarea', {
         id: inputId(pane.id),
         rows: 1,

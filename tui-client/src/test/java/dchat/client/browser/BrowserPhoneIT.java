@@ -1,0 +1,76 @@
+package dchat.client.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dchat.client.browser.DemoInBrowser.press;
+import static dchat.client.browser.DemoInBrowser.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A phone's keyboard, its Back button and its narrow screen, used by the chat's owner. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("extended")
+@Tag("browser")
+class BrowserPhoneIT {
+  private final JsonClient http = new JsonClient();
+  private DemoInBrowser demo;
+  private Page page;
+  private String bob;
+
+  @BeforeAll
+  void start(@TempDir Path data) throws Exception {
+    demo = DemoInBrowser.start(1, data);
+    var phone = new Browser.NewContextOptions().setViewportSize(390, 844);
+    page = demo.browser.visit(demo.page("general"), phone.setHasTouch(true).setIsMobile(true));
+    DemoInBrowser.register(page, "olga");
+    var account = Map.of("name", "bob", "password", DemoInBrowser.PASSWORD);
+    http.send("POST", demo.page("").resolve("/v1/accounts"), "", account);
+    bob = http.send("POST", demo.page("").resolve("/v1/session"), "", account).get("token").asText();
+    post("Good morning");
+  }
+
+  @AfterEach
+  void returnToChat() {
+    page.setViewportSize(390, 844);
+    page.navigate(demo.page("general").toString());
+    DemoInBrowser.reload(page);
+    page.locator("#line").clear();
+    assertThat(demo.browser.errors()).isEmpty();
+  }
+
+  @AfterAll
+  void stop() {
+    http.close();
+    if (demo != null) {
+      demo.close();
+    }
+  }
+
+  @Test
+  void the_input_stays_above_the_keyboard_in_landscape() {
+    press(page, "Formatting");
+    say(page, "/var/log is full");
+    page.setViewportSize(844, 170);
+    var whole = new LocatorAssertions.IsInViewportOptions().setRatio(1);
+    assertThat(page.locator("#line")).isInViewport(whole);
+    assertThat(page.locator(".question")).isInViewport(whole);
+  }
+
+  private void post(String text) {
+    String path = "/v1/rooms/general/messages/" + UUID.randomUUID();
+    http.send("PUT", demo.page("").resolve(path), bob, Map.of("text", text));
+  }
+}
