@@ -256,8 +256,9 @@ addEventListener('popstate', ({ state }) => {
   const leavesOverlay = isOverlayEntry && state && !state.overlay && location.hash === hashOf(model);
   isOverlayEntry = Boolean(state?.overlay);
   if (leavesOverlay && !hasOverlay()) return history.back();
-  // A stray swipe must not lose what can't be shown again.
-  if (!document.querySelector('dialog [data-shown-once]')) actions.set(model.dialog ? { dialog: null, problem: '' } : { drawer: false });
+  const isKept = leavesOverlay && document.querySelector('dialog')?.dispatchEvent(new Event('back', { cancelable: true })) === false;
+  // Not even a link may close what can't be shown again.
+  if (!isKept && !document.querySelector('dialog [data-shown-once]')) actions.set(model.dialog ? { dialog: null, problem: '' } : { drawer: false });
   if (leavesOverlay) return paint();
   followCode();
   followInvitation();

@@ -2,6 +2,7 @@
 /** The window around a dialog's content. */
 
 import { Component, h } from '../preact.js';
+import { isTouch } from './input.js';
 /** @import { Actions } from '../app/actions.js' */
 
 /** @param {HTMLInputElement} field */
@@ -16,12 +17,28 @@ const isChanged = (field) =>
 export class Dialog extends Component {
   /** @type {HTMLDialogElement | null} */ box = null;
   outside = false;
+  /** Whether the browser's next request to close comes from Escape. Android's Back sends one, too. */
+  isEscape = false;
   /** The fields of forms that the reader has touched. A search field is in no form. @type {Set<HTMLInputElement>} */
   edited = new Set();
 
   /** Whether closing would lose the reader's input, or what can't be shown again. */
   hasSomethingToLose() {
     return [...this.edited].some(isChanged) || Boolean(this.box?.querySelector('[data-shown-once], [data-changed]'));
+  }
+
+  /** A stray swipe must not lose anything. @param {Event} event */
+  back(event) {
+    if (!this.hasSomethingToLose()) return;
+    event.preventDefault();
+    this.props.actions.set({ problem: 'This isn’t saved yet. To discard it, press ×.' });
+  }
+
+  /** @param {Event} event */
+  cancel(event) {
+    if (event.target !== this.box) return;
+    if (event.cancelable && isTouch() && !this.isEscape) this.back(event);
+    if (!event.defaultPrevented) this.props.actions.dialog(null);
   }
 
   /** Stops the buttons outside the form of a changed field with `data-save-first`, because they leave the dialog. @param {any} event */
@@ -59,15 +76,19 @@ export class Dialog extends Component {
           this.box = box;
         },
         // The browser reports "close" only with its next frame. By then, the reader may have opened this dialog again.
-        onCancel: (/** @type {Event} */ event) => event.target === this.box && actions.dialog(null),
-        onKeyDown: (/** @type {KeyboardEvent} */ event) =>
-          event.key === 'Escape' && this.box?.querySelector('[data-shown-once]') && event.preventDefault(),
+        onCancel: (/** @type {Event} */ event) => this.cancel(event),
+        onback: (/** @type {Event} */ event) => this.back(event),
+        onKeyDown: (/** @type {KeyboardEvent} */ event) => {
+          if (event.key === 'Escape' && this.box?.querySelector('[data-shown-once]')) event.preventDefault();
+          this.isEscape = event.key === 'Escape' && !event.defaultPrevented;
+        },
         // Also called after the dialog was removed, when the next one may be open.
         onClose: () => this.box && actions.dialog(null),
         // Somebody who selects a text may let go of the mouse outside.
         onPointerDown: (/** @type {Event} */ event) => {
           this.outside = event.target === this.box && !this.hasSomethingToLose();
         },
+        onSubmitCapture: () => problem && actions.set({ problem: '' }),
         onInput: (/** @type {any} */ { target }) => target.form && this.edited.add(target),
         onClick: (/** @type {Event} */ event) => this.outside && event.target === this.box && actions.dialog(null),
       },

@@ -69,6 +69,26 @@ class BrowserPhoneIT {
     assertThat(page.locator(".question")).isInViewport(whole);
   }
 
+  @Test
+  void back_closes_only_a_dialog_that_has_nothing_to_lose() {
+    say(page, "/status");
+    Locator status = page.locator("dialog [name=text]");
+    status.pressSequentially("Away");
+    page.goBack();
+    assertThat(page.locator("dialog .trouble")).containsText("isn’t saved");
+    // On Android, Back is a request to close the dialog.
+    page.locator("dialog").evaluate("(dialog) => dialog.requestClose()");
+    assertThat(status).hasValue("Away");
+    status.clear();
+    page.goBack();
+    assertThat(page.locator("dialog")).hasCount(0);
+
+    say(page, "/status");
+    status.pressSequentially("Away");
+    page.keyboard().press("Escape");
+    assertThat(page.locator("dialog")).hasCount(0);
+  }
+
   private void post(String text) {
     String path = "/v1/rooms/general/messages/" + UUID.randomUUID();
     http.send("PUT", demo.page("").resolve(path), bob, Map.of("text", text));
