@@ -214,13 +214,16 @@ export class Composer extends Component {
   /** The same key as in terminals and other chats. */
   editLast() {
     const { model, actions, chat, pane } = this.props;
+    const unsent = model.outbox.filter((line) => !line.kind && line.who === whoOf(model.me) && isShownIn(model, line, pane));
     // Until the next painting, the model lacks the message that was just sent.
-    if (model === this.sentFrom || model.outbox.some((line) => !line.kind && line.who === whoOf(model.me) && isShownIn(model, line, pane))) {
+    if (model === this.sentFrom || unsent.some(({ state }) => state !== 'rejected')) {
       this.setState({ problem: NOT_SENT });
       return;
     }
     const last = chat.lines.findLast((line) => line.member && line.user === model.me?.name && !line.deleted);
-    if (last && chat.live && !chat.archived && model.me?.token) actions.about('edit', last);
+    const refused = unsent.findLast(({ at }) => !last || Date.parse(at) > Date.parse(last.at));
+    if (refused) actions.dispatch({ type: 'rewrite', id: refused.id });
+    else if (last && chat.live && !chat.archived && model.me?.token) actions.about('edit', last);
   }
 
   leave() {

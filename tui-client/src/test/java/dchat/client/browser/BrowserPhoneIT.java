@@ -89,6 +89,24 @@ class BrowserPhoneIT {
     assertThat(page.locator("dialog")).hasCount(0);
   }
 
+  @Test
+  void arrow_up_takes_back_a_refused_message_unless_a_later_one_was_sent() {
+    Locator input = page.locator("#line");
+    String tooLong = "x".repeat(20_000);
+    say(page, tooLong);
+    assertThat(page.locator(".outgoing.rejected")).isVisible();
+    input.press("ArrowUp");
+    assertThat(input).hasValue(tooLong);
+    input.press("Control+Enter");
+    assertThat(page.locator(".outgoing.rejected")).isVisible();
+    say(page, "shorter");
+    assertThat(page.locator(".line:not(.outgoing)").last()).containsText("shorter");
+    input.press("ArrowUp");
+    assertThat(input).hasValue("shorter");
+    input.press("Escape");
+    press(page, "Discard");
+  }
+
   private void post(String text) {
     String path = "/v1/rooms/general/messages/" + UUID.randomUUID();
     http.send("PUT", demo.page("").resolve(path), bob, Map.of("text", text));
