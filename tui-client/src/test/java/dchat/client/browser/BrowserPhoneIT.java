@@ -107,6 +107,14 @@ class BrowserPhoneIT {
     press(page, "Discard");
   }
 
+  @Test
+  void the_bell_keeps_its_name_when_it_has_a_badge() {
+    String path = "/v1/rooms/lunch";
+    http.send("PUT", demo.page("").resolve(path), bob, Map.of());
+    http.send("PUT", demo.page("").resolve(path + "/messages/m"), bob, Map.of("text", "@olga hi"));
+    assertThat(page.locator(".top .for-activity")).hasAccessibleName("Activity 1 unread");
+  }
+
   private void post(String text) {
     String path = "/v1/rooms/general/messages/" + UUID.randomUUID();
     http.send("PUT", demo.page("").resolve(path), bob, Map.of("text", text));
