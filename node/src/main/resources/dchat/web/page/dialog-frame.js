@@ -54,6 +54,8 @@ export class Dialog extends Component {
   componentDidMount() {
     this.box?.showModal();
     /** @type {HTMLElement | null | undefined} */ (this.box?.querySelector('[autofocus]'))?.focus();
+    // The browser focuses the first field even without `autofocus`, and a phone's keyboard would cover the dialog.
+    if (isTouch() && this.box?.querySelector('input:focus:not([autofocus], [role=combobox])')) this.box.focus();
   }
 
   /** Gives the focus back to where it was before. */

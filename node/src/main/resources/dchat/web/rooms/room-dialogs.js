@@ -4,7 +4,7 @@
 import { h } from '../preact.js';
 import { NAME, shownName } from '../accounts/directory.js';
 import { Remote, advanced, choice, field, form } from '../page/forms.js';
-import { NAME_HINT } from '../page/input.js';
+import { NAME_HINT, isTouch } from '../page/input.js';
 import { listButtons } from '../page/listing.js';
 import { isModerator, roleOf } from '../state/model.js';
 import { deletingWords, hidingWords, leavingWords } from './questions.js';
@@ -36,7 +36,7 @@ export const ROOM_DIALOGS = {
     return [
       mine && !archived
         ? form({ title: `#${room}`, done: 'Save', submit: (given) => actions.setRoom({ room, topic, slowMode, ...given }), ...state },
-            field('Topic', { name: 'topic', value: wanted ?? topic, required: false, maxLength: 200, autocomplete: 'off', autofocus: true, 'data-save-first': true }),
+            field('Topic', { name: 'topic', value: wanted ?? topic, required: false, maxLength: 200, autocomplete: 'off', autofocus: !isTouch(), 'data-save-first': true }),
             advanced(choice('Messages per person', 'slow', SLOW, String(slowMode))))
         : [h('h2', { translate: false }, `#${room}`), h('p', null, topic || 'This room has no topic.')],
       owner && h('p', { class: 'faint' }, `${archived ? 'Archived. ' : ''}${closed ? 'Private. ' : ''}Owned by ${owner.startsWith('~') ? owner : shownName(model, owner)}.`),

@@ -115,6 +115,14 @@ class BrowserPhoneIT {
     assertThat(page.locator(".top .for-activity")).hasAccessibleName("Activity 1 unread");
   }
 
+  @Test
+  void about_a_room_opens_no_keyboard() {
+    press(page, "Menu");
+    press(page, "About");
+    assertThat(page.getByLabel("Topic")).isVisible();
+    assertThat(page.locator("input:focus").count()).isZero();
+  }
+
   private void post(String text) {
     String path = "/v1/rooms/general/messages/" + UUID.randomUUID();
     http.send("PUT", demo.page("").resolve(path), bob, Map.of("text", text));
