@@ -22,7 +22,7 @@ export const ROOM_DIALOGS = {
   'new-room': ({ actions, model, name, ...state }) =>
     model.me
       ? form({ title: 'New room', done: 'Create room', submit: actions.createRoom, ...state },
-          field('Name', { name: 'name', value: name, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autofocus: true }),
+          field('Name', { name: 'name', value: name, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autocapitalize: 'off', autofocus: true }),
           actions.member() && choice('Who can see it?', 'access', [['', 'Everyone'], ['private', 'Only people added by its members']]),
           actions.member() && h('details', null, h('summary', null, 'Restore a deleted room'), h(DeletedRooms, { model, actions })))
       : h('p', null, 'Choose a name first. Then you can create rooms.'),
@@ -93,7 +93,7 @@ export const ROOM_DIALOGS = {
   'restore-room': ({ actions, id, name, wanted, ...state }) =>
     form({ title: `Restore #${name}`, done: 'Restore', submit: ({ as }) => actions.restoreRoom({ id, name, as }), ...state },
       h('p', null, 'Another room has this name, or had it later. Choose a different one.'),
-      field('Name', { name: 'as', value: wanted, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autofocus: true })),
+      field('Name', { name: 'as', value: wanted, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autocapitalize: 'off', autofocus: true })),
 
   'delete-room': ({ actions, room, ...state }) =>
     form({ title: `Delete #${room}?`, done: 'Delete', submit: () => actions.deleteRoom(room), ...state },
