@@ -9,6 +9,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
+import com.microsoft.playwright.options.FilePayload;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
@@ -121,6 +122,14 @@ class BrowserPhoneIT {
     press(page, "About");
     assertThat(page.getByLabel("Topic")).isVisible();
     assertThat(page.locator("input:focus").count()).isZero();
+  }
+
+  @Test
+  void the_size_of_an_attached_file_stays_on_one_line() {
+    var file = new FilePayload("report_".repeat(12) + ".pdf", "application/pdf", new byte[10]);
+    page.locator(".composer [type=file]").setInputFiles(file);
+    assertThat(page.locator(".attached small")).hasCSS("white-space", "nowrap");
+    page.locator(".attached li > button").last().tap();
   }
 
   private void post(String text) {
