@@ -263,7 +263,7 @@ addEventListener('popstate', ({ state }) => {
   followCode();
   followInvitation();
   const { chat, panel = null, thread, linked, admin } = routeOf(location.hash);
-  if (admin) actions.set({ admin, drawer: false, problem: '', dialog: null });
+  if (admin) actions.set({ admin, drawer: false, problem: '', notice: '', dialog: null });
   else if (linked) actions.openMessage(linked);
   // The conversation stays where it is while a thread opens or closes.
   else if (chat === actions.current() && (thread || openThread(model))) dispatch({ type: 'thread', thread, panel });

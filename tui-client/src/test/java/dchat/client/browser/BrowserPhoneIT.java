@@ -132,6 +132,22 @@ class BrowserPhoneIT {
     page.locator(".attached li > button").last().tap();
   }
 
+  @Test
+  void a_notice_does_not_follow_to_the_next_page_of_the_administration() {
+    String message = "/v1/rooms/general/messages/rude";
+    http.send("PUT", demo.page("").resolve(message), bob, Map.of("text", "Rude"));
+    var carl = Map.of("name", "carl", "password", DemoInBrowser.PASSWORD);
+    http.send("POST", demo.page("").resolve("/v1/accounts"), "", carl);
+    String token = http.send("POST", demo.page("").resolve("/v1/session"), "", carl).get("token").asText();
+    http.send("PUT", demo.page("").resolve("/v1/reports/r"), token, Map.of("room", "general", "message", "rude"));
+    assertThat(page.locator(".troubles")).containsText("A message was reported");
+    press(page, "Menu");
+    press(page, "Admin");
+    page.getByText("Show reports").click();
+    assertThat(page.locator(".admin blockquote")).hasText("Rude");
+    assertThat(page.locator(".admin .troubles")).isEmpty();
+  }
+
   private void post(String text) {
     String path = "/v1/rooms/general/messages/" + UUID.randomUUID();
     http.send("PUT", demo.page("").resolve(path), bob, Map.of("text", text));
