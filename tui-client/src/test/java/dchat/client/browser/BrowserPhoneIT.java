@@ -10,7 +10,9 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.FilePayload;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -146,6 +148,24 @@ class BrowserPhoneIT {
     page.getByText("Show reports").click();
     assertThat(page.locator(".admin blockquote")).hasText("Rude");
     assertThat(page.locator(".admin .troubles")).isEmpty();
+  }
+
+  @Test
+  void the_name_of_an_external_member_is_shown_in_full() {
+    String token = (String) page.evaluate("JSON.parse(localStorage['dchat.me']).token");
+    URI api = demo.page("").resolve("/v1/");
+    http.send("PUT", api.resolve("rooms/support"), token, Map.of("private", true));
+    var limits = Map.of("limited", true, "rooms", List.of("support"));
+    String code = http.send("POST", api.resolve("invitations"), token, limits).get("code").asText();
+    http.send("POST", api.resolve("accounts"), "", Map.of("name", "alex", "displayName", "Alexandra Petrova", "password", DemoInBrowser.PASSWORD, "invitation", code));
+    page.navigate(demo.page("support").toString());
+    assertThat(page.locator("#line")).hasAttribute("placeholder", "Write to #support");
+    press(page, "Menu");
+    press(page, "About");
+    Locator name = page.locator(".members li > :first-child").first();
+    assertThat(name).containsText("Alexandra Petrova");
+    assertThat(name.evaluate("(name) => name.scrollWidth - name.clientWidth")).isEqualTo(0);
+    press(page, "Close dialog");
   }
 
   private void post(String text) {
