@@ -53,7 +53,9 @@ export class Dialog extends Component {
 
   componentDidMount() {
     this.box?.showModal();
-    /** @type {HTMLElement | null | undefined} */ (this.box?.querySelector('[autofocus]'))?.focus();
+    const first = /** @type {HTMLInputElement | null | undefined} */ (this.box?.querySelector('[autofocus]'));
+    first?.focus();
+    if (first?.type === 'text') first.setSelectionRange(first.value.length, first.value.length);
     // The browser focuses the first field even without `autofocus`, and a phone's keyboard would cover the dialog.
     if (isTouch() && this.box?.querySelector('input:focus:not([autofocus], [role=combobox])')) this.box.focus();
   }

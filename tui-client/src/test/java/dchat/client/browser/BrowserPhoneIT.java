@@ -168,6 +168,21 @@ class BrowserPhoneIT {
     press(page, "Close dialog");
   }
 
+  @Test
+  void typing_continues_the_text_that_a_dialog_opens_with() {
+    String token = (String) page.evaluate("JSON.parse(localStorage['dchat.me']).token");
+    http.send("PUT", demo.page("").resolve("/v1/rooms/plan"), token, Map.of());
+    page.navigate(demo.page("plan").toString());
+    assertThat(page.locator("#line")).hasAttribute("placeholder", "Write to #plan");
+    press(page, "Menu");
+    press(page, "About");
+    press(page, "Rename …");
+    assertThat(page.locator("dialog [name=name]")).isFocused();
+    page.keyboard().type("ning");
+    assertThat(page.locator("dialog [name=name]")).hasValue("planning");
+    press(page, "Cancel");
+  }
+
   private void post(String text) {
     String path = "/v1/rooms/general/messages/" + UUID.randomUUID();
     http.send("PUT", demo.page("").resolve(path), bob, Map.of("text", text));
