@@ -41,7 +41,8 @@ class BrowserPhoneIT {
     DemoInBrowser.register(page, "olga");
     var account = Map.of("name", "bob", "password", DemoInBrowser.PASSWORD);
     http.send("POST", demo.page("").resolve("/v1/accounts"), "", account);
-    bob = http.send("POST", demo.page("").resolve("/v1/session"), "", account).get("token").asText();
+    bob =
+        http.send("POST", demo.page("").resolve("/v1/session"), "", account).get("token").asText();
     post("Good morning");
   }
 
@@ -140,8 +141,13 @@ class BrowserPhoneIT {
     http.send("PUT", demo.page("").resolve(message), bob, Map.of("text", "Rude"));
     var carl = Map.of("name", "carl", "password", DemoInBrowser.PASSWORD);
     http.send("POST", demo.page("").resolve("/v1/accounts"), "", carl);
-    String token = http.send("POST", demo.page("").resolve("/v1/session"), "", carl).get("token").asText();
-    http.send("PUT", demo.page("").resolve("/v1/reports/r"), token, Map.of("room", "general", "message", "rude"));
+    String token =
+        http.send("POST", demo.page("").resolve("/v1/session"), "", carl).get("token").asText();
+    http.send(
+        "PUT",
+        demo.page("").resolve("/v1/reports/r"),
+        token,
+        Map.of("room", "general", "message", "rude"));
     assertThat(page.locator(".troubles")).containsText("A message was reported");
     press(page, "Menu");
     press(page, "Admin");
@@ -157,7 +163,19 @@ class BrowserPhoneIT {
     http.send("PUT", api.resolve("rooms/support"), token, Map.of("private", true));
     var limits = Map.of("limited", true, "rooms", List.of("support"));
     String code = http.send("POST", api.resolve("invitations"), token, limits).get("code").asText();
-    http.send("POST", api.resolve("accounts"), "", Map.of("name", "alex", "displayName", "Alexandra Petrova", "password", DemoInBrowser.PASSWORD, "invitation", code));
+    http.send(
+        "POST",
+        api.resolve("accounts"),
+        "",
+        Map.of(
+            "name",
+            "alex",
+            "displayName",
+            "Alexandra Petrova",
+            "password",
+            DemoInBrowser.PASSWORD,
+            "invitation",
+            code));
     page.navigate(demo.page("support").toString());
     assertThat(page.locator("#line")).hasAttribute("placeholder", "Write to #support");
     press(page, "Menu");
