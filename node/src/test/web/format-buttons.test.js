@@ -137,3 +137,44 @@ test('formats respect the markup that is there', () => {
   ])
     assert.equal(pressed(label, marked), expected, marked);
 });
+
+test('a format that begins inside a word takes the whole word, and the cursor stays at its letter', () => {
+  for (const [label, marked, expected] of [
+    ['Strikethrough', 'un|', '~~un|~~'],
+    ['Bold', 'so ha|ppy now', 'so **ha|ppy** now'],
+    ['Italic', '|happy', '_|happy_'],
+    ['Bold', '**ha|ppy**', 'ha|ppy'],
+    ['Italic', '**|**', '**_|_**'],
+    ['Bold', '日本|', '日本**|**'],
+  ]) {
+    const at = marked.indexOf('|');
+    const { text, start, end } = press(label, { text: marked.replace('|', ''), start: at, end: at });
+    assert.equal(`${text.slice(0, start)}|${text.slice(end)}`, expected);
+  }
+});
+
+const finished = (label, text) => globalThis.formatButtons(TOOLS).FINISHERS[label](text);
+
+test('a link is sent with its scheme, or as words if it has no URL', () => {
+  for (const [text, expected] of [
+    ['see [docs](wiki.test/x).', 'see [docs](https://wiki.test/x).'],
+    ['[docs](wiki.test/a_(b) )', '[docs](https://wiki.test/a_(b))'],
+    ['[Ann](ann@wiki.test)', '[Ann](mailto:ann@wiki.test)'],
+    ['[a](https://) [b]()', 'a b'],
+  ])
+    assert.equal(finished('Link', text), expected);
+  for (const text of ['[a](http://b.test)', '[a](ftp://b.test)', 'f[0](x)', '`[a](b.test)`', '```\n[a](b.test)\n```'])
+    assert.equal(finished('Link', text), text);
+});
+
+test('a list of one item gets its bullet, and an empty item is dropped', () => {
+  for (const [text, expected] of [
+    ['- eggs', '• eggs'],
+    ['Buy:\n- eggs\n- ', 'Buy:\n• eggs\n'],
+    ['- eggs\n- milk\n- ', '- eggs\n- milk\n'],
+    ['- eggs\nor\n- tea\n- milk', '• eggs\nor\n- tea\n- milk'],
+  ])
+    assert.equal(finished('List', text), expected);
+  for (const text of ['- a\n\n- b', '- a\n  more\n- b', '- a\n  * b', '1. a\n- b', '```\n- a\n```'])
+    assert.equal(finished('List', text), text);
+});

@@ -258,13 +258,14 @@ addEventListener('popstate', ({ state }) => {
   const leavesOverlay = isOverlayEntry && state && !state.overlay && location.hash === hashOf(model);
   isOverlayEntry = Boolean(state?.overlay);
   if (leavesOverlay && !hasOverlay()) return history.back();
-  // A stray swipe must not lose what can't be shown again.
-  if (!document.querySelector('dialog [data-shown-once]')) actions.set(model.dialog ? { dialog: null, problem: '' } : { drawer: false });
+  const isKept = leavesOverlay && document.querySelector('dialog')?.dispatchEvent(new Event('back', { cancelable: true })) === false;
+  // Not even a link may close what can't be shown again.
+  if (!isKept && !document.querySelector('dialog [data-shown-once]')) actions.set(model.dialog ? { dialog: null, problem: '' } : { drawer: false });
   if (leavesOverlay) return paint();
   followCode();
   followInvitation();
   const { chat, panel = null, thread, linked, admin } = routeOf(location.hash);
-  if (admin) actions.set({ admin, drawer: false, problem: '', dialog: null });
+  if (admin) actions.set({ admin, drawer: false, problem: '', notice: '', dialog: null });
   else if (linked) actions.openMessage(linked);
   // The conversation stays where it is while a thread opens or closes.
   else if (chat === actions.current() && (thread || openThread(model))) dispatch({ type: 'thread', thread, panel });

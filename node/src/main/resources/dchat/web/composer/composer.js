@@ -37,6 +37,7 @@ export class Composer extends Component {
     super();
     /** @type {State} */ this.state = { problem: '' };
     this.completion = new Completion(this);
+    /** Repairs of the markup that buttons have written into this draft. @type {Set<(text: string) => string>} */ this.finishers = new Set();
     /** @type {HTMLTextAreaElement | null} */ this.input = null;
     /** @type {HTMLInputElement | null} */ this.chooser = null;
     /** The text isn't an attribute, because an earlier one would replace what was typed since the last painting. */
@@ -67,7 +68,7 @@ export class Composer extends Component {
       h(Question, this.props),
       problem && h('p', { class: 'problem', role: 'alert' }, problem),
       about && h('p', { class: 'about' },
-        h('span', null, about.act === 'edit' ? 'Editing your message' : !about.line.user ? 'Replying to an earlier reply' : ['Replying to ', h('b', { translate: false }, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
+        h('span', null, about.act === 'edit' ? 'Editing your message' : !about.line.user ? 'Replying to a message' : ['Replying to ', h('b', { translate: false }, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
         h('button', { class: 'quiet', 'aria-label': 'Stop', onClick: () => this.leave() }, '×')),
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
       model.preparing?.pane === pane.id && model.preparing.chat === chat.key && h('p', { class: 'about', role: 'status' }, h('span', null, `Preparing ${model.preparing.name} …`)),
@@ -76,7 +77,7 @@ export class Composer extends Component {
       unconfirmed && h(SlipQuestion, { text: unconfirmed, answer: (isYes) => this.answerSlip(isYes) }),
       h(FormatOffer, { offer: offerOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(text),
-      formats?.(this),
+      !unconfirmed && formats?.(this),
       h('textarea', {
         id: inputId(pane.id),
         rows: 1,
@@ -213,13 +214,16 @@ export class Composer extends Component {
   /** The same key as in terminals and other chats. */
   editLast() {
     const { model, actions, chat, pane } = this.props;
+    const unsent = model.outbox.filter((line) => !line.kind && line.who === whoOf(model.me) && isShownIn(model, line, pane));
     // Until the next painting, the model lacks the message that was just sent.
-    if (model === this.sentFrom || model.outbox.some((line) => !line.kind && line.who === whoOf(model.me) && isShownIn(model, line, pane))) {
+    if (model === this.sentFrom || unsent.some(({ state }) => state !== 'rejected')) {
       this.setState({ problem: NOT_SENT });
       return;
     }
     const last = chat.lines.findLast((line) => line.member && line.user === model.me?.name && !line.deleted);
-    if (last && chat.live && !chat.archived && model.me?.token) actions.about('edit', last);
+    const refused = unsent.findLast(({ at }) => !last || Date.parse(at) > Date.parse(last.at));
+    if (refused) actions.dispatch({ type: 'rewrite', id: refused.id });
+    else if (last && chat.live && !chat.archived && model.me?.token) actions.about('edit', last);
   }
 
   leave() {
@@ -290,11 +294,13 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.input.value = actions.draft(chat.key);
+    this.finishers.clear();
   }
 
   /** Returns a text as it is sent. @param {string} text */
   ready(text) {
-    return this.completion.finished(text.replace(/^\n+/, '').trimEnd());
+    const repaired = [...this.finishers].reduce((rest, finish) => finish(rest), text);
+    return this.completion.finished(repaired.replace(/^\n+/, '').trimEnd());
   }
 
   /** @param {ClipboardEvent} event */

@@ -4,7 +4,7 @@
 import { h } from '../preact.js';
 import { NAME, shownName } from '../accounts/directory.js';
 import { Remote, advanced, choice, field, form } from '../page/forms.js';
-import { NAME_HINT } from '../page/input.js';
+import { NAME_HINT, isTouch } from '../page/input.js';
 import { listButtons } from '../page/listing.js';
 import { isModerator, roleOf } from '../state/model.js';
 import { deletingWords, hidingWords, leavingWords } from './questions.js';
@@ -22,7 +22,7 @@ export const ROOM_DIALOGS = {
   'new-room': ({ actions, model, name, ...state }) =>
     model.me
       ? form({ title: 'New room', done: 'Create room', submit: actions.createRoom, ...state },
-          field('Name', { name: 'name', value: name, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autofocus: true }),
+          field('Name', { name: 'name', value: name, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autocapitalize: 'off', autofocus: true }),
           actions.member() && choice('Who can see it?', 'access', [['', 'Everyone'], ['private', 'Only people added by its members']]),
           actions.member() && h('details', null, h('summary', null, 'Restore a deleted room'), h(DeletedRooms, { model, actions })))
       : h('p', null, 'Choose a name first. Then you can create rooms.'),
@@ -36,7 +36,7 @@ export const ROOM_DIALOGS = {
     return [
       mine && !archived
         ? form({ title: `#${room}`, done: 'Save', submit: (given) => actions.setRoom({ room, topic, slowMode, ...given }), ...state },
-            field('Topic', { name: 'topic', value: wanted ?? topic, required: false, maxLength: 200, autocomplete: 'off', autofocus: true, 'data-save-first': true }),
+            field('Topic', { name: 'topic', value: wanted ?? topic, required: false, maxLength: 200, autocomplete: 'off', autofocus: !isTouch(), 'data-save-first': true }),
             advanced(choice('Messages per person', 'slow', SLOW, String(slowMode))))
         : [h('h2', { translate: false }, `#${room}`), h('p', null, topic || 'This room has no topic.')],
       owner && h('p', { class: 'faint' }, `${archived ? 'Archived. ' : ''}${closed ? 'Private. ' : ''}Owned by ${owner.startsWith('~') ? owner : shownName(model, owner)}.`),
@@ -93,7 +93,7 @@ export const ROOM_DIALOGS = {
   'restore-room': ({ actions, id, name, wanted, ...state }) =>
     form({ title: `Restore #${name}`, done: 'Restore', submit: ({ as }) => actions.restoreRoom({ id, name, as }), ...state },
       h('p', null, 'Another room has this name, or had it later. Choose a different one.'),
-      field('Name', { name: 'as', value: wanted, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autofocus: true })),
+      field('Name', { name: 'as', value: wanted, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autocapitalize: 'off', autofocus: true })),
 
   'delete-room': ({ actions, room, ...state }) =>
     form({ title: `Delete #${room}?`, done: 'Delete', submit: () => actions.deleteRoom(room), ...state },
