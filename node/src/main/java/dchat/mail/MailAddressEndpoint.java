@@ -16,7 +16,6 @@ import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
-import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.service.Caller;
@@ -59,13 +58,9 @@ public final class MailAddressEndpoint extends Endpoint {
 
   private HttpResponse set(Request request, Caller member) {
     requireMail();
-    String address = await(request.fields("address")).required("address").strip();
-    if (!SetAddress.isAddress(address)) {
-      throw JsonFields.wrongType("address", "one e-mail address in ASCII, such as ann@example.org");
-    }
     return proposals.submitAndQuery(
         request,
-        new SetAddress(member.session(), address, tokens.next()),
+        new SetAddress(member.session(), address(request), tokens.next()),
         done ->
             Responses.of(
                 StatusCodes.OK, json(addresses.of(member.id())).put("index", done.index()), done),
@@ -75,6 +70,16 @@ public final class MailAddressEndpoint extends Endpoint {
   private HttpResponse remove(Request request, Caller member) {
     var command = new RemoveAddress(member.session());
     return proposals.submit(request, command, member.name(), Responses::ok);
+  }
+
+  /** Reads the address in a request's body. */
+  static String address(Request request) {
+    String address = await(request.fields("address")).required("address").strip();
+    if (!SetAddress.isAddress(address)) {
+      throw ProblemType.INVALID_ADDRESS.exception(
+          "address", "Enter one e-mail address in ASCII, such as ann@example.org.");
+    }
+    return address;
   }
 
   private void requireMail() {

@@ -3,14 +3,12 @@ package dchat.mail;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.command.MailCommand.SetAddress;
 import dchat.chat.command.Role;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
-import dchat.http.message.ProblemType;
 import dchat.mail.Mailer.Mail;
 import dchat.mail.Mailer.Result;
 import dchat.service.MailSettings;
@@ -40,11 +38,7 @@ public final class MailTestEndpoint extends Endpoint {
   private HttpResponse test(Request request, Authority by) {
     request.parameters();
     require(Role.OWNER, by);
-    String address = await(request.fields("address")).required("address");
-    if (!SetAddress.isAddress(address)) {
-      throw ProblemType.INVALID_ADDRESS.exception(
-          "address", "Enter an e-mail address such as ann@example.org.");
-    }
+    String address = MailAddressEndpoint.address(request);
     String node = consensus.status().self().value();
     ObjectNode body =
         services

@@ -116,7 +116,6 @@ class DatabasesAgreeTest {
     var push = new PushHistory(chat);
     answers.add(push.sender());
     var addresses = new MailAddresses(chat);
-    answers.add(List.of(addresses.confirmed(), addresses.toConfirm()));
     var news = new NewsQueries(chat);
     answers.add(news.between(0, 400));
     news.between(300, 400).forEach(one -> answers.add(Set.copyOf(news.audienceOf(one))));
@@ -149,7 +148,7 @@ class DatabasesAgreeTest {
       answers.add(new PageHistory(chat).since(account, 0, Long.MAX_VALUE, 100));
       answers.add(pages.statuses(account, LongStream.range(1, 500).boxed().toList()));
       answers.add(push.devicesOf(account));
-      answers.add(List.of(addresses.of(account), addresses.isBot(account)));
+      answers.add(List.of(addresses.of(account), addresses.isAcceptedPerson(account)));
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));
       answers.add(personal.arrival(chat, account, 20, 5));
       var scope = StreamScope.joined(account, List.of("room1"));

@@ -3,9 +3,13 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.account.LinkQueries;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MailCommand.StopMail;
+import dchat.chat.command.Origin;
+import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
+import dchat.chat.command.SsoCommand;
 import dchat.chat.mail.MailAddress;
 import dchat.chat.mail.MailAddresses;
 import dchat.http.HttpFixture.Reply;
@@ -162,7 +166,7 @@ class MailAddressTest extends HttpTest {
             "böb@example.org",
             "b".repeat(65) + "@example.org",
             "b@" + "a.".repeat(5_000) + "org")) {
-      assertProblem(set(bob, address), 400, "wrong-field-type", "address");
+      assertProblem(set(bob, address), 422, "invalid-address", "address");
     }
     assertThat(set(bob, "o'brien@mail.xn--bcher-kva.example").status()).isEqualTo(200);
   }
@@ -220,5 +224,37 @@ class MailAddressTest extends HttpTest {
     olga.put("/v1/accounts/bob/limited", "{\"rooms\":[]}");
     assertThat(bob.ask("POST", "/v1/dms/carla/audience", "{\"text\":\"\"}").status())
         .isEqualTo(404);
+  }
+
+  @Test
+  void somebody_who_has_lost_access_is_not_called_away() {
+    for (String name : List.of("banned", "refused", "muted")) {
+      chat.join(name, 1_000);
+    }
+    chat.restrict("banned", Restriction.Kind.BAN);
+    chat.restrict("muted", Restriction.Kind.MUTE);
+    var identity = new SsoCommand.Identity("https://login.example.org", "subject", "refused");
+    chat.apply(
+        new SsoCommand.SsoLink(Origin.member(chat.session("refused"), ""), "a", identity, "x"));
+    var link = new LinkQueries(node.queries).of(identity).orElseThrow();
+    chat.apply(new SsoCommand.SsoRefuse(link.account(), link.version()));
+    node.nowMillis += 60_000;
+
+    assertThat(away(olga, "/v1/rooms/general", "@banned @refused @muted")).containsExactly("muted");
+  }
+
+  @Test
+  void nobody_is_called_away_who_is_hidden_from_the_sender_or_cannot_read_the_room() {
+    chat.join("carla", 1_000);
+    chat.createPrivateRoom("olga", "secret");
+    olga.ask("PATCH", "/v1/policy", "{\"new-rooms\":\"directory\"}");
+    chat.createRoom("olga", "support");
+    assertThat(olga.put("/v1/accounts/bob/limited", "{\"rooms\":[\"support\"]}").status())
+        .isEqualTo(200);
+    node.nowMillis += 60_000;
+
+    assertThat(away(olga, "/v1/rooms/support", "@carla")).containsExactly("carla");
+    assertThat(away(bob, "/v1/rooms/support", "@carla")).isEmpty();
+    assertThat(away(olga, "/v1/rooms/secret", "@carla")).isEmpty();
   }
 }

@@ -3,7 +3,6 @@ package dchat.chat.mail;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.account.AccountKinds;
 import dchat.chat.event.PublicHistory;
-import java.util.List;
 import java.util.Optional;
 
 /** Reads the e-mail addresses of accounts. All methods block on the disk. */
@@ -17,32 +16,19 @@ public final class MailAddresses {
 
   /** Returns an account's address, whatever its status. */
   public Optional<MailAddress> of(long account) {
-    return select("WHERE account = ?", account).stream().findFirst();
-  }
-
-  /** Returns the addresses that get mails, by account. */
-  public List<MailAddress> confirmed() {
-    return select("WHERE status = 'confirmed' ORDER BY account");
-  }
-
-  /** Returns the addresses whose confirmation has yet to be sent, oldest first. */
-  public List<MailAddress> toConfirm() {
-    return select("WHERE to_confirm = 1 ORDER BY since");
-  }
-
-  /** Returns whether an account belongs to a program, which needs neither session nor address. */
-  public boolean isBot(long account) {
-    return reading.withHandle(
-        handle ->
-            handle.select("SELECT ? IN " + AccountKinds.BOTS, account).mapTo(Boolean.class).one());
-  }
-
-  private List<MailAddress> select(String condition, Object... values) {
     return reading.withHandle(
         handle ->
             handle
-                .select(MailAddress.SELECT + condition, values)
+                .select(MailAddress.SELECT + "WHERE account = ?", account)
                 .map((row, context) -> MailAddress.of(row))
-                .list());
+                .findOne());
+  }
+
+  /** Returns whether an account is a person's, and the sign-on provider hasn't refused them. */
+  public boolean isAcceptedPerson(long account) {
+    String refused = "SELECT account FROM chat_sso_link WHERE refused <> 0";
+    String query = "SELECT ? NOT IN %s AND ? NOT IN (%s)".formatted(AccountKinds.BOTS, refused);
+    return reading.withHandle(
+        handle -> handle.select(query, account, account).mapTo(Boolean.class).one());
   }
 }

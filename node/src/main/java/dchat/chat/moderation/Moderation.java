@@ -70,6 +70,13 @@ public record Moderation(
     return limited.ids().contains(account);
   }
 
+  /** Returns whether an account is banned from the whole chat. */
+  public boolean isBanned(long account, long atMillis) {
+    return restriction(subject -> subject.account() == account, Optional.empty(), atMillis)
+        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
+        .isPresent();
+  }
+
   public Role role(long account) {
     return roles.getOrDefault(account, Role.MEMBER);
   }

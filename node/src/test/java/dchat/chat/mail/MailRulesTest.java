@@ -59,10 +59,10 @@ class MailRulesTest {
   @Test
   void a_confirmed_address_gets_mail_only_about_what_follows() {
     long since = people.accepted(set("bob", "bob@example.org"));
-    assertThat(addresses.toConfirm()).containsExactly(of("bob"));
+    assertThat(of("bob").toConfirm()).isTrue();
     record(since, Kind.CONFIRMATION, 0);
-    assertThat(addresses.toConfirm()).isEmpty();
-    assertThat(addresses.confirmed()).isEmpty();
+    assertThat(of("bob").toConfirm()).isFalse();
+    assertThat(of("bob").status()).isEqualTo(Status.UNCONFIRMED);
 
     long index = people.accepted(new ConfirmAddress(people.account("bob"), since));
     MailAddress confirmed = of("bob");
@@ -71,7 +71,7 @@ class MailRulesTest {
     people.accepted(new ConfirmAddress(people.account("bob"), since));
     people.accepted(set("bob", "Bob@example.org"));
     record(since, Kind.MESSAGES, index - 1);
-    assertThat(addresses.confirmed()).containsExactly(confirmed);
+    assertThat(of("bob")).isEqualTo(confirmed).matches(to -> to.status() == Status.CONFIRMED);
   }
 
   @Test
@@ -108,11 +108,11 @@ class MailRulesTest {
     long since = people.accepted(set("bob", "bob@example.org"));
     record(since, Kind.REFUSED, 0);
     assertThat(of("bob").status()).isEqualTo(Status.REFUSED);
-    assertThat(addresses.toConfirm()).isEmpty();
+    assertThat(of("bob").toConfirm()).isFalse();
 
     people.accepted(set("bob", "bob@example.org"));
 
-    assertThat(addresses.toConfirm()).hasSize(1);
+    assertThat(of("bob").toConfirm()).isTrue();
   }
 
   @Test

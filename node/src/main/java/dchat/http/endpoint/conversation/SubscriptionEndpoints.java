@@ -237,6 +237,7 @@ public final class SubscriptionEndpoints extends ConversationResource {
                 : Optional.of(query(() -> called(pages, where, member)))));
   }
 
+  /** Leaves out those who have lost access, because they won't come back to the message. */
   private List<String> away(List<Long> addressed) {
     long now = services.clock().millis();
     var addresses = new MailAddresses(services.history());
@@ -246,9 +247,10 @@ public final class SubscriptionEndpoints extends ConversationResource {
         () ->
             addressed.stream()
                 .filter(id -> !services.moderation().isDeactivated(id))
+                .filter(id -> !services.moderation().isBanned(id, now))
                 .flatMap(id -> services.accounts().withId(id).stream())
                 .filter(account -> account.sessions().stream().noneMatch(it -> it.livesAt(now)))
-                .filter(account -> !addresses.isBot(account.id()))
+                .filter(account -> addresses.isAcceptedPerson(account.id()))
                 .filter(account -> addresses.of(account.id()).filter(works).isEmpty())
                 .limit(MAX_AWAY)
                 .map(Account::name)
