@@ -1,5 +1,6 @@
 package dchat.mail;
 
+import dchat.chat.command.MailCommand.SetAddress;
 import dchat.service.MailSettings;
 import dchat.service.MailSettings.Login;
 import jakarta.mail.Message.RecipientType;
@@ -74,18 +75,10 @@ final class SmtpMailer implements Mailer {
     }
   }
 
-  /** Parses one address in ASCII, without a name or a comment. */
-  static InternetAddress recipient(String address) throws AddressException {
-    var parsed = new InternetAddress(address, true);
-    if (!address.matches("[!-~]{1,254}")
-        || parsed.isGroup()
-        || !address.equals(parsed.getAddress())) {
+  private MimeMessage message(Mail mail) throws MessagingException {
+    if (!SetAddress.isAddress(mail.to())) {
       throw new AddressException("The recipient isn't an e-mail address.");
     }
-    return parsed;
-  }
-
-  private MimeMessage message(Mail mail) throws MessagingException {
     var message =
         new MimeMessage(session) {
           @Override
@@ -94,7 +87,7 @@ final class SmtpMailer implements Mailer {
           }
         };
     message.setHeader("From", settings.from());
-    message.setRecipient(RecipientType.TO, recipient(mail.to()));
+    message.setRecipient(RecipientType.TO, new InternetAddress(mail.to()));
     // Mail programs would decode a name that looks like an encoded word.
     message.setSubject(oneLine(mail.subject()).replace("=?", "= ?"), "UTF-8");
     message.setHeader("Auto-Submitted", "auto-generated");

@@ -5,7 +5,6 @@ import dchat.net.Subnet;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import java.io.UnsupportedEncodingException;
-import java.net.URI;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -76,11 +75,6 @@ public record MailSettings(
             Sender.encode(section.optional("from").orElse("")),
             origin.orElseThrow(
                 () -> wrong("host needs dchat.http.public-host, for the links in mails"))));
-  }
-
-  /** Returns the public URL of a path, which begins with a slash. */
-  public URI link(String path) {
-    return URI.create(origin + path);
   }
 
   private static Optional<Login> login(SettingsSection section) {

@@ -43,7 +43,7 @@ export function hintFor({ unreachable = [], away = [], misnamed = [] }, isDirect
   const names = shortened(unreachable.map((name) => `@${name}`));
   return [
     names && `${names} can’t read this conversation and won’t be notified.`,
-    !isDirect && awayWords(away.filter((name) => !unreachable.includes(name))),
+    !isDirect && awayWords(away),
     ...misnamed.map(({ typed, accounts }) => `To notify ${typed}, write @${accounts.join(' or @')}.`),
   ]
     .filter(Boolean)

@@ -67,11 +67,7 @@ final class AwayNotes {
   }
 
   private static Optional<String> line(Audience audience) {
-    List<String> names =
-        audience.away().stream()
-            .filter(name -> !audience.unreachable().contains(name))
-            .map(name -> "@" + name)
-            .toList();
+    List<String> names = audience.away().stream().map(name -> "@" + name).toList();
     String verb = names.size() == 1 ? " is" : " are";
     return names.isEmpty()
         ? Optional.empty()
