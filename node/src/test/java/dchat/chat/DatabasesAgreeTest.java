@@ -148,7 +148,8 @@ class DatabasesAgreeTest {
       answers.add(new PageHistory(chat).since(account, 0, Long.MAX_VALUE, 100));
       answers.add(pages.statuses(account, LongStream.range(1, 500).boxed().toList()));
       answers.add(push.devicesOf(account));
-      answers.add(List.of(addresses.of(account), addresses.isAcceptedPerson(account)));
+      answers.add(addresses.of(account));
+      answers.add(List.of(addresses.isBot(account), addresses.isRefusedBySignOn(account)));
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));
       answers.add(personal.arrival(chat, account, 20, 5));
       var scope = StreamScope.joined(account, List.of("room1"));

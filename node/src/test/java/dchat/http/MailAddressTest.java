@@ -227,9 +227,11 @@ class MailAddressTest extends HttpTest {
   }
 
   @Test
-  void somebody_who_has_lost_access_is_not_called_away() {
+  void an_address_does_not_reach_somebody_who_has_lost_access() {
     for (String name : List.of("banned", "refused", "muted")) {
       chat.join(name, 1_000);
+      set(new Person(node, name, "token-" + name), name + "@example.org");
+      press(stored(name).confirmPath());
     }
     chat.restrict("banned", Restriction.Kind.BAN);
     chat.restrict("muted", Restriction.Kind.MUTE);
@@ -240,7 +242,8 @@ class MailAddressTest extends HttpTest {
     chat.apply(new SsoCommand.SsoRefuse(link.account(), link.version()));
     node.nowMillis += 60_000;
 
-    assertThat(away(olga, "/v1/rooms/general", "@banned @refused @muted")).containsExactly("muted");
+    assertThat(away(olga, "/v1/rooms/general", "@banned @refused @muted"))
+        .containsExactly("banned", "refused");
   }
 
   @Test

@@ -24,11 +24,18 @@ public final class MailAddresses {
                 .findOne());
   }
 
-  /** Returns whether an account is a person's, and the sign-on provider hasn't refused them. */
-  public boolean isAcceptedPerson(long account) {
-    String refused = "SELECT account FROM chat_sso_link WHERE refused <> 0";
-    String query = "SELECT ? NOT IN %s AND ? NOT IN (%s)".formatted(AccountKinds.BOTS, refused);
+  /** Returns whether an account belongs to a program, which needs neither session nor address. */
+  public boolean isBot(long account) {
+    return isAmong(account, AccountKinds.BOTS);
+  }
+
+  /** Returns whether the sign-on provider has refused an account, which then gets no mail. */
+  public boolean isRefusedBySignOn(long account) {
+    return isAmong(account, "(SELECT account FROM chat_sso_link WHERE refused <> 0)");
+  }
+
+  private boolean isAmong(long account, String accounts) {
     return reading.withHandle(
-        handle -> handle.select(query, account, account).mapTo(Boolean.class).one());
+        handle -> handle.select("SELECT ? IN " + accounts, account).mapTo(Boolean.class).one());
   }
 }

@@ -237,20 +237,23 @@ public final class SubscriptionEndpoints extends ConversationResource {
                 : Optional.of(query(() -> called(pages, where, member)))));
   }
 
-  /** Leaves out those who have lost access, because they won't come back to the message. */
+  /** Returns the people who have no live session and get no e-mail. */
   private List<String> away(List<Long> addressed) {
     long now = services.clock().millis();
     var addresses = new MailAddresses(services.history());
     Predicate<MailAddress> works =
-        to -> services.mail().isPresent() && to.status() == MailAddress.Status.CONFIRMED;
+        to ->
+            services.mail().isPresent()
+                && to.status() == MailAddress.Status.CONFIRMED
+                && !services.moderation().isBanned(to.account(), now)
+                && !addresses.isRefusedBySignOn(to.account());
     return query(
         () ->
             addressed.stream()
                 .filter(id -> !services.moderation().isDeactivated(id))
-                .filter(id -> !services.moderation().isBanned(id, now))
                 .flatMap(id -> services.accounts().withId(id).stream())
                 .filter(account -> account.sessions().stream().noneMatch(it -> it.livesAt(now)))
-                .filter(account -> addresses.isAcceptedPerson(account.id()))
+                .filter(account -> !addresses.isBot(account.id()))
                 .filter(account -> addresses.of(account.id()).filter(works).isEmpty())
                 .limit(MAX_AWAY)
                 .map(Account::name)
