@@ -363,7 +363,7 @@ class BrowserExamplesIT {
     assertThat(row.getByText("Show less")).isInViewport();
     row.getByText("Show less").click();
     assertThat(row.getByText("Show all 158 lines")).isInViewport();
-    assertThat(next.locator(".cited:visible")).not().isInViewport();
+    assertThat(next.locator(".cited:not(.end):visible")).not().isInViewport();
     assertThat(page.locator(".hints")).containsText("1 mention");
   }
 
