@@ -163,8 +163,11 @@
   /** Waits for the page, checks it, and lists its controls. Calls with the same `id` judge the same move. */
   walk.look = async (json) => {
     const { id, move, online, touch, withStorage } = JSON.parse(json);
-    const isSettled = await walk.settle();
-    const outbox = (await Promise.all(['line', 'reply'].map(walk.stored))).flat();
+    if (move === 'OF_THE_OWNER' && id !== last.id) walk.expectEvents();
+    let outbox = [];
+    const isSettled = await walk.settle(online, async () => {
+      outbox = (await Promise.all(['line', 'reply'].map(walk.stored))).flat();
+    });
     const storage = withStorage ? [await walk.stored(), { ...localStorage }, { ...sessionStorage }] : [];
     const now = snapshot();
     const { before, firstClick } = id === last.id ? last : { before: last.now ?? now, firstClick: last.click };

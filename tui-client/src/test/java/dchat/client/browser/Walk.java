@@ -9,6 +9,7 @@ import dchat.client.browser.WalkView.Kind;
 import dchat.client.browser.WalkView.Point;
 import dchat.client.browser.Walker.Move;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,10 @@ final class Walk {
    */
   static void run(int seed, int steps, Path data, Consumer<BrowserContext> prepare)
       throws Exception {
-    List<String> options = List.of("-Ddchat.http.events.gather-for=1ms");
+    // After each change, the walk waits for two heartbeats.
+    List<String> options =
+        List.of(
+            "-Ddchat.http.events.gather-for=1ms", "-Ddchat.http.events.heartbeat-interval=100ms");
     try (var demo = DemoInBrowser.start(1, data, options);
         var chat = new WalkChat(demo.page(""), WalkChat.WALKERS.get(seed % 2))) {
       new Walk(seed, demo, chat, prepare).take(steps);
@@ -79,7 +83,7 @@ final class Walk {
     }
   }
 
-  private void take(int steps) {
+  private void take(int steps) throws IOException {
     long start = System.nanoTime();
     try {
       for (step = 1; step <= steps; step++) {
@@ -100,6 +104,7 @@ final class Walk {
       throw new AssertionError(
           report.formatted(e.getMessage(), seed, step, picture, String.join("\n", log)), e);
     }
+    Files.write(Path.of("target", "walk-" + seed + ".txt"), log);
     System.out.printf(
         "Walk %d: %d steps of %d ms, %d kinds of controls%n",
         seed, steps, (System.nanoTime() - start) / 1_000_000 / steps, choices.namesUsed());
@@ -279,7 +284,7 @@ final class Walk {
   private void meanwhile(String action) {
     log.add(step + " the owner " + action);
     chat.mayHaveChanged();
-    check(Move.OTHER);
+    check(Move.OF_THE_OWNER);
   }
 
   private void note(String action) {

@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import javax.imageio.ImageIO;
 
 /**
@@ -39,7 +41,7 @@ final class WalkChat implements AutoCloseable {
   private final URI node;
   private final Map<String, String> tokens = new HashMap<>();
   private final Map<String, Posted> posted = new HashMap<>();
-  private final Map<List<String>, Boolean> refusals = new HashMap<>();
+  private final Set<List<String>> readable = new HashSet<>();
   private final List<String> guestMarks = new ArrayList<>();
   private int marks;
   private int guests;
@@ -142,16 +144,20 @@ final class WalkChat implements AutoCloseable {
 
   /** Call this after anything that may have changed who can read what. */
   void mayHaveChanged() {
-    refusals.clear();
+    readable.clear();
   }
 
   /** Returns the marks of the messages that the node would now refuse to a reader. */
   List<String> refusedTo(String reader, List<String> shown) {
-    return shown.stream()
-        .filter(
-            mark ->
-                refusals.computeIfAbsent(List.of(reader, mark), key -> asksInVain(reader, mark)))
-        .toList();
+    List<String> refused = new ArrayList<>();
+    for (String mark : shown) {
+      if (readable.contains(List.of(reader, mark)) || !asksInVain(reader, mark)) {
+        readable.add(List.of(reader, mark));
+      } else {
+        refused.add(mark);
+      }
+    }
+    return refused;
   }
 
   private boolean asksInVain(String reader, String mark) {

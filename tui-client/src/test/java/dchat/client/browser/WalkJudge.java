@@ -20,6 +20,11 @@ final class WalkJudge {
   /** Each look takes at least two frames, so this limit grows on a slow machine. */
   private static final int LOOKS_AT_REST = 100;
 
+  /**
+   * A fast machine must outwait the page's timers too, or it would fail where a slow one passes.
+   */
+  private static final Duration AT_REST = Duration.ofSeconds(12);
+
   private final WalkChat chat;
   private final WebBrowser browser;
   private int moves;
@@ -31,7 +36,7 @@ final class WalkJudge {
 
   WalkView after(Move move, Walker walker, boolean withStorage) {
     moves++;
-    long deadline = System.nanoTime() + WITH_NODE.toNanos();
+    long start = System.nanoTime();
     for (int looks = 0; ; ) {
       WalkView view = walker.look(moves, move, withStorage);
       if (!browser.errors().isEmpty()) {
@@ -49,7 +54,10 @@ final class WalkJudge {
       if (faults.isEmpty()) {
         return view;
       }
-      if (waiting.isEmpty() ? ++looks > LOOKS_AT_REST : System.nanoTime() > deadline) {
+      long waited = System.nanoTime() - start;
+      if (waiting.isEmpty()
+          ? ++looks > LOOKS_AT_REST && waited > AT_REST.toNanos()
+          : waited > WITH_NODE.toNanos()) {
         throw new AssertionError(String.join("\n", faults));
       }
     }

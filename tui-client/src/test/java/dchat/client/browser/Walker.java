@@ -32,6 +32,7 @@ final class Walker {
     ESCAPE,
     SLIP,
     RELOAD,
+    OF_THE_OWNER,
     OTHER
   }
 
