@@ -36,7 +36,6 @@ import java.util.function.Supplier;
 final class DueMails {
   private static final Duration UNREAD_FOR = Duration.ofMinutes(15);
   private static final Duration BETWEEN_MAILS = Duration.ofDays(1);
-  private static final Duration BETWEEN_PAGES = Duration.ofMinutes(5);
   private static final Duration CONFIRM_WITHIN = Duration.ofDays(1);
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -127,7 +126,6 @@ final class DueMails {
     }
     return switch (topic) {
       case CONFIRMATION -> now - to.atMillis() < CONFIRM_WITHIN.toMillis();
-      case PAGE -> now >= after(to.pagedAtMillis(), BETWEEN_PAGES, now);
       case MESSAGES ->
           now >= box.pausedUntilMillis()
               && !(moderation.policy().sendsPush() && hasDevice(account.get(), box, now));
@@ -163,8 +161,10 @@ final class DueMails {
     Optional<Mail> mail =
         switch (topic) {
           case CONFIRMATION -> Optional.of(texts.confirmation(to, name));
-          case PAGE -> ifAny(upTo(index, queries.calls(to))).map(all -> texts.pages(to, name, all));
-          case MESSAGES -> ifAny(due(box, index, now)).map(all -> texts.messages(to, name, all));
+          case MESSAGES ->
+              Optional.of(due(box, index, now))
+                  .filter(all -> !all.isEmpty())
+                  .map(all -> texts.messages(to, name, all));
         };
     var sent = new Outcome(to.account(), to.since(), Kind.valueOf(topic.name()), index);
     return mail.map(written -> new Letter(written, sent));
@@ -179,7 +179,8 @@ final class DueMails {
     Map<String, WeeklyHours> hours = new HashMap<>();
     long dueMillis = after(to.mailedAtMillis(), BETWEEN_MAILS, now);
     if (now >= dueMillis || queries.hasRead(to)) {
-      List<Item> unread = upTo(index, queries.unread(to));
+      List<Item> unread =
+          queries.unread(to).stream().filter(item -> item.entry() <= index).toList();
       QuietHours quiet = new PeopleQueries(chat.history()).quietHours(to.account());
       dueMillis =
           unread.stream()
@@ -197,14 +198,6 @@ final class DueMails {
     postponed.put(
         to.account(), new Postponed(index, newest, isQuiet(box, now, hours), now, dueMillis));
     return List.of();
-  }
-
-  private static List<Item> upTo(long index, List<Item> items) {
-    return items.stream().filter(item -> item.entry() <= index).toList();
-  }
-
-  private static Optional<List<Item>> ifAny(List<Item> items) {
-    return items.isEmpty() ? Optional.empty() : Optional.of(items);
   }
 
   /** Returns the end of a wait. One that begins far ahead, by a wrong clock, is over. */

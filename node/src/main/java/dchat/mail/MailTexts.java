@@ -40,15 +40,8 @@ record MailTexts(String origin) {
 
   Mail messages(MailAddress to, String name, List<Item> items) {
     String count = count(items, "unread message");
-    String text = "You have %s on %s.\n\n%s".formatted(count, host(), list(items, "message"));
+    String text = "You have %s on %s.\n\n%s".formatted(count, host(), list(items));
     return mail(to, name, "messages " + first(items), count + " from " + authors(items), text);
-  }
-
-  Mail pages(MailAddress to, String name, List<Item> items) {
-    String text =
-        "You are being paged on %s. Open the link to take the page.\n\n%s"
-            .formatted(host(), list(items, "page"));
-    return mail(to, name, "pages " + first(items), "You are paged by " + authors(items), text);
   }
 
   /**
@@ -71,16 +64,13 @@ record MailTexts(String origin) {
     return items.getFirst().entry() + " " + items.getFirst().atMillis();
   }
 
-  private String list(List<Item> items, String noun) {
+  private String list(List<Item> items) {
     Collection<List<Item>> conversations =
         items.stream()
             .collect(groupingBy(Item::conversation, LinkedHashMap::new, toList()))
             .values();
     String shown =
-        conversations.stream()
-            .limit(MAX_CONVERSATIONS)
-            .map(some -> entry(some, noun))
-            .collect(joining("\n"));
+        conversations.stream().limit(MAX_CONVERSATIONS).map(this::entry).collect(joining("\n"));
     int more = conversations.size() - MAX_CONVERSATIONS;
     return more > 0
         ? "%s\nAnd more in %s:\n%s/\n".formatted(shown, plural(more, "other conversation"), origin)
@@ -88,12 +78,12 @@ record MailTexts(String origin) {
   }
 
   /** A message's link survives the renaming of its room, and opens a reply in its thread. */
-  private String entry(List<Item> items, String noun) {
+  private String entry(List<Item> items) {
     Item first = items.getFirst();
     String what =
         first.room().isEmpty()
-            ? count(items, "direct " + noun)
-            : count(items, noun) + " in #" + first.room();
+            ? count(items, "direct message")
+            : count(items, "message") + " in #" + first.room();
     return "%s from %s:\n%s/#/message/%d\n"
         .formatted(what, authors(items), origin, first.message());
   }

@@ -34,7 +34,7 @@ final class Outbox {
   private static final Duration SHORTEST_RETRY = Duration.ofSeconds(10);
   private static final Duration LONGEST_RETRY = Duration.ofHours(4);
 
-  /** For each topic, so that no page waits for other mails. Providers allow few connections. */
+  /** For each topic, so that confirmations don't wait. Providers allow few connections. */
   static final int MAX_AT_ONCE = 3;
 
   private record Key(Topic topic, long account, long since) {}
@@ -81,7 +81,6 @@ final class Outbox {
         && commit.test(new RecordMail(done.stream().map(unrecorded::get).toList()))) {
       done.forEach(unrecorded::remove);
     }
-    queue(Topic.PAGE, due.candidates(Topic.PAGE));
     queue(Topic.CONFIRMATION, due.candidates(Topic.CONFIRMATION));
     if (Math.abs(clock.millis() - lookedAtMillis) >= MESSAGES_EVERY.toMillis()) {
       lookedAtMillis = clock.millis();

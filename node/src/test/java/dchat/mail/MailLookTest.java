@@ -59,12 +59,9 @@ class MailLookTest {
       assertThat(mails).isEqualTo(PEOPLE / 4);
       measure("busy, each minute", 20, 60, 100);
       measure("busy, each second", 50, 1, 1);
-      chat.putOnCall(IntStream.range(0, 10).mapToObj(MailLookTest::name).toList());
-      chat.accepted(chat.naming("oncall", chat.post(chat.id(), name(PEOPLE - 1), "general")));
-      measure("a page waits, each second", 9, 1, 1);
       measure("becoming idle", 30, 60, 0);
       measure("idle", 30, 60, 0);
-      assertThat(mails).isEqualTo(PEOPLE / 4 + 10);
+      assertThat(mails).isEqualTo(PEOPLE / 4);
     }
   }
 

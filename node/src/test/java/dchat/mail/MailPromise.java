@@ -34,8 +34,7 @@ final class MailPromise {
 
   enum About {
     CONFIRMATION,
-    MESSAGES,
-    PAGE
+    MESSAGES
   }
 
   enum Why {
@@ -46,7 +45,7 @@ final class MailPromise {
     PAGE
   }
 
-  /** A message for the person. It is removed once it is read, deleted or taken. */
+  /** A message for the person. It is removed once it is read or deleted. */
   static final class Note {
     final long entry;
     final long message;
@@ -172,10 +171,9 @@ final class MailPromise {
     String level = level(note.where);
     return (isInStaff || !note.where.equals("staff"))
         && switch (note.why) {
-          case PAGE -> true;
           case DIRECT -> level.equals("all");
           case CHANNEL -> level.equals("all") || level.equals("mentions");
-          case MENTION, REPLY -> !level.equals("nothing");
+          case MENTION, REPLY, PAGE -> !level.equals("nothing");
         };
   }
 
@@ -186,7 +184,7 @@ final class MailPromise {
 
   private List<Note> news(About about) {
     return notes.stream()
-        .filter(note -> about == (note.why == Why.PAGE ? About.PAGE : About.MESSAGES))
+        .filter(note -> about == About.MESSAGES)
         .filter(note -> note.entry > series.get(about).covered && isShown(note))
         .toList();
   }
@@ -199,7 +197,6 @@ final class MailPromise {
     Predicate<Note> counts = note -> !isCertain || !note.isOptional;
     return switch (about) {
       case CONFIRMATION -> awaitsConfirmation && now - setAt < DAY;
-      case PAGE -> isConfirmed && now - one.recordedAt >= 5 * MINUTE && !news(about).isEmpty();
       case MESSAGES ->
           isConfirmed
               && isAwayAndAwake(now)
@@ -216,10 +213,7 @@ final class MailPromise {
 
   /** Checks a mail that is handed to the server. */
   void attempted(Mail mail, boolean isAccepted, long index, long now) {
-    About about =
-        mail.subject().startsWith("Confirm")
-            ? About.CONFIRMATION
-            : mail.subject().contains("paged") ? About.PAGE : About.MESSAGES;
+    About about = mail.subject().startsWith("Confirm") ? About.CONFIRMATION : About.MESSAGES;
     Series one = series.get(about);
     require(mail.to().equals(address) && isDue(about, now, false), "isn't due", mail);
     require(!mail.toString().contains("secret text"), "has a message's text", mail);

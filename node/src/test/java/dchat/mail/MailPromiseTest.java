@@ -31,8 +31,8 @@ class MailPromiseTest {
   @Test
   void the_promise_holds() throws IOException, SQLException {
     assertThat(search(Fault.NONE))
-        .contains("CONFIRMATION", "MESSAGES", "PAGE", "retried", "repeated after a kill")
-        .contains("for MENTION", "for CHANNEL", "for DIRECT", "for REPLY")
+        .contains("CONFIRMATION", "MESSAGES", "retried", "repeated after a kill")
+        .contains("for MENTION", "for CHANNEL", "for DIRECT", "for REPLY", "for PAGE")
         .contains("again after reading", "again after a day", "without a lost room");
   }
 

@@ -12,7 +12,6 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.MailCommand;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand;
-import dchat.chat.command.PagingCommand;
 import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.PushCommand;
 import dchat.chat.command.Restriction;
@@ -196,8 +195,7 @@ final class MailSearch {
     switch (random.nextInt(16)) {
       case 0, 1, 2 -> {
         if (apply(chat.read(one.name, conversation))) {
-          one.notes.removeIf(
-              note -> note.where.equals(where) && note.why != Why.REPLY && note.why != Why.PAGE);
+          one.notes.removeIf(note -> note.where.equals(where) && note.why != Why.REPLY);
           // Leaving a room drops its marker.
           one.readIndex = where.equals("staff") ? one.readIndex : chat.index();
         }
@@ -249,19 +247,7 @@ final class MailSearch {
           one.endAddress();
         }
       }
-      case 4, 5, 6, 7 -> takePages(one);
       default -> confirm(one);
-    }
-  }
-
-  private void takePages(MailPromise one) {
-    for (Note page : one.notes.stream().filter(note -> note.why == Why.PAGE).toList()) {
-      if (apply(new PagingCommand.TakePages(chat.by(one.name), List.of(page.message)))) {
-        for (MailPromise other : people) {
-          other.notes.removeIf(note -> note.message == page.message);
-          other.activeIndex = chat.index();
-        }
-      }
     }
   }
 

@@ -165,28 +165,18 @@ class OutboxTest {
   }
 
   @Test
-  void a_page_is_mailed_at_once_and_its_rounds_every_five_minutes_until_it_is_taken() {
-    connected.add(chat.account("bob"));
-    chat.putOnCall(List.of("bob"));
+  void a_page_counts_as_one_mention_and_its_rounds_as_none() {
+    chat.giveAddress("carl");
+    chat.putOnCall(List.of("bob", "carl"));
     long page = chat.accepted(chat.naming("oncall", chat.post(chat.id(), "ann", "general")));
-    chat.accepted(chat.read("bob", GENERAL));
-    assertThat(pass(1)).extracting(Mail::subject).containsExactly("You are paged by ann");
-    for (int round = 0; round < 2; round++) {
-      assertThat(pass(2)).isEmpty();
+    chat.accepted(chat.read("carl", GENERAL));
+    for (int round = 0; round < 4; round++) {
+      assertThat(pass(3)).isEmpty();
       chat.accepted(new PagingCommand.AdvancePage(page));
     }
-    assertThat(pass(2))
-        .singleElement()
-        .extracting(Mail::text)
-        .asString()
-        .contains(
-            "1 page in #general from ann:\nhttps://chat.example.org/#/message/" + page + "\n");
-
-    chat.accepted(new PagingCommand.AdvancePage(page));
-    chat.accepted(new PagingCommand.TakePages(chat.by("bob"), List.of(page)));
-    chat.accepted(new PagingCommand.AdvancePage(page));
-    connected.clear();
-    assertThat(pass(HOUR)).isEmpty();
+    assertThat(pass(HOUR))
+        .extracting(mail -> mail.to() + ": " + mail.subject())
+        .containsExactly("bob@example.org: 1 unread message from ann");
   }
 
   @Test
@@ -228,12 +218,11 @@ class OutboxTest {
   }
 
   @Test
-  void a_slow_address_delays_no_other_and_slow_mails_delay_no_page() {
+  void a_slow_address_delays_no_other_and_slow_mails_delay_no_confirmation() {
     for (int i = 0; i < 2 * Outbox.MAX_AT_ONCE; i++) {
       chat.register("user" + i);
       chat.giveAddress("user" + i);
     }
-    chat.putOnCall(List.of("bob"));
     chat.accepted(chat.naming("channel", chat.post(chat.id(), "ann", "general")));
     pass(1);
     chat.now += Duration.ofMinutes(15).toMillis();
@@ -241,8 +230,8 @@ class OutboxTest {
     List<Runnable> hanging = List.copyOf(chat.tasks);
     chat.tasks.clear();
 
-    chat.accepted(chat.naming("oncall", chat.post(chat.id(), "ann", "general")));
-    assertThat(pass(1)).extracting(Mail::subject).containsExactly("You are paged by ann");
+    chat.accepted(new MailCommand.SetAddress(chat.session("carl"), "carl@example.org", "s"));
+    assertThat(pass(1)).extracting(Mail::to).containsExactly("carl@example.org");
     hanging.stream().skip(1).forEach(Runnable::run);
     assertThat(pass(5))
         .extracting(Mail::to)

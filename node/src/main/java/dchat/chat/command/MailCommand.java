@@ -74,7 +74,7 @@ public sealed interface MailCommand extends LogCommand {
    * What became of a mail. It is ignored if the account has set an address since.
    *
    * @param since the log index at which the address was set
-   * @param index of the newest message or round that the mail was about, or 0
+   * @param index of the newest message that the mail was about, or 0
    */
   record Outcome(long account, long since, Kind kind, long index) {}
 
@@ -82,7 +82,6 @@ public sealed interface MailCommand extends LogCommand {
   enum Kind {
     CONFIRMATION,
     MESSAGES,
-    PAGE,
     REFUSED
   }
 }

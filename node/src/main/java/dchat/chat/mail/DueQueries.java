@@ -2,10 +2,8 @@ package dchat.chat.mail;
 
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.attention.QuietHours;
-import dchat.chat.conversation.Visibility;
 import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
-import dchat.chat.paging.PageStatus;
 import dchat.chat.push.Interest;
 import dchat.chat.thread.ThreadColumns;
 import java.sql.ResultSet;
@@ -41,33 +39,6 @@ public final class DueQueries {
           WHERE m.account = x.account AND m.conversation < 0 AND c.last_index > m.marker) unread)
       """;
 
-  private static final String OLDEST_PAGE =
-      "(SELECT min(p.message) FROM chat_page p WHERE " + PageStatus.IS_WAITING + ")";
-
-  /**
-   * Reading doesn't answer a page. The conditions are written so that the index is searched from
-   * the oldest waiting page on, because the last mail about a page may be years old.
-   */
-  private static final String CALLS =
-      """
-      FROM chat_activity a CROSS JOIN chat_event CROSS JOIN chat_page p
-      CROSS JOIN chat_event m CROSS JOIN chat_conversation c
-      WHERE a.account = x.account AND a.is_read IN (0, 1) AND a.log_index >= %s
-        AND a.log_index - x.paged_index > 0 AND a.cause = 'page'
-        AND chat_event.log_index = a.message AND chat_event.text IS NOT NULL
-        AND p.root = coalesce(chat_event.thread, a.message) AND p.message <= a.message AND %s
-        AND m.log_index = p.message AND c.id = m.conversation AND %s
-      """
-          .formatted(
-              OLDEST_PAGE, PageStatus.IS_WAITING, Visibility.readable("p.message", "x.account"));
-
-  private static final String ITEM =
-      """
-      SELECT chat_event.log_index AS entry, chat_event.at, m.log_index AS message, m.author,
-        (SELECT name FROM chat_display_name WHERE account = m.account) AS display_name,
-        c.id AS conversation, CASE WHEN c.id < 0 THEN '' ELSE c.name END AS room
-      """;
-
   private static final Interest.Sql INTEREST =
       new Interest.Sql(
           ":me",
@@ -77,13 +48,20 @@ public final class DueQueries {
           "m.thread_only IS NULL",
           "coalesce(m.account, 0)");
 
-  /** {@code @here} is meant for those who are there, and a page has its own mail. */
+  /**
+   * {@code @here} is meant for those who are there. A page counts as the mention that it is, and
+   * its rounds don't, because nobody wrote them.
+   */
   private static final String UNREAD =
       """
-      %s, m.thread_only IS NULL AS is_in_room, %s
+      SELECT chat_event.log_index AS entry, chat_event.at, m.log_index AS message, m.author,
+        (SELECT name FROM chat_display_name WHERE account = m.account) AS display_name,
+        c.id AS conversation, CASE WHEN c.id < 0 THEN '' ELSE c.name END AS room,
+        m.thread_only IS NULL AS is_in_room, %s
       FROM (SELECT log_index AS entry, message FROM chat_activity
           WHERE account = :me AND is_read = 0 AND log_index > :after
-            AND cause IN ('mention', 'reply', 'group', 'channel')
+            AND cause IN ('mention', 'reply', 'group', 'channel', 'page') AND NOT EXISTS
+              (SELECT 1 FROM chat_mark WHERE name = 'round' AND target = chat_activity.message)
         UNION SELECT e.log_index, e.log_index FROM chat_follower w CROSS JOIN chat_event e
           WHERE w.account = :me AND w.last_reply > :after AND w.last_reply > w.marker
             AND e.thread = w.root AND e.log_index > :after AND %s
@@ -97,7 +75,6 @@ public final class DueQueries {
       %s AND m.text IS NOT NULL AND NOT %s
       """
           .formatted(
-              ITEM,
               INTEREST.columns(),
               ThreadColumns.reachesMe("e"),
               INTEREST.whereUnread(),
@@ -112,9 +89,6 @@ public final class DueQueries {
 
   /** What a mail is about. */
   public enum Topic {
-    PAGE(
-        "0",
-        "x.status = 'confirmed' AND " + OLDEST_PAGE + " > 0 AND EXISTS (SELECT 1 " + CALLS + ")"),
     CONFIRMATION("0", "x.to_confirm = 1"),
     MESSAGES(NEWEST_UNREAD, "x.status = 'confirmed'");
 
@@ -142,7 +116,7 @@ public final class DueQueries {
   /**
    * A message that a mail may name. It has no text, so no mail can contain one.
    *
-   * @param entry the index of the message, or of the edit or round that has reached the account
+   * @param entry the index of the message, or of the edit that has reached the account
    * @param atMillis the time of that entry
    * @param room empty if the conversation is direct
    */
@@ -178,12 +152,6 @@ public final class DueQueries {
     return select(UNREAD + "ORDER BY 1", to.account(), to.mailedIndex(), wanted).stream()
         .flatMap(Optional::stream)
         .toList();
-  }
-
-  /** Returns the calls of waiting pages since the last mail about one, oldest first. */
-  public List<Item> calls(MailAddress to) {
-    String query = ITEM + CALLS.replace("x.account", ":me").replace("x.paged_index", ":after");
-    return select(query + "ORDER BY 1", to.account(), to.pagedIndex(), (row, context) -> item(row));
   }
 
   /**

@@ -15,7 +15,6 @@ import java.util.Locale;
  * @param toConfirm whether its confirmation has yet to be sent
  * @param mailedIndex the log index up to which messages need no mail
  * @param mailedAtMillis the time of the last mail about messages, or 0
- * @param pagedIndex the same for pages, like {@code pagedAtMillis}
  */
 public record MailAddress(
     long account,
@@ -26,14 +25,12 @@ public record MailAddress(
     long atMillis,
     boolean toConfirm,
     long mailedIndex,
-    long mailedAtMillis,
-    long pagedIndex,
-    long pagedAtMillis) {
+    long mailedAtMillis) {
 
   static final String SELECT =
       """
-      SELECT account, address, status, secret, since, at, to_confirm, mailed_index, mailed_at,
-        paged_index, paged_at FROM chat_mail
+      SELECT account, address, status, secret, since, at, to_confirm, mailed_index, mailed_at
+      FROM chat_mail
       """;
 
   /** Only a confirmed address gets mails about the chat. */
@@ -61,9 +58,7 @@ public record MailAddress(
         row.getLong("at"),
         row.getLong("to_confirm") == 1,
         row.getLong("mailed_index"),
-        row.getLong("mailed_at"),
-        row.getLong("paged_index"),
-        row.getLong("paged_at"));
+        row.getLong("mailed_at"));
   }
 
   /** Returns the path of the link that confirms this address. */

@@ -57,8 +57,8 @@ public record MailRules(Statements sql) {
     sql.update(
         """
         INSERT INTO chat_mail (account, address, status, secret, since, at, to_confirm,
-          mailed_index, mailed_at, paged_index, paged_at)
-        VALUES (?, ?, 'unconfirmed', ?, ?, ?, ?, 0, 0, 0, 0)
+          mailed_index, mailed_at)
+        VALUES (?, ?, 'unconfirmed', ?, ?, ?, ?, 0, 0)
         """,
         account,
         command.address(),
@@ -87,10 +87,7 @@ public record MailRules(Statements sql) {
     }
     change(command.account(), Status.CONFIRMED);
     sql.update(
-        "UPDATE chat_mail SET mailed_index = ?, paged_index = ? WHERE account = ?",
-        now.index(),
-        now.index(),
-        command.account());
+        "UPDATE chat_mail SET mailed_index = ? WHERE account = ?", now.index(), command.account());
     return new Accepted(now.index(), false);
   }
 
@@ -112,8 +109,7 @@ public record MailRules(Statements sql) {
       }
       switch (outcome.kind()) {
         case CONFIRMATION -> change(outcome.account(), status.get());
-        case MESSAGES -> advance("mailed", outcome, now);
-        case PAGE -> advance("paged", outcome, now);
+        case MESSAGES -> advance(outcome, now);
         case REFUSED -> change(outcome.account(), Status.REFUSED);
       }
     }
@@ -124,17 +120,13 @@ public record MailRules(Statements sql) {
   /** Keeps a restored chat from sending anything about the time before its backup. */
   public void restored() throws SQLException {
     sql.execute("DELETE FROM chat_mail WHERE status = 'unconfirmed'");
-    sql.execute(
-        """
-        UPDATE chat_mail SET mailed_index = (SELECT log_index FROM chat_applied),
-          paged_index = (SELECT log_index FROM chat_applied)
-        """);
+    sql.execute("UPDATE chat_mail SET mailed_index = (SELECT log_index FROM chat_applied)");
   }
 
-  private void advance(String kind, Outcome outcome, Moment now) throws SQLException {
+  private void advance(Outcome outcome, Moment now) throws SQLException {
     sql.update(
-        "UPDATE chat_mail SET %1$s_index = ?, %1$s_at = ? WHERE account = ? AND %1$s_index < ?"
-            .formatted(kind),
+        "UPDATE chat_mail SET mailed_index = ?, mailed_at = ? WHERE account = ? AND mailed_index <"
+            + " ?",
         outcome.index(),
         now.atMillis(),
         outcome.account(),

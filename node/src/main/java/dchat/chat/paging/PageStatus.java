@@ -21,9 +21,6 @@ public record PageStatus(long id, PageState state, Optional<String> takenBy) {
   /** The condition that the page {@code p} has a status. */
   public static final String IS_SHOWN = "(p.state = 'taken' OR " + StoredPage.IS_OPEN + ")";
 
-  /** The condition that the page {@code p} still calls people. */
-  public static final String IS_WAITING = StoredPage.IS_WAITING;
-
   /** Selects the message whose text the rounds of the page {@code p} show. */
   public static final String LATEST = StoredPage.LATEST;
 

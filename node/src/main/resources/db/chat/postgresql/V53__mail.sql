@@ -15,10 +15,7 @@ CREATE TABLE chat_mail (
   to_confirm   BIGINT NOT NULL,
   -- The log index up to which messages need no mail, and the time of the last such mail, or 0.
   mailed_index BIGINT NOT NULL,
-  mailed_at    BIGINT NOT NULL,
-  -- The same for pages.
-  paged_index  BIGINT NOT NULL,
-  paged_at     BIGINT NOT NULL
+  mailed_at    BIGINT NOT NULL
 );
 
 -- The confirmations that were asked for lately, for their limits.

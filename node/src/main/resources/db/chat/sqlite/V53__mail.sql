@@ -15,10 +15,7 @@ CREATE TABLE chat_mail (
   to_confirm   INTEGER NOT NULL,
   -- The log index up to which messages need no mail, and the time of the last such mail, or 0.
   mailed_index INTEGER NOT NULL,
-  mailed_at    INTEGER NOT NULL,
-  -- The same for pages.
-  paged_index  INTEGER NOT NULL,
-  paged_at     INTEGER NOT NULL
+  mailed_at    INTEGER NOT NULL
 ) STRICT;
 
 -- The confirmations that were asked for lately, for their limits.

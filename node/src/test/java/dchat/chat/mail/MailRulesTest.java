@@ -66,7 +66,7 @@ class MailRulesTest {
 
     long index = people.accepted(new ConfirmAddress(people.account("bob"), since));
     MailAddress confirmed = of("bob");
-    assertThat(List.of(confirmed.mailedIndex(), confirmed.pagedIndex())).containsOnly(index);
+    assertThat(confirmed.mailedIndex()).isEqualTo(index);
 
     people.accepted(new ConfirmAddress(people.account("bob"), since));
     people.accepted(set("bob", "Bob@example.org"));
@@ -78,15 +78,14 @@ class MailRulesTest {
   void a_repeated_record_keeps_the_time_of_the_mail() {
     long since = people.accepted(set("bob", "bob@example.org"));
     long index = people.accepted(new ConfirmAddress(people.account("bob"), since)) + 1;
-    record(since, Kind.PAGE, index);
-    MailAddress paged = of("bob");
-    assertThat(paged.pagedAtMillis()).isPositive();
-    assertThat(paged.mailedAtMillis()).isZero();
+    record(since, Kind.MESSAGES, index);
+    MailAddress mailed = of("bob");
+    assertThat(mailed.mailedAtMillis()).isPositive();
 
     people.now += 1_000;
-    record(since, Kind.PAGE, index);
+    record(since, Kind.MESSAGES, index);
 
-    assertThat(of("bob")).isEqualTo(paged);
+    assertThat(of("bob")).isEqualTo(mailed);
   }
 
   @Test

@@ -32,7 +32,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -140,11 +139,8 @@ class BackupFileTest {
 
     long end = source.chat.lastAppliedIndex();
     assertThat(new MailAddresses(source.queries).of(2)).isPresent();
-    assertThat(
-            new MailAddresses(target.queries)
-                .of(2)
-                .map(to -> List.of(to.mailedIndex(), to.pagedIndex())))
-        .isEqualTo(confirmed ? Optional.of(List.of(end, end)) : Optional.empty());
+    assertThat(new MailAddresses(target.queries).of(2).map(to -> to.mailedIndex()))
+        .isEqualTo(confirmed ? Optional.of(end) : Optional.empty());
   }
 
   @Test
