@@ -37,6 +37,9 @@ final class Outbox {
   /** For each topic, so that confirmations don't wait. Providers allow few connections. */
   static final int MAX_AT_ONCE = 3;
 
+  /** After so many in a row, the rest waits for the next look, because the server may be down. */
+  static final int MAX_FAILURES = 10;
+
   private record Key(Topic topic, long account, long since) {}
 
   private record Retry(long firstMillis, long lastMillis) {
@@ -55,8 +58,9 @@ final class Outbox {
   private final Map<Topic, Queue<Key>> waiting = new HashMap<>();
   private final Set<Key> sending = new HashSet<>();
   private final Map<Key, Outcome> unrecorded = new ConcurrentHashMap<>();
-  private final Map<Key, Retry> retries = new ConcurrentHashMap<>();
+  private final Map<Key, Retry> retries = new HashMap<>();
   private long lookedAtMillis;
+  private int failuresInARow;
 
   /**
    * @param senders runs each task on another thread, or drops it if this node no longer leads
@@ -101,9 +105,13 @@ final class Outbox {
                 .filter(key -> !sending.contains(key) && !unrecorded.containsKey(key))
                 .filter(key -> !retries.containsKey(key) || retries.get(key).isDue(now))
                 // Addresses that hang mustn't occupy the connections before the others.
-                .sorted(Comparator.comparing(retries::containsKey))
+                .sorted(Comparator.comparingLong(this::failedAtMillis))
                 .toList()));
     sendNext(topic);
+  }
+
+  private long failedAtMillis(Key key) {
+    return retries.containsKey(key) ? retries.get(key).lastMillis() : 0;
   }
 
   private synchronized void sendNext(Topic topic) {
@@ -138,22 +146,25 @@ final class Outbox {
         outcomes.refused();
         finish(key, new Outcome(key.account(), key.since(), Kind.REFUSED, 0));
       }
-      case Result.Failed(String why) -> {
-        long now = clock.millis();
-        if (!retries.containsKey(key)) {
-          String reason = why.replace(letter.mail().to(), "ADDRESS");
-          LOG.warn(
-              "the mail server didn't accept a mail for account {}: {}", key.account(), reason);
-        }
-        Retry retry =
-            retries.merge(
-                key, new Retry(now, now), (old, last) -> new Retry(old.firstMillis(), now));
-        outcomes.failed(key.account(), key.topic() != Topic.CONFIRMATION, retry.firstMillis());
-      }
+      case Result.Failed(String why) -> fail(key, why.replace(letter.mail().to(), "ADDRESS"));
+    }
+  }
+
+  private synchronized void fail(Key key, String why) {
+    long now = clock.millis();
+    if (!retries.containsKey(key)) {
+      LOG.warn("the mail server didn't accept a mail for account {}: {}", key.account(), why);
+    }
+    long first = retries.getOrDefault(key, new Retry(now, now)).firstMillis();
+    retries.put(key, new Retry(first, now));
+    outcomes.failed(key.account(), key.topic() != Topic.CONFIRMATION, first);
+    if (++failuresInARow % MAX_FAILURES == 0) {
+      waiting.get(key.topic()).clear();
     }
   }
 
   private synchronized void finish(Key key, Outcome outcome) {
+    failuresInARow = 0;
     retries.remove(key);
     unrecorded.put(key, outcome);
   }
