@@ -154,6 +154,16 @@ class OutboxTest {
   }
 
   @Test
+  void what_others_do_does_not_end_the_wait_for_the_next_mail() {
+    chat.putOnCall(List.of("bob", "carl"));
+    long page = chat.accepted(chat.naming("oncall", chat.post(chat.id(), "ann", "general")));
+    assertThat(pass(20)).hasSize(1);
+    chat.accepted(new PagingCommand.TakePages(chat.by("carl"), List.of(page)));
+    mention("ann");
+    assertThat(pass(HOUR)).isEmpty();
+  }
+
+  @Test
   void a_leader_whose_clock_was_a_year_ahead_delays_nothing() {
     chat.now += Duration.ofDays(365).toMillis();
     mention("ann");
@@ -192,6 +202,26 @@ class OutboxTest {
     server = mail -> new Result.Sent("250");
     assertThat(pass(4 * HOUR)).hasSize(1);
     assertThat(chat.outcomes.warning()).isEmpty();
+  }
+
+  @Test
+  void a_server_that_fails_gets_few_attempts_however_many_mails_are_due() {
+    int people = 3 * Outbox.MAX_FAILURES;
+    for (int i = 1; i < people; i++) {
+      chat.register("user" + i);
+      chat.giveAddress("user" + i);
+    }
+    server = mail -> new Result.Failed("535 wrong password");
+    chat.accepted(chat.naming("channel", chat.post(chat.id(), "ann", "general")));
+    pass(15);
+    assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED))
+        .isBetween(1L, (long) Outbox.MAX_FAILURES + Outbox.MAX_AT_ONCE);
+
+    server =
+        mail -> mail.to().startsWith("user29") ? new Result.Sent("250") : new Result.Failed("450");
+    assertThat(pass(3)).as("failing addresses starve no other").hasSize(1);
+    server = mail -> new Result.Sent("250");
+    assertThat(pass(5)).hasSize(people - 1);
   }
 
   @Test

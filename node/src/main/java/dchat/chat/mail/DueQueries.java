@@ -154,15 +154,12 @@ public final class DueQueries {
         .toList();
   }
 
-  /**
-   * Returns whether the account has read anything since its last mail. Reading a thread leaves only
-   * the index of a changed preference, so any such change counts.
-   */
+  /** Returns whether the account has read a conversation or a thread since its last mail. */
   public boolean hasRead(MailAddress to) {
     String query =
         """
         SELECT 1 FROM chat_membership WHERE account = :me AND marker_index > :after
-        UNION ALL SELECT 1 FROM chat_preference WHERE account = :me AND changed_index > :after
+        UNION ALL SELECT 1 FROM chat_mail WHERE account = :me AND read_index > :after
         """;
     return !select(query, to.account(), to.mailedIndex(), (row, context) -> true).isEmpty();
   }

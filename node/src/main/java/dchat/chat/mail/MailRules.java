@@ -117,6 +117,11 @@ public record MailRules(Statements sql) {
     return new Accepted(now.index(), false);
   }
 
+  /** Notes that an account has read a thread. Other reading leaves its index in the marker. */
+  public void readThread(long account, Moment now) throws SQLException {
+    sql.update("UPDATE chat_mail SET read_index = ? WHERE account = ?", now.index(), account);
+  }
+
   /** Keeps a restored chat from sending anything about the time before its backup. */
   public void restored() throws SQLException {
     sql.execute("DELETE FROM chat_mail WHERE status = 'unconfirmed'");

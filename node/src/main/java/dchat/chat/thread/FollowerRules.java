@@ -11,6 +11,7 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Sent;
 import dchat.chat.conversation.Place;
+import dchat.chat.mail.MailRules;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -90,8 +91,11 @@ public final class FollowerRules {
     long marker = Math.min(command.marker(), now.index());
     boolean hadItems =
         batch.tables().activity().readThread(account, root.getAsLong(), marker, command.seen());
-    return PreferenceChanges.accept(
-        batch, tables.read(root.getAsLong(), account, marker) || hadItems, account, now);
+    boolean isChanged = tables.read(root.getAsLong(), account, marker) || hadItems;
+    if (isChanged) {
+      new MailRules(batch.tables().sql()).readThread(account, now);
+    }
+    return PreferenceChanges.accept(batch, isChanged, account, now);
   }
 
   /** Returns false if nothing was unread. */

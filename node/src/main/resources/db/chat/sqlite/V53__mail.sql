@@ -15,7 +15,9 @@ CREATE TABLE chat_mail (
   to_confirm   INTEGER NOT NULL,
   -- The log index up to which messages need no mail, and the time of the last such mail, or 0.
   mailed_index INTEGER NOT NULL,
-  mailed_at    INTEGER NOT NULL
+  mailed_at    INTEGER NOT NULL,
+  -- The last entry with which the account read a thread.
+  read_index   INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 
 -- The confirmations that were asked for lately, for their limits.
