@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.mail.MailAddresses;
 import dchat.mail.TestMailServer;
 import dchat.mail.TestMailServer.Received;
+import dchat.raft.cluster.Warning;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,23 @@ class MailJourneyTest extends HttpTest {
       assertThat(status()).isEqualTo("stopped");
       assertThat(server.all()).hasSize(2);
     }
+  }
+
+  @Test
+  void only_the_leader_warns_of_a_server_that_keeps_failing() throws Exception {
+    start();
+    long first = node.nowMillis;
+    node.services.mails().failed(2, true, first);
+    node.nowMillis += Duration.ofMinutes(10).toMillis();
+    node.services.mails().failed(2, true, first);
+    assertThat(node.services.warnings(List.of()))
+        .extracting(Warning::kind)
+        .contains(Warning.Kind.MAIL);
+
+    node.status.set(HttpFixture.following(2, Optional.empty()));
+    assertThat(node.services.warnings(List.of()))
+        .extracting(Warning::kind)
+        .doesNotContain(Warning.Kind.MAIL);
   }
 
   /** Returns whether the mail is recorded. */

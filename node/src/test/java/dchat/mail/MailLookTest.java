@@ -59,6 +59,8 @@ class MailLookTest {
       assertThat(mails).isEqualTo(PEOPLE / 4);
       measure("busy, each minute", 20, 60, 100);
       measure("busy, each second", 50, 1, 1);
+      chat.elect(this::send, Set::of);
+      measure("a new leader, warmed up", 2, 60, 1);
       measure("becoming idle", 30, 60, 0);
       measure("idle", 30, 60, 0);
       assertThat(mails).isEqualTo(PEOPLE / 4);

@@ -13,9 +13,11 @@ import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.RaftStatus.Role;
 import dchat.raft.cluster.Timing;
+import dchat.service.MailOutcomes;
 import dchat.service.Overload;
 import dchat.verification.VerificationStatus;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,6 +154,19 @@ class NodeMetricsTest {
             "process_cpu_usage",
             "process_files_open_files",
             "process_uptime_seconds");
+  }
+
+  @Test
+  void mails_are_counted_by_outcome() {
+    var mails = new MailOutcomes(InstantSource.system());
+    metrics.bindMail(mails);
+    mails.sent();
+    String line = "dchat_mail_attempts_total{cluster=\"chat\",node=\"node0\",outcome=\"%s\"} %s";
+    assertThat(page())
+        .contains(
+            line.formatted("sent", "1.0"),
+            line.formatted("refused", "0.0"),
+            line.formatted("failed", "0.0"));
   }
 
   private List<String> page() {
