@@ -154,6 +154,16 @@ class OutboxTest {
   }
 
   @Test
+  void what_others_do_does_not_end_the_wait_for_the_next_mail() {
+    chat.putOnCall(List.of("bob", "carl"));
+    long page = chat.accepted(chat.naming("oncall", chat.post(chat.id(), "ann", "general")));
+    assertThat(pass(20)).hasSize(1);
+    chat.accepted(new PagingCommand.TakePages(chat.by("carl"), List.of(page)));
+    mention("ann");
+    assertThat(pass(HOUR)).isEmpty();
+  }
+
+  @Test
   void a_leader_whose_clock_was_a_year_ahead_delays_nothing() {
     chat.now += Duration.ofDays(365).toMillis();
     mention("ann");
@@ -165,28 +175,18 @@ class OutboxTest {
   }
 
   @Test
-  void a_page_is_mailed_at_once_and_its_rounds_every_five_minutes_until_it_is_taken() {
-    connected.add(chat.account("bob"));
-    chat.putOnCall(List.of("bob"));
+  void a_page_counts_as_one_mention_and_its_rounds_as_none() {
+    chat.giveAddress("carl");
+    chat.putOnCall(List.of("bob", "carl"));
     long page = chat.accepted(chat.naming("oncall", chat.post(chat.id(), "ann", "general")));
-    chat.accepted(chat.read("bob", GENERAL));
-    assertThat(pass(1)).extracting(Mail::subject).containsExactly("You are paged by ann");
-    for (int round = 0; round < 2; round++) {
-      assertThat(pass(2)).isEmpty();
+    chat.accepted(chat.read("carl", GENERAL));
+    for (int round = 0; round < 4; round++) {
+      assertThat(pass(3)).isEmpty();
       chat.accepted(new PagingCommand.AdvancePage(page));
     }
-    assertThat(pass(2))
-        .singleElement()
-        .extracting(Mail::text)
-        .asString()
-        .contains(
-            "1 page in #general from ann:\nhttps://chat.example.org/#/message/" + page + "\n");
-
-    chat.accepted(new PagingCommand.AdvancePage(page));
-    chat.accepted(new PagingCommand.TakePages(chat.by("bob"), List.of(page)));
-    chat.accepted(new PagingCommand.AdvancePage(page));
-    connected.clear();
-    assertThat(pass(HOUR)).isEmpty();
+    assertThat(pass(HOUR))
+        .extracting(mail -> mail.to() + ": " + mail.subject())
+        .containsExactly("bob@example.org: 1 unread message from ann");
   }
 
   @Test
@@ -202,6 +202,26 @@ class OutboxTest {
     server = mail -> new Result.Sent("250");
     assertThat(pass(4 * HOUR)).hasSize(1);
     assertThat(chat.outcomes.warning()).isEmpty();
+  }
+
+  @Test
+  void a_server_that_fails_gets_few_attempts_however_many_mails_are_due() {
+    int people = 3 * Outbox.MAX_FAILURES;
+    for (int i = 1; i < people; i++) {
+      chat.register("user" + i);
+      chat.giveAddress("user" + i);
+    }
+    server = mail -> new Result.Failed("535 wrong password");
+    chat.accepted(chat.naming("channel", chat.post(chat.id(), "ann", "general")));
+    pass(15);
+    assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED))
+        .isBetween(1L, (long) Outbox.MAX_FAILURES + Outbox.MAX_AT_ONCE);
+
+    server =
+        mail -> mail.to().startsWith("user29") ? new Result.Sent("250") : new Result.Failed("450");
+    assertThat(pass(3)).as("failing addresses starve no other").hasSize(1);
+    server = mail -> new Result.Sent("250");
+    assertThat(pass(5)).hasSize(people - 1);
   }
 
   @Test
@@ -228,12 +248,11 @@ class OutboxTest {
   }
 
   @Test
-  void a_slow_address_delays_no_other_and_slow_mails_delay_no_page() {
+  void a_slow_address_delays_no_other_and_slow_mails_delay_no_confirmation() {
     for (int i = 0; i < 2 * Outbox.MAX_AT_ONCE; i++) {
       chat.register("user" + i);
       chat.giveAddress("user" + i);
     }
-    chat.putOnCall(List.of("bob"));
     chat.accepted(chat.naming("channel", chat.post(chat.id(), "ann", "general")));
     pass(1);
     chat.now += Duration.ofMinutes(15).toMillis();
@@ -241,8 +260,8 @@ class OutboxTest {
     List<Runnable> hanging = List.copyOf(chat.tasks);
     chat.tasks.clear();
 
-    chat.accepted(chat.naming("oncall", chat.post(chat.id(), "ann", "general")));
-    assertThat(pass(1)).extracting(Mail::subject).containsExactly("You are paged by ann");
+    chat.accepted(new MailCommand.SetAddress(chat.session("carl"), "carl@example.org", "s"));
+    assertThat(pass(1)).extracting(Mail::to).containsExactly("carl@example.org");
     hanging.stream().skip(1).forEach(Runnable::run);
     assertThat(pass(5))
         .extracting(Mail::to)
