@@ -105,6 +105,7 @@ final class SimulatedCluster implements SimulationCluster {
               answers.replies(id, root, part);
           case Request.OneRoom(ConversationId id) -> answers.room(id).map(Room::of);
           case Request.Message(MessageLink link) -> answers.message(link.index());
+          case Request.Quoted(MessageLink link) -> answers.message(link.index());
           case Request.Reach reach -> new Outcome.Done<>(Audience.NOBODY);
           case Request.Away away -> new Outcome.Done<>(Audience.NOBODY);
           case Request.OwnEmail email -> new Outcome.Rejected<>("not-found", "no mail");
