@@ -8,7 +8,6 @@ import dchat.chat.attention.QuietHours;
 import dchat.chat.attention.WeeklyHours;
 import dchat.chat.command.MailCommand.Kind;
 import dchat.chat.command.MailCommand.Outcome;
-import dchat.chat.command.Restriction;
 import dchat.chat.command.SessionRef;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.mail.DueQueries;
@@ -121,7 +120,7 @@ final class DueMails {
     Optional<Account> account = chat.accounts().withId(to.account());
     if (account.isEmpty()
         || moderation.isDeactivated(to.account())
-        || isBanned(moderation, to, now)) {
+        || moderation.isBanned(to.account(), now)) {
       return false;
     }
     return switch (topic) {
@@ -135,13 +134,6 @@ final class DueMails {
   private static boolean hasDevice(Account account, Mailbox box, long now) {
     return box.sessions().stream()
         .anyMatch(session -> account.isSession(new SessionRef(account.id(), session), now));
-  }
-
-  private static boolean isBanned(Moderation moderation, MailAddress to, long now) {
-    return moderation
-        .restriction(subject -> subject.account() == to.account(), Optional.empty(), now)
-        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
-        .isPresent();
   }
 
   /** Returns the mail that an account needs now, by its present address and access. */
