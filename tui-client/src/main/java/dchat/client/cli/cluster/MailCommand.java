@@ -20,7 +20,13 @@ public final class MailCommand {
 
   @Command(
       name = "test",
-      description = "Send a test mail, and print the mail server's answer (owners).")
+      description = "Send a test mail, and print the mail server's answer (owners).",
+      footer = {
+        "",
+        "Examples:",
+        "  dchat mail test ann@example.org",
+        "  dchat mail test ann@example.org --node https://chat2.example.org"
+      })
   static final class SendTest implements Callable<Integer> {
     @Mixin private ApiOptions api;
 
