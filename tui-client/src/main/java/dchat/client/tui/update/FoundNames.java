@@ -78,6 +78,14 @@ public final class FoundNames {
                   + " is registered. If that is you, enter the password; if not, Esc and /name"
                   + " another");
     }
+    // A chat without guests tells strangers no names.
+    if (required && isNew && registered.isEmpty()) {
+      return model
+          .identity(new Identity.Locked(Identity.Why.REQUIRED, true))
+          .note(
+              "if %s is your account, enter its password; if you are new, Esc and /register %s CODE"
+                  .formatted(name, name));
+    }
     // If nobody owns the name, its messages from earlier are the reader's.
     Model seated = isFree ? model.back(name) : model;
     String welcome =

@@ -420,6 +420,14 @@ class SigningInTest {
   }
 
   @Test
+  void a_chat_that_hides_its_names_asks_for_the_password_of_any() {
+    c.stream(
+        new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first.", false));
+    c.send(FoundNames.welcome("ann").replied(new Outcome.Rejected<>("sign-in-required", "")));
+    assertThat(c.screen()).contains("password of ann>").doesNotContain("registered yet");
+  }
+
+  @Test
   void under_another_name_the_client_asks_again_whether_guests_may_read() {
     c.stream(
         new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first.", false));
