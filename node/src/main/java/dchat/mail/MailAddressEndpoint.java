@@ -77,7 +77,8 @@ public final class MailAddressEndpoint extends Endpoint {
     String address = await(request.fields("address")).required("address").strip();
     if (!SetAddress.isAddress(address)) {
       throw ProblemType.INVALID_ADDRESS.exception(
-          "address", "Enter one e-mail address in ASCII, such as ann@example.org.");
+          "address",
+          "Enter an e-mail address such as ann@example.org, in unaccented Latin letters.");
     }
     return address;
   }
