@@ -77,20 +77,12 @@ class SnapshotTablesTest {
         Connection connection = data.chat().writer().getConnection()) {
       var tables = new SnapshotTables(connection, SqlDialect.SQLITE);
       List<String> before = schema(connection);
+      // What the schema alone costs depends on the size of the file.
+      bytesToInstall(tables, connection, 10_000);
+      long forSchema = bytesToInstall(tables, connection, 1);
       for (int snapshot = 1; snapshot <= 2; snapshot++) {
-        tables.prepare();
-        tables.insert(List.of(new Row("chat_applied", List.of(1L, 100L, 1L, 0L), false)));
-        tables.insert(
-            LongStream.range(0, 10_000)
-                .mapToObj(id -> List.<Object>of("m" + id, id, new byte[500]))
-                .map(cells -> new Row("chat_accepted", cells, false))
-                .toList());
-        new Statements(connection).execute("PRAGMA wal_checkpoint(TRUNCATE)");
-
-        tables.install(new byte[] {1});
-
-        assertThat(Files.size(folder.resolve("chat.db-wal"))).isLessThan(1_000_000);
-        tables.drop();
+        // The rows have 5 MB.
+        assertThat(bytesToInstall(tables, connection, 10_000)).isLessThan(forSchema + 100_000);
         assertThat(count(connection, "SELECT count(*) FROM chat_accepted")).isEqualTo(10_000);
         assertThat(schema(connection)).isEqualTo(before);
         assertThat(new Statements(connection).list("PRAGMA integrity_check", r -> r.getString(1)))
@@ -137,6 +129,23 @@ class SnapshotTablesTest {
       sql.update("DELETE FROM chat_accepted");
       assertThat(size.bytes()).isBetween(1L, 1_000_000L);
     }
+  }
+
+  /** Installs a snapshot with this many rows, and returns what the last step has written. */
+  private long bytesToInstall(SnapshotTables tables, Connection connection, int rows)
+      throws Exception {
+    tables.prepare();
+    tables.insert(List.of(new Row("chat_applied", List.of(1L, 100L, 1L, 0L), false)));
+    tables.insert(
+        LongStream.range(0, rows)
+            .mapToObj(id -> List.<Object>of("m" + id, id, new byte[500]))
+            .map(cells -> new Row("chat_accepted", cells, false))
+            .toList());
+    new Statements(connection).execute("PRAGMA wal_checkpoint(TRUNCATE)");
+    tables.install(new byte[] {1});
+    long written = Files.size(folder.resolve("chat.db-wal"));
+    tables.drop();
+    return written;
   }
 
   /** SQLite puts the name of a renamed table in quotes. */
