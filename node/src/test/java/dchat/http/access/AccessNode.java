@@ -64,7 +64,7 @@ final class AccessNode implements AutoCloseable {
     LogCommand command = LogCommand.decode(propose.command());
     if (command instanceof AccountCommand.KeepAlive
         || command instanceof AccountCommand.SignInFailed
-        || command instanceof ModerationCommand.Note) {
+        || command instanceof ModerationCommand.Note note && !note.action().equals("export")) {
       return LOST;
     }
     if (holds) {
