@@ -7,6 +7,12 @@ export async function pageHeaders(timeout) {
   return (await fetch('/', { method: 'HEAD', cache: 'no-store', credentials: 'omit', signal })).headers;
 }
 
+/** Puts a file into the browser's HTTP cache, if its node answers. @param {string} url */
+export const cacheFile = (url) =>
+  fetch(url)
+    .then((answer) => answer.blob())
+    .catch(() => {});
+
 /** Clears the browser's HTTP cache, which each origin has to do for its own files. @param {string[]} nodes */
 export function clearCaches(nodes) {
   for (const origin of new Set([location.origin, ...nodes])) {

@@ -2,6 +2,7 @@
 /** Puts the files that the page loads on demand into the browser's cache, because only its own node can serve them. */
 
 import { pause } from '../api/retry.js';
+import { cacheFile } from '../api/site.js';
 import { emojis } from '../emoji/emoji.js';
 import { scriptUrl } from './scripts.js';
 
@@ -11,8 +12,6 @@ export async function preload({ nodes, model }) {
   if (nodes.all.length < 2) return;
   // One after the other, because each parallel request would need a TLS handshake.
   await emojis();
-  for (const url of [scriptUrl('highlighter'), scriptUrl('formats')])
-    await fetch(url)
-      .then((answer) => answer.blob())
-      .catch(() => {});
+  await cacheFile(scriptUrl('highlighter'));
+  await cacheFile(scriptUrl('formats'));
 }
