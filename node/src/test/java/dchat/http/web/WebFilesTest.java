@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("gate")
 class WebFilesTest {
-  private static final int MAX_BYTES = 228_000;
+  private static final int MAX_BYTES = 223_000;
   private static final List<String> ASSETS =
       List.of("bundle.js", "icon.svg", "icon-unread.svg", "icon.png", "manifest.webmanifest");
 
