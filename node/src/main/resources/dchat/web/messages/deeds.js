@@ -132,14 +132,19 @@ function fixInPlace(menu) {
 /** @extends {Component<{deeds: Deed[], refresh: (again: boolean) => void}, {menu: '' | 'up' | 'down'}>} */
 export class DeedBar extends Component {
   dismiss = (/** @type {any} */ { target }) => this.state.menu && !target.closest?.('.deeds') && this.setState({ menu: '' });
+  /** The window's height when the menu was placed. A lower window may cut it off, while a closing keyboard doesn't. */
+  height = 0;
+  resized = () => this.state.menu && innerHeight < this.height && this.setState({ menu: '' });
 
   componentDidMount() {
     this.props.refresh(false);
+    addEventListener('resize', this.resized);
     for (const type of DISMISSING) addEventListener(type, this.dismiss, { passive: true });
   }
 
   componentWillUnmount() {
     for (const type of DISMISSING) removeEventListener(type, this.dismiss);
+    removeEventListener('resize', this.resized);
   }
 
   /** The menu opens to the side that has more room. @param {any} event */
@@ -147,6 +152,7 @@ export class DeedBar extends Component {
     const list = currentTarget.closest('.lines').getBoundingClientRect();
     const side = currentTarget.getBoundingClientRect().top > list.top + list.height / 2 ? 'up' : 'down';
     if (!this.state.menu) this.props.refresh(true);
+    this.height = innerHeight;
     this.setState({ menu: this.state.menu ? '' : side });
   }
 
