@@ -38,8 +38,20 @@ final class DemoNetwork {
 
   private static final int MAX_FRAME_BYTES = 2 << 20;
 
+  private record Listener(ServerSocket socket, Thread acceptor) {
+    /** The system keeps the port open until the thread has returned from {@code accept}. */
+    void close() {
+      DemoNetwork.close(socket);
+      try {
+        acceptor.join();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
   private final Map<String, List<Integer>> ports;
-  private final Map<String, List<ServerSocket>> listeners = new HashMap<>();
+  private final Map<String, List<Listener>> listeners = new HashMap<>();
   private final Map<Long, String> senders = new ConcurrentHashMap<>();
   private volatile List<String> cutOff = List.of();
 
@@ -62,20 +74,21 @@ final class DemoNetwork {
   /** Accepts connections for a node. */
   synchronized void open(String node) throws IOException {
     close(node);
-    List<ServerSocket> opened = new ArrayList<>();
+    List<Listener> opened = new ArrayList<>();
     listeners.put(node, opened);
     for (int port : ports.get(node)) {
-      var listener = new ServerSocket();
-      opened.add(listener);
-      listener.setReuseAddress(true);
-      listener.bind(new InetSocketAddress(HOST, port));
-      Thread.ofPlatform().daemon().start(() -> accept(listener, node));
+      var socket = new ServerSocket();
+      Thread acceptor = Thread.ofPlatform().daemon().unstarted(() -> accept(socket, node));
+      opened.add(new Listener(socket, acceptor));
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(HOST, port));
+      acceptor.start();
     }
   }
 
   /** Refuses new connections to a node. That is how followers notice a dead leader at once. */
   synchronized void close(String node) {
-    Optional.ofNullable(listeners.remove(node)).ifPresent(all -> all.forEach(DemoNetwork::close));
+    Optional.ofNullable(listeners.remove(node)).ifPresent(all -> all.forEach(Listener::close));
   }
 
   private static void close(Closeable socket) {

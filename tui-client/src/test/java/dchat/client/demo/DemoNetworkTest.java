@@ -66,10 +66,14 @@ class DemoNetworkTest {
   }
 
   @Test
-  void a_dead_node_refuses_connections() {
-    network.close("b");
+  void a_dead_node_refuses_connections_and_can_start_again_at_once() throws IOException {
+    for (int round = 0; round < 100; round++) {
+      assertThat(deliver("alive")).contains("alive");
+      network.close("b");
 
-    assertThatExceptionOfType(ConnectException.class).isThrownBy(() -> new Socket(HOST, port));
+      assertThatExceptionOfType(ConnectException.class).isThrownBy(() -> new Socket(HOST, port));
+      network.open("b");
+    }
   }
 
   /** Sends frames on a new connection, and returns all that arrives. */
