@@ -30,10 +30,10 @@ jobs:
             runner: ubuntu-24.04-arm
             files: dchat*-arm64.tar.gz dchat*.deb
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -46,7 +46,7 @@ jobs:
       - name: Select the files
         working-directory: target/release
         run: mkdir upload && cp ${{ matrix.files }} upload
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: part-${{ matrix.architecture }}
           path: target/release/upload
@@ -64,7 +64,7 @@ jobs:
           - architecture: arm64
             runner: ubuntu-24.04-arm
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Build the image, and check that it starts
@@ -76,7 +76,7 @@ jobs:
           printf '%s\n' DCHAT_PUBLIC_HOST=chat.example.org DCHAT_PROXY=caddy "DCHAT_IMAGE=dchat:$version" > .env
           docker compose -f compose.proxy.yaml up --build --detach --wait
           docker save "dchat:$version" | gzip > "dchat-$version-image-$ARCHITECTURE.tar.gz"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: part-image-${{ matrix.architecture }}
           path: dchat-*-image-*.tar.gz
@@ -87,7 +87,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: part-*
           merge-multiple: true
@@ -95,7 +95,7 @@ jobs:
       - name: Write the checksums
         working-directory: release
         run: sha256sum dchat* | tee SHA256SUMS
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: dchat-${{ github.ref_name }}
           path: release

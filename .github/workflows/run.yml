@@ -31,26 +31,26 @@ jobs:
           DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends \
             binutils bzip2 ca-certificates curl e2fsprogs git maven openssl procps unzip xz-utils
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The upgrade tests build earlier releases, and the linter compares with one.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 20
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
       - name: Run the tests
         # Firefox refuses to run as root in a home folder that belongs to the runner's user.
         run: HOME=/root .ci/run ${{ inputs.arguments }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ inputs.arguments || 'gate' }}
           path: |
