@@ -46,6 +46,7 @@
     <java-otp.version>0.4.0</java-otp.version>
     <zxing.version>3.5.4</zxing.version>
     <nimbus.version>11.39</nimbus.version>
+    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <logback.version>1.6.10</logback.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
@@ -258,6 +259,11 @@
             <artifactId>asm</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jose-jwt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.angus</groupId>
