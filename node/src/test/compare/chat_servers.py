@@ -1,8 +1,11 @@
 """Three nodes of DChat, and three of ejabberd with their PostgreSQL, each with accounts user0, user1 and so on."""
 
+import concurrent.futures
+import contextlib
 import glob
 import json
 import os
+import shlex
 import shutil
 import signal
 import socket
@@ -60,11 +63,11 @@ class DChatCluster(DChat):
 
 
 class Ejabberd:
-    """Joined through Mnesia, with accounts, rooms and archives in one shared PostgreSQL."""
+    """Joined through Mnesia, with accounts, rooms and archives in one shared PostgreSQL, which may have standbys."""
 
     client = XmppClient
 
-    def __init__(self, folder, port, cleanup, accounts, erlang_options):
+    def __init__(self, folder, port, cleanup, accounts, erlang_options, replicated):
         if not (installed := glob.glob("/usr/lib/*/ejabberd-*")):
             raise Failure("Install the Debian packages ejabberd, erlang-p1-pgsql and postgresql.")
         self.ports = [port + node for node in range(3)]
@@ -72,6 +75,7 @@ class Ejabberd:
         self._folder = folder
         self._cleanup = cleanup
         self._sql_port = port + 3
+        self._standbys = {"standby1": port + 8, "standby2": port + 9} if replicated else {}
         mapper = cleanup.enter_context(socket.create_server((HOST, port + 4)))
         environment = {
             "PATH": f"{max(glob.glob('/usr/lib/postgresql/*/bin'))}:{os.defpath}",
@@ -91,6 +95,8 @@ class Ejabberd:
             self._process |= {"user": "nobody", "group": "nogroup", "extra_groups": []}
         self._run("sh", "-c", "umask 077; tee password > .erlang.cookie", feed=PASSWORD)
         self._start_database()
+        if replicated:
+            self._verify_synchronous_commits()
         # epmd inherits its socket, because it would otherwise listen on ::1 as well.
         self._spawn(["sh", "-c", "LISTEN_PID=$$ LISTEN_FDS=1 exec epmd -systemd 3<&0"], stdin=mapper)
         for node in range(3):
@@ -110,12 +116,46 @@ class Ejabberd:
     def history(self, room):
         """Returns the numbers of the room's stored messages."""
         query = f"select left(txt, 8) from archive where username = '{room}@conference.localhost'"
-        return [int(number) for number in self._run("psql", "-Atc", query).split()]
+        return [int(number) for number in self._sql(query).split()]
+
+    def verify_standbys(self):
+        """Fails unless every standby is streaming and belongs to the quorum."""
+        query = "select count(*) from pg_stat_replication where state = 'streaming' and sync_state = 'quorum'"
+        self._sql(query, expect=f"{len(self._standbys)}\n")
 
     def _start_database(self):
         self._run("initdb", "-D", "sql", "-U", "postgres", "-A", "md5", "--pwfile=password", "-EUTF8", "--no-locale")
-        self._spawn(["postgres", "-D", "sql", "-h", HOST, "-k", ""], stop=signal.SIGQUIT)
+        quorum = f"ANY 1 ({', '.join(self._standbys)})" if self._standbys else ""
+        self._start_postgres("sql", self._sql_port, f"synchronous_standby_names={quorum}")
+        for name, port in self._standbys.items():
+            # Without a slot, a standby that falls behind could lose its place and stop costing anything.
+            self._run("pg_basebackup", "-D", name, "--write-recovery-conf", "-c", "fast", "--create-slot", "-S", name)
+            self._start_postgres(name, port, f"cluster_name={name}")
         self._run("psql", "-f", "/usr/share/ejabberd/sql/pg.sql")
+
+    def _start_postgres(self, folder, port, setting):
+        self._spawn(["postgres", "-D", folder, "-h", HOST, "-p", port, "-k", "", "-c", setting], stop=signal.SIGQUIT)
+        durable = "select current_setting('fsync'), current_setting('synchronous_commit')"
+        self._sql(durable, port, expect="on|on\n")
+
+    def _verify_synchronous_commits(self):
+        """Fails unless a commit waits while both standbys are frozen, and either one is enough to complete it."""
+        self.verify_standbys()
+        receivers = [int(self._sql("select pid from pg_stat_wal_receiver", port)) for port in self._standbys.values()]
+        for first in receivers:
+            with concurrent.futures.ThreadPoolExecutor() as background, contextlib.ExitStack() as thaw:
+                for pid in receivers:
+                    thaw.callback(os.kill, pid, signal.SIGCONT)
+                    os.kill(pid, signal.SIGSTOP)
+                commit = background.submit(self._sql, "create table probe (); drop table probe")
+                self._sql("select count(*) from pg_stat_activity where wait_event = 'SyncRep'", expect="1\n")
+                if concurrent.futures.wait([commit], timeout=1).done:
+                    raise Failure("PostgreSQL confirmed a commit that no standby had flushed.")
+                os.kill(first, signal.SIGCONT)
+                if concurrent.futures.wait([commit], timeout=20).not_done:
+                    raise Failure("PostgreSQL didn't confirm a commit although one standby was running.")
+                commit.result()
+        print("  verified: a commit waits for either of two standbys")
 
     def _start_node(self, node, accounts, erlang_options):
         port = self.ports[node]
@@ -160,7 +200,11 @@ class Ejabberd:
                 return done.stdout
             time.sleep(1)
         log = self._folder / "output"
-        raise Failure(f"{command[0]}: {done.stdout}{done.stderr}{log.read_text()[-2000:] if log.exists() else ''}")
+        tail = log.read_text()[-2000:] if log.exists() else ""
+        raise Failure(f"{shlex.join(command)}: {done.stdout}{done.stderr}{tail}")
+
+    def _sql(self, query, port=None, expect=""):
+        return self._run("psql", "-p", str(port or self._sql_port), "-Atc", query, expect=expect)
 
     def _erlang(self, node, code):
         address = f"{HOST}:{self.ports[node] + 5}"

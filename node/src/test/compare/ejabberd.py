@@ -4,6 +4,11 @@
 Needs idle Linux, Python 3.11, built checkouts, and Debian 12's ejabberd, erlang-p1-pgsql and postgresql, whose
 services can stay off. The exit code is 1 if a message of step 2 or 4 is unconfirmed, lost or duplicated.
 
+systems:
+  LABEL=CHECKOUT       DChat, which confirms a message once two of three nodes have synced it
+  ejabberd             with one PostgreSQL server
+  ejabberd-replicated  with two PostgreSQL standbys as well; a commit waits until either one has synced it
+
 steps:
   1. writers post as fast as they can, first in one room, then each in a room of their own
   2. a crowd reads one room
@@ -36,6 +41,7 @@ from chat_servers import DChatCluster, Ejabberd
 from servers import Failure
 
 PACED_WRITERS = 3
+EJABBERDS = {"ejabberd": False, "ejabberd-replicated": True}  # whether PostgreSQL has standbys
 
 
 def cpu_by_process(system):
@@ -91,6 +97,8 @@ async def writes(system, options, prefix, rooms, warmup, seconds):
         servers, own = await cores(system, end - now())
         await asyncio.wait_for(writing, TIMEOUT)
     rate = sum(end - seconds < moment <= end for moment in confirmed) / seconds
+    if not rate:
+        raise Failure(f"No write was confirmed in {seconds:g} s. Use an idle machine, or measure for longer.")
     # Unlike an XMPP client, a DChat client doesn't wait for its own message, so its stream might fall behind.
     delivered = sum(client.received for client in clients) / (len(confirmed) * options.writers / rooms)
     return (
@@ -100,9 +108,10 @@ async def writes(system, options, prefix, rooms, warmup, seconds):
 
 
 async def throughput(system, options):
-    # The JIT compiler must have seen both kinds of load.
-    await writes(system, options, "warmup", options.writers, 0, options.warmup / 2)
-    for rooms, warmup in (1, options.warmup / 2), (options.writers, options.lead):
+    # Java's JIT compiler must have seen both kinds of load. Erlang's compiles each module once, when it is loaded.
+    half = (options.warmup if isinstance(system, DChatCluster) else options.ejabberd_warmup) / 2
+    await writes(system, options, "warmup", options.writers, 0, half)
+    for rooms, warmup in (1, half), (options.writers, options.lead):
         report = await writes(system, options, "writes", rooms, warmup, options.write_seconds)
         print(f"  1. {options.writers} writers in {rooms} room(s): {report}")
     # DChat's search index catches up a few seconds after the load has ended.
@@ -201,36 +210,40 @@ async def measure(system, options):
     term = system.term() if isinstance(system, DChatCluster) else None
     await throughput(system, options)
     intact = await crowd(system, options)
-    await idle(system, options)
-    if term is not None:
+    if options.idle_seconds:
+        await idle(system, options)
+    if term is None:
+        system.verify_standbys()
+    else:
         print(f"     {system.term() - term} elections so far")
     return await kill(system, options) and intact
 
 
 def contestant(text):
     """Returns a label, and the checkout and JVM options of DChat, or None for ejabberd."""
-    if text == "ejabberd":
+    if text in EJABBERDS:
         return text, None
     label, _, rest = text.partition("=")
     checkout, *java_options = shlex.split(rest) or [""]
     if not checkout or not (pathlib.Path(checkout) / "node/target/dchat-node.jar").is_file():
-        raise argparse.ArgumentTypeError(f"expected ejabberd, or LABEL=CHECKOUT with a built checkout: {text}")
+        raise argparse.ArgumentTypeError(f"expected {', '.join(EJABBERDS)}, or LABEL=CHECKOUT, already built: {text}")
     return label, (pathlib.Path(checkout).resolve(), java_options)
 
 
 def parse_options():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    about = "ejabberd, or LABEL=CHECKOUT, which JVM options may follow in the same argument"
+    about = "see above; JVM options may follow CHECKOUT in the same argument"
     parser.add_argument("systems", nargs="+", type=contestant, metavar="SYSTEM", help=about)
     for name, default, meaning in [
         ("rounds", 3, "how often each system is measured, in turns"),
-        ("warmup", 240.0, "seconds of writing before step 1"),
+        ("warmup", 240.0, "seconds of writing before DChat's step 1"),
+        ("ejabberd-warmup", 20.0, "the same for ejabberd"),
         ("writers", 16, "in step 1"),
         ("write-seconds", 20.0, "length of each half of step 1"),
         ("settle", 60.0, "longest wait for deferred work after step 1"),
         ("readers", 300, "in step 2"),
         ("read-seconds", 30.0, "length of step 2"),
-        ("idle-seconds", 90.0, "length of step 3"),
+        ("idle-seconds", 90.0, "length of step 3; 0 skips it"),
         ("kill-readers", 30, "in step 4"),
         ("kill-seconds", 10.0, "length of step 4"),
         ("rate", 20.0, "messages a second in steps 2 and 4"),
@@ -259,7 +272,10 @@ def main():
         with contextlib.ExitStack() as cleanup:
             folder = cleanup.enter_context(tempfile.TemporaryDirectory(dir=options.data, prefix="compare"))
             common = pathlib.Path(folder) / "servers", port, cleanup, accounts
-            system = DChatCluster(label, *common, *dchat) if dchat else Ejabberd(*common, options.erl.split())
+            if dchat:
+                system = DChatCluster(label, *common, *dchat)
+            else:
+                system = Ejabberd(*common, options.erl.split(), replicated=EJABBERDS[label])
             intact &= asyncio.run(measure(system, options))
         gc.collect()
     return 0 if intact else 1
