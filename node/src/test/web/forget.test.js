@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { api } from './api/calls.js';
 import { effects } from './app/effects.js';
 import { update } from './app/update.js';
 import { Trouble } from './page/trouble.js';
+import { ownPages } from './paging/pages.js';
 import { remind } from './reminders/remind.js';
 import { withChat } from './state/model.js';
 import { MEMBER, after, line, opened, receive, texts, typed, withLoader, wordsIn } from './sample.js';
@@ -53,7 +55,7 @@ function pageWith(context, model, node) {
     const [, room] = path.match(/^\/v1\/rooms\/(\w+)\/messages/) ?? [];
     if (index) return node.messages.find((one) => one.index === Number(index));
     const messages = node.messages.filter((one) => !room || one.room === room);
-    return { messages, items: node.items ?? [], more: false, rooms: [], dms: [], cursor: 0 };
+    return { messages, items: node.items ?? [], pages: node.pages ?? [], more: false, rooms: [], dms: [], cursor: 0 };
   }
   async function ask(method, path) {
     page.paths.push(path);
@@ -137,6 +139,21 @@ test('after missed events, only what a node refuses is dropped', async (context)
   page.receive('missed', { index: null });
   await page.pass(30);
   assert.deepEqual([texts(page.model, '#ops'), page.model.dialog], [[], null]);
+});
+
+const FIRST_CALL = line(1, { page: { id: 1, state: 'unanswered' } });
+const pageAbout = (message) => ({ id: 1, state: 'unanswered', mine: true, message });
+const pagedBy = (message) => ({
+  ...opened({ me: MEMBER }),
+  data: { [api.pages().path]: { pages: [pageAbout(message)] } },
+});
+
+test('a page is still shown when only its newest message is deleted', async (context) => {
+  const newest = line(5, { thread: FIRST_CALL.id, root: FIRST_CALL });
+  const page = pageWith(context, pagedBy(newest), { messages: [], pages: [pageAbout(FIRST_CALL)] });
+  page.receive('message_delete', { index: 9, room: 'general', message: newest.id });
+  await page.pass(2);
+  assert.deepEqual(ownPages(page.model), [pageAbout(FIRST_CALL)]);
 });
 
 test('a node that lags behind a loaded message has no say about it', async (context) => {

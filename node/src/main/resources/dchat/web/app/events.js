@@ -18,7 +18,7 @@ import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js'
 import { withArchived } from '../rooms/archiving.js';
 import { withEditedReply, withReply, withSummary } from '../threads/threads.js';
 import { PEOPLE } from '../accounts/directory.js';
-import { pagesAfter, reloadPages, withoutTakenNotice } from '../paging/pages.js';
+import { PAGES, pagesAfter, reloadPages, withoutTakenNotice } from '../paging/pages.js';
 import { homeOf } from '../accounts/limited.js';
 /** @import { Key } from '../state/conversation.js' */
 /** @import { StreamEvent } from '../api/stream.js' */
@@ -318,5 +318,7 @@ function withHit(model, key, id, text) {
 function revised(model, data, event) {
   const key = chatIn(model, data);
   const next = withSummary(withEditedReply(model, key, data), data.root);
-  return withChange(withRevisedLines(withHit(next, key, data.message, data.text), data, event), data, event);
+  const [after, commands] = withChange(withRevisedLines(withHit(next, key, data.message, data.text), data, event), data, event);
+  // A page has left the list with its newest message, but an earlier one may keep it open.
+  return [after, after.data[PAGES] === model.data[PAGES] ? commands : [...commands, { do: 'pages', own: true }]];
 }
