@@ -59,6 +59,7 @@ function pageWith(context, model, node) {
   }
   async function ask(method, path) {
     page.paths.push(path);
+    if (node.refuses?.test(path)) return { status: 400, data: {} };
     const data = answer(path);
     return node.isDown
       ? { status: 0, data: null }
@@ -153,6 +154,15 @@ test('a page is still shown when only its newest message is deleted', async (con
   const page = pageWith(context, pagedBy(newest), { messages: [], pages: [pageAbout(FIRST_CALL)] });
   page.receive('message_delete', { index: 9, room: 'general', message: newest.id });
   await page.pass(2);
+  assert.deepEqual(ownPages(page.model), [pageAbout(FIRST_CALL)]);
+});
+
+// COMPAT(0.11.0): its nodes refuse the filter.
+test('a page is still shown after missed events, if the node cannot filter its list', async (context) => {
+  const node = { messages: [line(1), line(2)], pages: [pageAbout(FIRST_CALL)], refuses: /called=/ };
+  const page = pageWith(context, pagedBy(FIRST_CALL), node);
+  page.receive('missed', { index: null });
+  await page.pass(30);
   assert.deepEqual(ownPages(page.model), [pageAbout(FIRST_CALL)]);
 });
 

@@ -1,6 +1,7 @@
 // @ts-check
 /** Reads pages of messages, and other responses that the stream keeps up to date afterwards. */
 
+import { api } from '../api/calls.js';
 import { OBSOLETE, sessionClient } from '../api/client.js';
 import { asLine } from './lines.js';
 
@@ -15,7 +16,7 @@ export function pageReader(world) {
   /** COMPAT(0.11.0): its nodes refuse the filter of the list of pages. @type {typeof ask} */
   async function get(call, options) {
     const answer = await ask(call, options);
-    return answer.status === 400 && call.fallback ? ask(call.fallback, options) : answer;
+    return answer.status === 400 && call.path === api.pages().path ? ask(api.allPages(), options) : answer;
   }
   return async (/** @type {import('../api/calls.js').Call} */ call, before = 0) => {
     const { cursor, journal } = world.model();
