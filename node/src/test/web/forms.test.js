@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PeoplePicker } from './accounts/people-picker.js';
+import { PERSON_DIALOG } from './accounts/people.js';
 import { api } from './api/calls.js';
 import { Nodes } from './api/nodes.js';
 import { requests } from './page/requests.js';
-import { MEMBER, after, opened, withLoader } from './sample.js';
+import { MEMBER, after, opened, withLoader, wordsIn } from './sample.js';
 
 /** Returns the model after a dialog has sent a call and got this status. */
 async function submitted(dialog, call, status = 200) {
@@ -41,6 +42,23 @@ test('text that is left in a picker counts only if it is the whole name of one p
   for (const text of ['', ' ', 'Bob']) assert.deepEqual(picked(text), ['bob']);
   for (const text of ['ev', 'eva', 'nobody', 'old', 'max', 'eve evan']) assert.equal(picked(text), 'refused', text);
   assert.equal(picked('eve', { limit: { others: 1 } }), 'refused');
+});
+
+test('"Add people" offers only those who are not in the room', () => {
+  const people = [{ name: 'eve' }, { name: 'evan' }, { name: 'bob' }];
+  function offered(found, text) {
+    const data = { [api.people().path]: { people }, [api.members('ops').path]: found };
+    const model = { ...opened({ me: MEMBER }), data };
+    const { type, props } = PERSON_DIALOG['add-people']({ model, room: 'ops' });
+    const picker = new PeoplePicker(props.show ? new type(props).render().props : props);
+    return wordsIn(picker.render(picker.props, Object.assign(picker.state, { text })));
+  }
+  for (const found of [{ members: ['eve'] }, { members: [], joined: ['eve'] }]) {
+    assert.match(offered(found, 'ev'), /evan/);
+    assert.doesNotMatch(offered(found, 'ev'), /\beve\b/);
+    assert.match(offered(found, 'eve'), /a member already/);
+  }
+  for (const unknown of [undefined, { problem: 'No.' }]) assert.match(offered(unknown, 'ev'), /\beve\b/);
 });
 
 test('"No node answers" goes when a node answers, even if the stream never broke', async () => {

@@ -10,6 +10,7 @@
  * @prop {string} done       the label of the button
  * @prop {(chosen: string[]) => void} submit
  * @prop {string[]} [people] those who are chosen at first
+ * @prop {string[]} [members] those who needn't be chosen
  * @prop {{others: number, words: string}} [limit]   how many may be chosen besides the reader, and why
  * @prop {string} [problem]
  * @prop {boolean} [busy]
@@ -41,7 +42,8 @@ export class PeoplePicker extends Component {
     return this.state.chosen.filter((name) => name !== model.me?.name).length >= (limit?.others ?? Infinity);
   }
 
-  suggestions() {
+  /** Returns those who match the typed text and aren't chosen yet. */
+  matches() {
     const { model } = this.props;
     const { chosen, text, found } = this.state;
     const begun = text.trim().replace(/^@/, '');
@@ -51,8 +53,12 @@ export class PeoplePicker extends Component {
         (name) =>
           !this.isFull() && !chosen.includes(name) && isCalled(model, name, begun) && !isDeactivated(model, name),
       )
-      .sort((a, b) => isComplete(b) - isComplete(a))
-      .slice(0, MAX_SUGGESTIONS);
+      .sort((a, b) => isComplete(b) - isComplete(a));
+  }
+
+  suggestions() {
+    const others = this.matches().filter((name) => !this.props.members?.includes(name));
+    return others.slice(0, MAX_SUGGESTIONS);
   }
 
   /** @param {string} text */
@@ -122,11 +128,10 @@ export class PeoplePicker extends Component {
         name === model.me?.name && h('small', null, 'you'),
         statusTag(model, name),
       );
-    const words = this.isFull()
-      ? limit?.words
-      : text.trim() && !names.length
-        ? 'Nobody with this name was found.'
-        : hint;
+    const nobody = this.matches().length
+      ? 'Everybody with this name is a member already.'
+      : 'Nobody with this name was found.';
+    const words = this.isFull() ? limit?.words : text.trim() && !names.length ? nobody : hint;
     const isChanged = Boolean(text.trim()) || chosen.join() !== (this.props.people ?? []).join();
     // The buttons stay below a list of fixed height, so that nothing moves under a finger.
     return h(

@@ -5,7 +5,7 @@ import { Component, h } from '../preact.js';
 import { knownAccounts, personOf, pictureOf, statusOf } from './directory.js';
 import { faceOf, nameWithAccount, statusWords } from './faces.js';
 import { PeoplePicker } from './people-picker.js';
-import { Pages, Remote, advanced, choice, field, form, readFrom } from '../page/forms.js';
+import { Eagerly, Pages, Remote, advanced, choice, field, form, readFrom } from '../page/forms.js';
 import { listButtons } from '../page/listing.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { restrictionWords, subjectOf } from '../moderation/restrictions.js';
@@ -103,9 +103,9 @@ export const PERSON_DIALOG = {
 
   /** @param {any} props */
   'add-people': ({ actions, model, room, problem, busy }) =>
-    h(PeoplePicker, { model, actions, problem, busy, title: `Add people to #${room}`, done: 'Add',
+    h(Eagerly, { model, actions, call: api.members(room), show: ({ members, joined = members }) => h(PeoplePicker, { model, actions, problem, busy, members: joined, title: `Add people to #${room}`, done: 'Add',
       hint: model.chats[roomKey(room)]?.private ? 'They can read all earlier messages.' : 'The room appears in their list, and they see who added them. External people can then read its earlier messages, too.',
-      submit: (names) => actions.addPeople(room, names) }),
+      submit: (names) => actions.addPeople(room, names) }) }),
 
   /** Shows how a typed command was read. @param {any} props */
   restrict: ({ actions, model, restriction, ...state }) => {

@@ -13,7 +13,7 @@ import { nameTag } from '../accounts/faces.js';
 import { adminApi } from '../api/admin-calls.js';
 import { api } from '../api/calls.js';
 import { clean } from '../messages/text.js';
-import { Remote } from '../page/forms.js';
+import { Eagerly } from '../page/forms.js';
 import { badge } from '../page/icons.js';
 import { roomKey } from '../state/conversation.js';
 import { changeButton } from './changes.js';
@@ -53,22 +53,15 @@ function entry(props, { id, at, by, room, message, author, authorKind, text, rea
   );
 }
 
-/** Shows nothing while it loads, because it is part of a button. */
-class Waiting extends Remote {
-  render() {
-    return this.props.show(this.props.model.data[this.props.call.path]?.reports?.length ?? 0);
-  }
-}
-
 /** The number of open reports. Their events aren't stored, so a new connection reads it again. @param {Props['model']} model @param {unknown} actions */
 export const reportsBadge = (model, actions) =>
-  h(Waiting, {
+  h(Eagerly, {
     key: `${model.link.phase === 'live'}`,
     model,
     actions,
     call: adminApi.reports(),
     revision: model.reportsAt,
-    show: badge,
+    show: ({ reports = [] }) => badge(reports.length),
   });
 
 /** @param {Props} props */

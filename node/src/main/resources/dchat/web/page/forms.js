@@ -88,6 +88,13 @@ export class Quietly extends Remote {
   }
 }
 
+/** Reads like Remote, for what is shown even without the answer. */
+export class Eagerly extends Remote {
+  render() {
+    return this.props.show(this.props.model.data[this.props.call.path] ?? {});
+  }
+}
+
 /**
  * A list that comes in parts, each with a button for the next one.
  *
