@@ -85,6 +85,17 @@ class AuditEntriesTest extends HttpTest {
   }
 
   @Test
+  void each_export_is_recorded_even_with_the_same_idempotency_key() {
+    String[] headers = {"Authorization", "Bearer token-olga", "Idempotency-Key", "k1"};
+    for (int i = 0; i < 2; i++) {
+      assertThat(Person.ask(node, "GET", "/v1/accounts/dan/export", "", headers).status())
+          .isEqualTo(200);
+    }
+
+    assertThat(sentences("olga", "exported")).hasSize(2);
+  }
+
+  @Test
   void an_export_that_cannot_be_recorded_is_refused() {
     node.raft = propose -> Optional.of(new RaftActor.Overloaded("too many proposals"));
 
