@@ -22,9 +22,9 @@ public sealed interface MailCommand extends LogCommand {
     private static final Pattern ADDRESS =
         Pattern.compile("(?=[^@]{1,64}@)%1$s(?:\\.%1$s)*@%2$s(?:\\.%2$s)+".formatted(ATOM, LABEL));
 
-    /** Refuses an invalid address, and an empty secret. */
+    /** Refuses an invalid address, and a secret that is empty or too long. */
     public SetAddress {
-      if (!isAddress(address) || secret.isEmpty()) {
+      if (!isAddress(address) || secret.isEmpty() || secret.length() > MAX_LENGTH) {
         throw new IllegalArgumentException("the address or the secret isn't valid");
       }
     }

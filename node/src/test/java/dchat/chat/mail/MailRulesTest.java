@@ -1,6 +1,7 @@
 package dchat.chat.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
@@ -126,6 +127,13 @@ class MailRulesTest {
     people.now += Duration.ofHours(25).toMillis();
     people.accepted(
         new SetAddress(people.signIn("bob", people.account("bob")), "bob@example.org", "s"));
+  }
+
+  @Test
+  void a_secret_has_a_limited_length() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () -> new SetAddress(people.session("bob"), "bob@example.org", "s".repeat(255)));
   }
 
   @Test
