@@ -279,13 +279,6 @@ public class Permissions {
     return name.equalsIgnoreCase("me");
   }
 
-  public boolean isBanned(Account account, long atMillis) {
-    return moderation
-        .restriction(Person.of(account)::is, Optional.empty(), atMillis)
-        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
-        .isPresent();
-  }
-
   /** Returns whether this is the only account that can change the policy. */
   public boolean isLastOwner(long account) {
     return moderation.roles().get(account) == Role.OWNER

@@ -36,8 +36,7 @@ final class Bans {
             subject.type() == Subject.Type.ADDRESS
                 && ranges.range(moderation.restrictions(), subject.value()).contains(address);
     return moderation
-        .restriction(containsAddress, Optional.empty(), atMillis)
-        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
+        .ban(containsAddress, Optional.empty(), atMillis)
         .filter(ban -> !isOfThisMachine(address))
         .map(ban -> new Refusal(Refusal.Reason.BANNED, explain(ban, atMillis)));
   }
@@ -45,8 +44,7 @@ final class Bans {
   /** Returns the refusal for a guest whose name is banned everywhere. */
   static Optional<Refusal> refusalOfGuest(Moderation moderation, String name, long atMillis) {
     return moderation
-        .restriction(isGuest(name), Optional.empty(), atMillis)
-        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
+        .ban(isGuest(name), Optional.empty(), atMillis)
         .map(ban -> new Refusal(Refusal.Reason.BANNED, explain(ban, atMillis)));
   }
 

@@ -38,7 +38,7 @@ public record BotRules(CommandBatch batch, AccountRules accounts) {
             ? new AccountKinds(sql()).isBot(bot.id())
             : batch.moderation().role(bot.id()) == Role.BOT;
     // A bot that held itself would outlast its holder's access.
-    if (!isBot || actor.is(bot.id()) || batch.permissions().isBanned(bot, now.atMillis())) {
+    if (!isBot || actor.is(bot.id()) || batch.moderation().isBanned(bot.id(), now.atMillis())) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     if (batch.moderation().isDeactivated(bot.id())) {

@@ -11,7 +11,6 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
-import dchat.chat.command.Restriction;
 import dchat.chat.command.RoomCommand.AddToPublicRoom;
 import dchat.chat.command.RoomCommand.AddToRoom;
 import dchat.chat.command.RoomCommand.RemoveFromRoom;
@@ -227,8 +226,7 @@ public class RoomMemberRules {
   public boolean isBannedFrom(Room room, Account account, Moment now) {
     return batch
         .moderation()
-        .restriction(Permissions.Person.of(account)::is, Optional.of(room.name()), now.atMillis())
-        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
+        .ban(Permissions.Person.of(account)::is, Optional.of(room.name()), now.atMillis())
         .isPresent();
   }
 

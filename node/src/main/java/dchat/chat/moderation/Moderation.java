@@ -72,9 +72,13 @@ public record Moderation(
 
   /** Returns whether an account is banned from the whole chat. */
   public boolean isBanned(long account, long atMillis) {
-    return restriction(subject -> subject.account() == account, Optional.empty(), atMillis)
-        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
-        .isPresent();
+    return ban(subject -> subject.account() == account, Optional.empty(), atMillis).isPresent();
+  }
+
+  /** Returns the {@link #restriction} if it is a ban. */
+  public Optional<Restriction> ban(
+      Predicate<Restriction.Subject> subject, Optional<String> room, long atMillis) {
+    return restriction(subject, room, atMillis).filter(one -> one.kind() == Restriction.Kind.BAN);
   }
 
   public Role role(long account) {
