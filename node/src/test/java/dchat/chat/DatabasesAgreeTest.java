@@ -16,6 +16,7 @@ import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventFeed;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.event.StreamScope;
+import dchat.chat.mail.DueQueries;
 import dchat.chat.mail.MailAddresses;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
@@ -149,7 +150,8 @@ class DatabasesAgreeTest {
       answers.add(pages.statuses(account, LongStream.range(1, 500).boxed().toList()));
       answers.add(push.devicesOf(account));
       answers.add(addresses.of(account));
-      answers.add(List.of(addresses.isBot(account), addresses.isRefusedBySignOn(account)));
+      answers.add(addresses.isBot(account));
+      answers.add(new DueQueries(chat).mailbox(DueQueries.Topic.MESSAGES, account).isPresent());
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));
       answers.add(personal.arrival(chat, account, 20, 5));
       var scope = StreamScope.joined(account, List.of("room1"));

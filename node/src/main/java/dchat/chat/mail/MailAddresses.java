@@ -26,16 +26,8 @@ public final class MailAddresses {
 
   /** Returns whether an account belongs to a program, which needs neither session nor address. */
   public boolean isBot(long account) {
-    return isAmong(account, AccountKinds.BOTS);
-  }
-
-  /** Returns whether the sign-on provider has refused an account, which then gets no mail. */
-  public boolean isRefusedBySignOn(long account) {
-    return isAmong(account, "(SELECT account FROM chat_sso_link WHERE refused <> 0)");
-  }
-
-  private boolean isAmong(long account, String accounts) {
     return reading.withHandle(
-        handle -> handle.select("SELECT ? IN " + accounts, account).mapTo(Boolean.class).one());
+        handle ->
+            handle.select("SELECT ? IN " + AccountKinds.BOTS, account).mapTo(Boolean.class).one());
   }
 }

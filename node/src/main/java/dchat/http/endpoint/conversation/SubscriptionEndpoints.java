@@ -19,7 +19,7 @@ import dchat.chat.command.Mentions;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.VisiblePeople;
-import dchat.chat.mail.MailAddress;
+import dchat.chat.mail.DueQueries;
 import dchat.chat.mail.MailAddresses;
 import dchat.chat.paging.PageQueries;
 import dchat.http.api.Context;
@@ -241,20 +241,19 @@ public final class SubscriptionEndpoints extends ConversationResource {
   private List<String> away(List<Long> addressed) {
     long now = services.clock().millis();
     var addresses = new MailAddresses(services.history());
-    Predicate<MailAddress> works =
-        to ->
+    var mails = new DueQueries(services.history());
+    Predicate<Long> getsMail =
+        id ->
             services.mail().isPresent()
-                && to.status() == MailAddress.Status.CONFIRMED
-                && !services.moderation().isBanned(to.account(), now)
-                && !addresses.isRefusedBySignOn(to.account());
+                && !services.moderation().isBanned(id, now)
+                && mails.mailbox(DueQueries.Topic.MESSAGES, id).isPresent();
     return query(
         () ->
             addressed.stream()
                 .filter(id -> !services.moderation().isDeactivated(id))
                 .flatMap(id -> services.accounts().withId(id).stream())
                 .filter(account -> account.sessions().stream().noneMatch(it -> it.livesAt(now)))
-                .filter(account -> !addresses.isBot(account.id()))
-                .filter(account -> addresses.of(account.id()).filter(works).isEmpty())
+                .filter(account -> !getsMail.test(account.id()) && !addresses.isBot(account.id()))
                 .limit(MAX_AWAY)
                 .map(Account::name)
                 .sorted(String.CASE_INSENSITIVE_ORDER)
