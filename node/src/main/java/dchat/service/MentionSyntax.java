@@ -1,5 +1,6 @@
 package dchat.service;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -84,9 +85,11 @@ public final class MentionSyntax {
         .toList();
   }
 
-  /** Returns the words that may mention somebody, in lower case and without closing punctuation. */
-  public static List<String> names(String text) {
-    return marked(text, name -> !name.matches(".*[._-]"));
+  /** Returns the other words that may be names, in lower case and without closing punctuation. */
+  public static List<String> namesExcept(Collection<String> known, String text) {
+    return marked(text, name -> known.contains(name) || !name.matches(".*[._-]")).stream()
+        .filter(name -> !known.contains(name))
+        .toList();
   }
 
   /** Puts an invisible word joiner after each {@code @} that could mention somebody. */

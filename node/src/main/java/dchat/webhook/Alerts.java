@@ -103,11 +103,9 @@ final class Alerts {
       return Stream.empty();
     }
     // Also those of resolved alerts, which must stay silent.
-    Set<String> known =
-        Set.copyOf(MentionSyntax.names(String.join("\n", lines).replace("\u2060", "")));
-    return MentionSyntax.names(added).stream()
-        .filter(name -> !known.contains(name))
-        .map("@"::concat);
+    String shown = String.join("\n", lines).replace("\u2060", "");
+    Set<String> known = Set.copyOf(MentionSyntax.namesExcept(Set.of(), shown));
+    return MentionSyntax.namesExcept(known, added).stream().map("@"::concat);
   }
 
   /** With its start, an alert that fires again is new even if its end was never reported. */

@@ -33,6 +33,7 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
 import dchat.service.MentionResolver;
+import dchat.service.MentionSyntax;
 import dchat.service.MisnamedPeople.Misnamed;
 import java.time.Duration;
 import java.time.Instant;
@@ -210,7 +211,8 @@ public final class SubscriptionEndpoints extends ConversationResource {
     if (services.moderation().isLimited(member.id()) && misnamed.isEmpty()) {
       // Hidden and invented names get the same hint.
       unreachable =
-          Stream.concat(unreachable.stream(), MentionResolver.unresolved(text, found).stream())
+          Stream.concat(
+                  unreachable.stream(), MentionSyntax.namesExcept(found.names(), text).stream())
               .toList();
     }
     boolean confirm = notified > MAX_UNASKED || !unreachable.isEmpty() || !misnamed.isEmpty();
