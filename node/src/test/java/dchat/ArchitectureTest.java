@@ -170,8 +170,7 @@ class ArchitectureTest {
 
   /** Posting, probes, uploads and streams. */
   private static final String ASYNCHRONOUS =
-      "ChatEndpoint|ExpectedConversations|HookDeliveries|HealthEndpoints|FileEndpoints|Upload"
-          + "|EventsEndpoint|Posting";
+      "ChatEndpoint|HookDeliveries|HealthEndpoints|FileEndpoints|Upload|EventsEndpoint|Posting";
 
   /** {@code Lookups} and {@code MemberReports} provide futures that handlers await. */
   @ArchTest
