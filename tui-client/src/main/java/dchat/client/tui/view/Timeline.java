@@ -271,13 +271,18 @@ public final class Timeline {
             && line.user().equals(above.user())
             && !isAction(line)
             && !isAction(above);
-    if (isSame && spans.size() > 2 && spans.get(1).tone() != Tone.SELECTED) {
+    if (isSame && hasTextBesideName(first) && spans.get(1).tone() != Tone.SELECTED) {
       int columns = Grapheme.width(spans.get(1).text());
       if (columns >= LEAST_BLANK) {
         spans.set(1, Row.indent(columns).getFirst());
       }
     }
     return new Row(spans);
+  }
+
+  /** Returns whether a message's first row has more than the two spans of {@link #head}. */
+  static boolean hasTextBesideName(Row first) {
+    return first.spans().size() > 2;
   }
 
   private static Line quoting(Line line, DisplayNames names) {

@@ -74,7 +74,7 @@ record Window(List<Placed> placed, boolean isAtEnd) {
       // The topmost message always has its name.
       boolean follows = i > 0 && placed.get(i - 1).top() >= 0 && one.rules().isEmpty();
       // Below a name that has a row to itself, a text without a name would stand far to the right.
-      follows = follows && placed.get(i - 1).body().getFirst().spans().size() > 2;
+      follows = follows && Timeline.hasTextBesideName(placed.get(i - 1).body().getFirst());
       rows.add(follows ? Timeline.after(placed.get(i - 1).line(), one.line(), first) : first);
       rows.addAll(one.body().subList(1, one.body().size()));
     }
