@@ -1,10 +1,12 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Names;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.AccountCalls.AccountList;
 import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.text.AccountText;
 import dchat.client.text.Formats;
@@ -12,6 +14,7 @@ import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Attention.PeopleRead;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Presence;
@@ -22,11 +25,12 @@ import dchat.client.tui.view.InputHint;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says who is in a conversation, and who somebody is. */
+/** Says who is in a conversation and who somebody is, and changes the reader's name. */
 final class People {
   private static final int MOST_NAMES = 100;
 
@@ -190,5 +194,39 @@ final class People {
       lines.add("groups: " + String.join(", ", groups));
     }
     return lines;
+  }
+
+  /** Guests choose the name under which they write. Members have an account for that. */
+  static Step rename(Model model, String name) {
+    if (model.identity() instanceof Identity.Member) {
+      return name.isEmpty()
+          ? Step.of(
+              model.note(
+                  "others see you as %s; /name and a new name changes that, /name - removes it"
+                      .formatted(model.chat().displayNames().of(model.me().orElse("")))))
+          : Actions.ask(
+              model, setDisplayName(Optional.of(name).filter(given -> !given.equals("-"))));
+    }
+    if (!Names.isValid(name)) {
+      return Step.of(model.error("a name has 1 to 32 letters, digits, dots, dashes, underscores"));
+    }
+    Model seat = SigningIn.seat(model, name);
+    Step renamed =
+        Step.of(
+            seat.identity(new Identity.Guest()),
+            new Cmd.Remember(name),
+            new Cmd.Recall(name),
+            FoundNames.welcome(name));
+    // What the reader sees may depend on the name. The stream also waits if the cluster has refused
+    // it.
+    return model.identity() instanceof Identity.Locked
+        ? renamed.then(m -> Step.of(m, new Cmd.Use(name, Optional.empty())))
+        : renamed;
+  }
+
+  private static ApiAction<Reply> setDisplayName(Optional<String> name) {
+    return ApiAction.of(
+        AccountCalls.setDisplayName(AccountCalls.ME, name),
+        AccountText.displayNameSet(AccountCalls.ME, name));
   }
 }

@@ -1,13 +1,8 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.Names;
-import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.common.ClusterStatus;
-import dchat.client.api.common.Reply;
 import dchat.client.api.common.Survey;
-import dchat.client.text.AccountText;
-import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.CommandAccess;
 import dchat.client.tui.model.Identity;
@@ -211,7 +206,7 @@ final class SlashCommands {
         "two-factor authentication; owners: remove NAME",
         member(SecondFactor::command));
     add("/delete-account", "delete your account", (m, a) -> SigningIn.deleteAccount(m));
-    add("/name NAME", "change the name that others see", SlashCommands::rename);
+    add("/name NAME", "change the name that others see", People::rename);
     add(
         "/status [END] [TEXT]",
         "set your status: /status 3d on holiday",
@@ -478,39 +473,5 @@ final class SlashCommands {
         .map(url -> Step.of(model, new Cmd.Reconnect(Optional.of(url))))
         .orElseGet(
             () -> Step.of(model.error("no member " + wanted + " is known; /node lists all")));
-  }
-
-  /** Guests choose the name under which they write. Members have an account for that. */
-  private static Step rename(Model model, String name) {
-    if (model.identity() instanceof Identity.Member) {
-      return name.isEmpty()
-          ? Step.of(
-              model.note(
-                  "others see you as %s; /name and a new name changes that, /name - removes it"
-                      .formatted(model.chat().displayNames().of(model.me().orElse("")))))
-          : Actions.ask(
-              model, setDisplayName(Optional.of(name).filter(given -> !given.equals("-"))));
-    }
-    if (!Names.isValid(name)) {
-      return Step.of(model.error("a name has 1 to 32 letters, digits, dots, dashes, underscores"));
-    }
-    Model seat = SigningIn.seat(model, name);
-    Step renamed =
-        Step.of(
-            seat.identity(new Identity.Guest()),
-            new Cmd.Remember(name),
-            new Cmd.Recall(name),
-            FoundNames.welcome(name));
-    // What the reader sees may depend on the name. The stream also waits if the cluster has refused
-    // it.
-    return model.identity() instanceof Identity.Locked
-        ? renamed.then(m -> Step.of(m, new Cmd.Use(name, Optional.empty())))
-        : renamed;
-  }
-
-  private static ApiAction<Reply> setDisplayName(Optional<String> name) {
-    return ApiAction.of(
-        AccountCalls.setDisplayName(AccountCalls.ME, name),
-        AccountText.displayNameSet(AccountCalls.ME, name));
   }
 }
