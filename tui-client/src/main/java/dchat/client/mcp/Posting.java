@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -115,8 +114,7 @@ final class Posting {
         "Not posted: it would page @"
             + String.join(" and @", audience.pages())
             + ". Put the name in backticks.");
-    var meant =
-        audience.misnamed().orElse(List.of()).stream().map(Audience.Misnamed::accounts).toList();
+    var meant = audience.misnamed().stream().map(Audience.Misnamed::accounts).toList();
     require(meant.isEmpty(), "Not posted. Mention people by their account names: " + meant);
     var thread = root.map(message -> message.root().map(ThreadRoot::id).orElse(message.id()));
     Post post = new Post(new Target(to, thread), text);

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param away the people it names, or those of a direct conversation, who have no session and no
  *     e-mail address
  * @param misnamed display names after an {@code @}, which are no mentions
- * @param mentions the names in it that exist, unless the node is too old to report them
+ * @param mentions the names in it that exist
  * @param pages the groups that it would page as a new message
  * @param called the accounts that the page would call at once. COMPAT(0.11.0): its nodes omit them
  */
@@ -18,20 +18,13 @@ public record Audience(
     int notified,
     List<String> unreachable,
     List<String> away,
-    Optional<List<Misnamed>> misnamed,
-    Optional<List<String>> mentions,
+    List<Misnamed> misnamed,
+    List<String> mentions,
     List<String> pages,
     Optional<List<String>> called) {
   /** Lets a message go without a question. */
   public static final Audience NOBODY =
-      new Audience(
-          0,
-          List.of(),
-          List.of(),
-          Optional.empty(),
-          Optional.of(List.of()),
-          List.of(),
-          Optional.empty());
+      new Audience(0, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
   public Audience {
     unreachable = List.copyOf(unreachable);

@@ -148,7 +148,7 @@ final class Audiences {
               + where
               + " and won't be notified");
     }
-    for (Audience.Misnamed name : audience.misnamed().orElse(List.of())) {
+    for (Audience.Misnamed name : audience.misnamed()) {
       parts.add("to notify " + name.typed() + ", write @" + String.join(" or @", name.accounts()));
     }
     return parts.isEmpty() ? model : model.warning(Sanitizer.line(String.join("; ", parts)));

@@ -263,7 +263,7 @@ final class Prompts {
                 model,
                 new Request.Reach(model.chat().current(), names),
                 (m, found) ->
-                    Step.of(withOffer(m, waiting, found.answer().flatMap(Audience::mentions)))));
+                    Step.of(withOffer(m, waiting, found.answer().map(Audience::mentions)))));
   }
 
   /** Completes the question if it is still open. The prompt has no room for all names. */

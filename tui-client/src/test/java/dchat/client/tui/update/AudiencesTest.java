@@ -17,14 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class AudiencesTest {
   private static final Audience MANY =
-      new Audience(
-          34,
-          List.of(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          List.of(),
-          Optional.empty());
+      new Audience(34, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
 
   private final TestClient c =
       TestClient.live(100, 24).signedIn(new Session("ann", "token")).connect();
@@ -39,13 +32,7 @@ class AudiencesTest {
     assertThat(
             reaches(
                     new Audience(
-                        1,
-                        List.of(),
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty()))
+                        1, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty()))
                 .sent())
         .containsExactly("id-1");
   }
@@ -70,8 +57,8 @@ class AudiencesTest {
                         0,
                         List.of(),
                         List.of(),
-                        Optional.of(List.of(dana)),
-                        Optional.empty(),
+                        List.of(dana),
+                        List.of(),
                         List.of(),
                         Optional.empty()))
                 .screen())
@@ -84,13 +71,7 @@ class AudiencesTest {
     c.enter("can you ask @dana for the key?").enter("it is urgent");
     reaches(
             new Audience(
-                20,
-                List.of("dana"),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                Optional.empty()))
+                20, List.of("dana"), List.of(), List.of(), List.of(), List.of(), Optional.empty()))
         .answered("id-1", Examples.committed(9, false));
     assertThat(c.sent()).containsExactly("id-1", "id-2");
     assertThat(c.screen()).contains("dana can't read #general and won't be notified");
@@ -105,8 +86,8 @@ class AudiencesTest {
                         21,
                         List.of("bob"),
                         List.of(),
-                        Optional.empty(),
-                        Optional.empty(),
+                        List.of(),
+                        List.of(),
                         List.of(),
                         Optional.empty()))
                 .screen())

@@ -46,13 +46,7 @@ class PagingTest {
           List.of("bob"));
   private static final Audience PAGES =
       new Audience(
-          1,
-          List.of(),
-          List.of(),
-          Optional.empty(),
-          Optional.empty(),
-          List.of("oncall"),
-          Optional.empty());
+          1, List.of(), List.of(), List.of(), List.of(), List.of("oncall"), Optional.empty());
 
   private static final Request<PageCalls.Open> LIST = new Request.OpenPages();
   private static final Request<PageCalls.Open> OWN = new Request.OwnPages();

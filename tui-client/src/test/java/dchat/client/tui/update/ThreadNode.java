@@ -233,13 +233,7 @@ final class ThreadNode {
   private static Audience audienceOf(String text) {
     int notified = text.contains("@channel") ? 34 : 1;
     return new Audience(
-        notified,
-        List.of(),
-        List.of(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of(),
-        Optional.empty());
+        notified, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
   }
 
   private Outcome<?> answer(Call<?> call) {
