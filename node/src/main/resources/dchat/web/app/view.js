@@ -101,7 +101,7 @@ function Header({ model, actions, chat }) {
     ['info', 'About', about],
     ['pin', 'Pinned', () => actions.set({ panel: 'pins' })],
     ['people', 'People', () => actions.set({ panel: 'people' })],
-    isModerator(model) && ['manage', 'Admin', administer],
+    isModerator(model) && ['manage', ['Admin', reportsBadge(model, actions)], administer],
     showsCluster(model) && ['cluster', 'Cluster', () => actions.set({ panel: 'cluster' })],
   ].filter(Boolean) });
   return h('header', { class: 'top' },

@@ -57,6 +57,8 @@ class BrowserReportsIT {
       assertThat(ann.locator(".top .tool .badge")).hasCount(0);
       assertThat(ann.locator(".top .badge:visible")).containsText("2");
       Screenshots.takeIfWanted(ann, Path.of("target/authors.png"));
+      ann.getByTitle("Menu").click();
+      assertThat(ann.locator(".menu-items button:has(.badge)")).containsText("Admin2");
     }
   }
 
