@@ -3,6 +3,7 @@ package dchat.node;
 import dchat.chat.ChatListener;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.Event;
+import dchat.chat.event.PersonalEvent;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -17,7 +18,8 @@ final class RoundCount implements ChatListener {
   @Override
   public void onApplied(long appliedIndex, List<Event> events) {
     for (Event event : events) {
-      if (event instanceof ChatEvent posted && posted.details().marks().contains("round")) {
+      Event plain = event instanceof PersonalEvent.Addressed some ? some.event() : event;
+      if (plain instanceof ChatEvent posted && posted.details().marks().contains("round")) {
         rounds.increment();
       }
     }
