@@ -1,5 +1,6 @@
 package dchat.chat.account;
 
+import dchat.chat.RuleSet;
 import dchat.chat.command.ChatSyntax;
 import dchat.storage.Statements;
 import java.sql.ResultSet;
@@ -224,8 +225,9 @@ public record AccountTables(Statements sql) {
   }
 
   /** Returns whether there is or was any account. */
-  boolean isAnyRegistered() throws SQLException {
-    return sql.exists("SELECT 1 FROM chat_account LIMIT 1");
+  boolean isAnyRegistered(RuleSet rules) throws SQLException {
+    String real = rules.ignoresPlaceholdersForOwner() ? " WHERE deleted_at IS DISTINCT FROM 0" : "";
+    return sql.exists("SELECT 1 FROM chat_account" + real + " LIMIT 1");
   }
 
   /** Returns when accounts were deleted, by the keys or hashes of their names. */

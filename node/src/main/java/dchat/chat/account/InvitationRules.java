@@ -45,7 +45,8 @@ public class InvitationRules {
   /** The first account owns the chat, so it can't be a limited one. */
   public ChatResult inviteLimited(Actor actor, InviteLimited command, Moment now)
       throws SQLException {
-    if (!batch.permissions().areInForce() || !batch.tables().accounts().isAnyRegistered()) {
+    if (!batch.permissions().areInForce()
+        || !batch.tables().accounts().isAnyRegistered(batch.ruleSet())) {
       return new Rejected(Reason.LAST_OWNER);
     }
     for (long id : command.rooms()) {

@@ -46,7 +46,7 @@ public class SignInRules {
     boolean isLimited = tables.isLimited(command.invitation());
     // The first account is the owner's.
     if (!batch.policy().allowsPasswords(Role.MEMBER, isLimited)
-        && accountTables.isAnyRegistered()) {
+        && accountTables.isAnyRegistered(batch.ruleSet())) {
       return new Rejected(Reason.PASSWORDS_OFF);
     }
     // Using it up makes it invalid.
@@ -98,7 +98,7 @@ public class SignInRules {
 
   /** Creates an account for a program. The first account owns the chat, so it can't be this one. */
   public ChatResult addBot(Actor actor, AddBot command, Moment now) throws SQLException {
-    if (!accountTables.isAnyRegistered()) {
+    if (!accountTables.isAnyRegistered(batch.ruleSet())) {
       return new Rejected(Reason.LAST_OWNER);
     }
     Predicate<Session> ofThisRequest = session -> session.requestId().equals(command.id());

@@ -30,6 +30,11 @@ public class Rules090 extends RuleSet {
   }
 
   @Override
+  public boolean ignoresPlaceholdersForOwner() {
+    return false;
+  }
+
+  @Override
   public boolean reportsEachFailedCall() {
     return false;
   }
