@@ -48,15 +48,10 @@ public record Viewport(
               Grapheme.fit(" /join or a message joins " + room.id().label() + " ", width),
               Tone.BAR_WARNING));
     }
-    int trayHeight = Math.min(tray.size(), Math.max(1, layout.timelineHeight() / 2));
+    int rows = layout.timelineHeight();
+    int trayHeight = Math.min(tray.size(), rows < 2 ? rows : rows / 2);
     Viewport empty =
-        new Viewport(
-            timeline,
-            model,
-            tray,
-            width,
-            layout.timelineHeight() - trayHeight,
-            new Window(List.of(), true));
+        new Viewport(timeline, model, tray, width, rows - trayHeight, new Window(List.of(), true));
     return model
         .pane()
         .anchor()

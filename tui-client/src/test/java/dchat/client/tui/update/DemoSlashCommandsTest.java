@@ -112,6 +112,15 @@ class DemoSlashCommandsTest {
     assertThat(Layout.of(client.model).boardRows()).isEqualTo(4);
   }
 
+  @Test
+  void a_thread_keeps_its_heading_if_the_table_leaves_it_only_one_row() {
+    TestClient client = demo(Optional.of("ann")).connect().said("bob", "general", "lunch?");
+
+    client.enter("/thread").send(new Msg.Resized(40, 8)).send(new Msg.BoardChanged(board(5)));
+
+    assertThat(screen(client)).contains("THREAD", "lunch?").doesNotContain("also send");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "true,stopped,NO QUORUM 1/3 connected",
