@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.fake.ChatInTmux;
+import dchat.client.fake.Cli;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.Tmux;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,6 +132,26 @@ class RealTerminalTest {
   void a_late_report_of_the_background_changes_the_colours_and_is_not_typed() {
     terminal.type("a\u001b]11;rgb:ffff/").type("ffff/ffff\u0007b").awaitText("ann> ab");
     eventually(TIMEOUT, () -> assertThat(terminal.colouredScreen()).contains("48;5;253"));
+  }
+
+  @Test
+  void borders_are_ascii_if_the_locale_has_no_utf8(@TempDir Path other) {
+    // The launcher sets LC_ALL in such a locale.
+    var environment =
+        Map.of(
+            "DCHAT_NODES",
+            nodes,
+            "XDG_STATE_HOME",
+            other.toString(),
+            "LANG",
+            "de_DE.ISO-8859-1",
+            "LC_ALL",
+            "C.UTF-8");
+    try (Tmux latin = new Tmux(other, 80, 24, environment, Cli.command("chat"))) {
+      latin.awaitText("your name>").type("bob").press("Enter").awaitText("LIVE");
+      latin.type("hello").press("Enter").awaitPattern("\\d:\\d\\d you +hello");
+      assertThat(latin.screen()).contains("|", "----").isASCII();
+    }
   }
 
   @Test

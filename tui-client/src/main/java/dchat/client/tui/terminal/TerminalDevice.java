@@ -75,6 +75,7 @@ public final class TerminalDevice implements AutoCloseable {
   private static final String UPDATE_ENDS = "\u001b[?25h\u001b[?2026l";
 
   private final Tty tty;
+  private final boolean hasLines = Shell.hasBlockCharacters() && seemsUtf8();
   private Theme theme = Theme.NONE;
   private Palette palette = Palette.NONE;
   private Optional<Palette> reported = Optional.empty();
@@ -302,6 +303,12 @@ public final class TerminalDevice implements AutoCloseable {
         : msg;
   }
 
+  /** Looks at all variables, because the launcher sets LC_ALL if the locale has no UTF-8. */
+  private static boolean seemsUtf8() {
+    return Stream.of("LC_ALL", "LC_CTYPE", "LANG")
+        .allMatch(name -> System.getenv().getOrDefault(name, "").matches("(?i)|.*utf-?8.*"));
+  }
+
   private static boolean comesSoon(InputStream in) throws IOException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ESCAPE_MILLIS);
     while (System.nanoTime() < deadline) {
@@ -377,7 +384,7 @@ public final class TerminalDevice implements AutoCloseable {
         tty.write(" ".repeat(cell.width()));
         tty.setCursorPosition(c, r);
       }
-      tty.write(cell.text());
+      tty.write(hasLines ? cell.text() : cell.text().replace('│', '|').replace('─', '-'));
       boolean sure = cell.text().length() == 1 && cell.text().charAt(0) < 0x7F;
       row = sure ? r : -1;
       column = c + 1;
