@@ -18,6 +18,7 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.PlaceState;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.outbox.Review;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.view.ListPage;
 import dchat.client.tui.view.StatusLine;
@@ -101,6 +102,9 @@ final class PlainOutput {
 
       case Msg.Answered(String id, Outcome.Rejected(String code, String detail)) ->
           out.println("!! rejected: " + detail);
+      case Msg.Replied(Request.Reach check, Outcome.Rejected<?> refusal, var next)
+          when model.outbox().pending().stream().anyMatch(p -> p.review() == Review.RUNNING) ->
+          out.println("!! rejected: " + refusal.detail());
       case Msg.Streamed(StreamEvent.OtherChat other) -> printedLines.clear();
       default -> {}
     }

@@ -32,6 +32,18 @@ class PlainOutputTest {
   }
 
   @Test
+  void a_message_that_is_rejected_while_its_mentions_are_checked_is_reported() {
+    var tooLong = new Outcome.Rejected<>("text-too-long", "At most 10 characters.");
+    var check = new Request.Reach(ConversationId.room("general"), "@bob please look");
+    receive(new Msg.Replied(check, tooLong, Step::of));
+    assertThat(out.toString()).as("no message waits for this check").isEmpty();
+
+    assertThat(c.enter(check.text()).requests(Request.Reach.class)).contains(check);
+    receive(new Msg.Replied(check, tooLong, Step::of));
+    assertThat(out.toString()).contains("!! rejected: At most 10 characters.");
+  }
+
+  @Test
   void an_erasure_does_not_print_a_conversation_again() {
     ConversationId bob = ConversationId.parse("@bob");
     var order = new ChatEvent(5, ChatEvent.Type.CHAT, "bob", "deploy", bob, "m", TestClient.START);
