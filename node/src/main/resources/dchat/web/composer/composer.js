@@ -127,6 +127,7 @@ export class Composer extends Component {
     // The old draft may lack the last keys, which must not follow into another conversation or to another person.
     const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || text !== draftIn(old).text;
     if (this.input && replaced && text !== this.input.value) this.input.value = text;
+    if (old.pane.chat !== pane.chat) this.finishers.clear();
     if (this.state.unconfirmed && (old.pane.visit !== pane.visit || this.state.unconfirmed !== this.ready(this.input?.value ?? ''))) this.setState({ unconfirmed: '' });
     if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me) || (model.me?.token && !old.model.me?.token)) {
       this.completion.close();
@@ -159,6 +160,7 @@ export class Composer extends Component {
     }
     // Undo selects the restored text, which the next key would replace.
     if (text === this.plainPaste) input.selectionStart = input.selectionEnd;
+    if (!text) this.finishers.clear();
     actions.dispatch({ type: 'draft', chat: chat.key, text });
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.

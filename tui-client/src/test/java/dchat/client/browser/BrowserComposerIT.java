@@ -27,6 +27,7 @@ class BrowserComposerIT {
       assertFormatsEndWithTheirLine(page);
       assertLinkNeedsNoScheme(page);
       assertListContinuesOnlyWithTheButtons(page);
+      assertRepairsEndWithTheirDraft(page);
       assertSlashNeedsTheButton(page);
       assertThat(WebBrowser.accessibilityProblems(page)).isEmpty();
       assertThat(demo.browser.errors()).isEmpty();
@@ -93,6 +94,25 @@ class BrowserComposerIT {
     page.keyboard().type("- tea");
     page.keyboard().press("Shift+Enter");
     assertThat(input).hasValue("- eggs\n- milk\n- tea\n");
+    input.clear();
+  }
+
+  private static void assertRepairsEndWithTheirDraft(Page page) {
+    Locator input = page.locator("#line");
+    press(page, "Formatting");
+    press(page, "Link");
+    input.clear();
+    input.pressSequentially("it fails in handlers[name]()\n");
+    assertThat(lines(page).last()).containsText("handlers[name]()");
+
+    press(page, "Link");
+    press(page, "Formatting");
+    page.evaluate("location.hash = '#/@ann'");
+    assertThat(input).hasValue("");
+    input.pressSequentially("check steps[0]()\n");
+    assertThat(lines(page).last()).containsText("steps[0]()");
+    page.goBack();
+    assertThat(input).hasValue("[](https://)");
     input.clear();
   }
 
