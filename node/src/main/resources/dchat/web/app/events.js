@@ -314,7 +314,7 @@ function withHit(model, key, id, text) {
   return { ...model, search: { ...model.search, found } };
 }
 
-/** A message was edited or deleted. @param {Model} model @param {any} data @param {StreamEvent} event */
+/** A message was edited or deleted. @param {Model} model @param {any} data @param {StreamEvent} event @returns {Result} */
 function revised(model, data, event) {
   const key = chatIn(model, data);
   const next = withSummary(withEditedReply(model, key, data), data.root);
