@@ -59,6 +59,20 @@ class AuditEntriesTest extends HttpTest {
   }
 
   @Test
+  void an_authors_export_has_no_name_that_a_private_room_got_after_they_left() {
+    chat.createPrivateRoom("mona", "board");
+    send("mona", "PUT", "/v1/rooms/board/members/dan", "");
+    String message = chat.post("dan", "board", "hi");
+    send("mona", "DELETE", "/v1/rooms/board/members/dan", "");
+    send("mona", "PATCH", "/v1/rooms/board", "{\"name\":\"layoffs\"}");
+    send("mona", "DELETE", "/v1/rooms/layoffs/messages/" + message, "");
+
+    assertThat(send("dan", "GET", "/v1/accounts/dan/export", "").body()).doesNotContain("layoffs");
+    assertThat(sentences("mona", "a message"))
+        .containsExactly("mona deleted a message of dan in #board");
+  }
+
+  @Test
   void the_author_of_a_message_from_a_private_period_stays_hidden() {
     chat.makePrivate("rita", "ops");
     send("rita", "PUT", "/v1/rooms/ops/members/dan", "");

@@ -76,15 +76,19 @@ public class MessageRules {
     return deleted(new Change(author, Place.of(room.get()), message, now), rootOf(message));
   }
 
-  /** Only the room's former members may learn who wrote while it was private. */
+  /**
+   * Only the room's former members may learn who wrote while it was private. The author's export
+   * has the entry, so it mustn't show a name that the room got after they lost it.
+   */
   private AuditLog.Act deletion(Message message, Room room) throws SQLException {
     boolean isSecret =
         room.isPrivate() || batch.tables().rooms().isSecret(Place.of(room), message.index());
+    boolean isLost = message.account() != 0 && !Place.of(room).isReadBy(message.account());
     return new AuditLog.Act(
         "delete-message",
         message.account(),
         message.account() == 0 ? "~" + message.author() : batch.auditedName(message.account()),
-        room.name(),
+        isLost ? tables.roomThen(message.index()) : room.name(),
         Optional.of(room).filter(any -> isSecret));
   }
 

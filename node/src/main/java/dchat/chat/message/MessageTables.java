@@ -2,6 +2,7 @@ package dchat.chat.message;
 
 import dchat.chat.Schema;
 import dchat.chat.account.Account;
+import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.file.FileTables;
@@ -46,6 +47,12 @@ public record MessageTables(Statements sql) {
                 Optional.ofNullable(row.getString(4))),
         index,
         place.id());
+  }
+
+  /** Returns the name that a message's room had when it was posted. */
+  String roomThen(long message) throws SQLException {
+    String query = "SELECT " + Conversations.ROOM_THEN + " FROM chat_event WHERE log_index = ?";
+    return sql.first(query, row -> row.getString(1), message).orElseThrow();
   }
 
   /** Deletes the text of a message in a room, including earlier versions. */
