@@ -381,7 +381,9 @@ final class RandomAdministration {
 
   private Hook hook() {
     return a.any(
-        a.view().moderation().hooks().values().stream().sorted(Comparator.comparing(Hook::key)));
+        a.view().moderation().hooks().values().stream()
+            .filter(hook -> !a.isLeftAlone.test(hook.name()))
+            .sorted(Comparator.comparing(Hook::key)));
   }
 
   private NamedThread namedThread() {

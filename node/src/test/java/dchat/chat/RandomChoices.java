@@ -42,6 +42,9 @@ final class RandomChoices {
 
   int roomNames = 8;
 
+  /** Whether the account or webhook with this name is never chosen. */
+  Predicate<String> isLeftAlone = name -> false;
+
   private final Random random;
   private final ChatFixture replica;
   private final ChatStateMachine chat;
@@ -161,7 +164,7 @@ final class RandomChoices {
   }
 
   Stream<Account> accounts() {
-    return chat.accounts().beginningWith("");
+    return chat.accounts().beginningWith("").filter(account -> !isLeftAlone.test(account.name()));
   }
 
   Account account() {

@@ -16,6 +16,8 @@ import dchat.chat.command.SsoCommand;
 import dchat.chat.command.WebhookCommand;
 import dchat.chat.conversation.Room;
 import dchat.raft.log.LogEntry;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -25,6 +27,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 
 /**
  * Writes a random log with repetitions, upgrades, wrong clocks and values that no database should
@@ -32,6 +36,7 @@ import java.util.Set;
  */
 final class RandomLog {
   private static final long DAY = 24L * 60 * 60_000;
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /** The highest formats of the releases. */
   private static final List<Integer> FORMATS =
@@ -48,10 +53,14 @@ final class RandomLog {
 
   int accepted;
 
+  /** Gets the kind of each command that has had an effect, and its CPU time in nanoseconds. */
+  ObjLongConsumer<Class<?>> onEffect = (kind, nanos) -> {};
+
   private final Random random;
   private final ChatFixture replica;
   private final RandomChoices choices;
   private final RandomCommands commands;
+  private long lastNanos;
   private int release;
   private boolean upgrades = true;
   private long term = 1;
@@ -81,6 +90,11 @@ final class RandomLog {
   void focusOn(List<Class<? extends LogCommand>> kinds, int roomNames) {
     kinds.forEach(kind -> commands.favour(8, kind));
     choices.roomNames = roomNames;
+  }
+
+  /** Writes no commands by or about the accounts and webhooks with these names. */
+  void leaveAlone(Predicate<String> names) {
+    choices.isLeftAlone = names;
   }
 
   /** Writes the latest format from now on, and starts a page every few entries. */
@@ -269,7 +283,7 @@ final class RandomLog {
   }
 
   private void tookEffect(LogCommand command, long index) {
-    effective.add(command.getClass());
+    tookEffect(command.getClass());
     choices.history.add(command);
     switch (command) {
       case Once once -> tookEffect(once.wrapped(), index);
@@ -291,16 +305,23 @@ final class RandomLog {
       case AttentionCommand.FireReminder fire -> choices.reminders.add(index);
       case InThread reply -> tookEffect(reply.withoutPlacement(), index);
       case Expecting post -> tookEffect(post.wrapped(), index);
-      case AsMember member -> effective.add(member.command().getClass());
+      case AsMember member -> tookEffect(member.command().getClass());
       default -> {}
     }
   }
 
+  private void tookEffect(Class<?> kind) {
+    effective.add(kind);
+    onEffect.accept(kind, lastNanos);
+  }
+
   private byte[] append(LogEntry.Kind kind, byte[] payload) {
-    var entry =
-        new LogEntry(entries.size() + 1, term, realMillis + clockErrorMillis, kind, payload);
+    long index = replica.chat.lastAppliedIndex() + 1;
+    var entry = new LogEntry(index, term, realMillis + clockErrorMillis, kind, payload);
     entries.add(entry);
+    long before = THREADS.getCurrentThreadCpuTime();
     results.addAll(replica.chat.apply(List.of(entry)));
+    lastNanos = THREADS.getCurrentThreadCpuTime() - before;
     choices.roomsSeen();
     if (commands.hasPages) {
       pageStates.addAll(choices.rows(RandomPaging.STATES));

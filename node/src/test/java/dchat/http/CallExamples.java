@@ -7,6 +7,8 @@ import dchat.chat.command.Role;
 import dchat.chat.mail.MailAddress;
 import dchat.chat.mail.MailAddresses;
 import dchat.http.HttpFixture.Reply;
+import dchat.mail.TestMailServer;
+import dchat.push.FakePushService;
 import dchat.sso.FakeProvider;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +17,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Sends the requests of {@code calls.txt}, and checks which role each call needs. */
 final class CallExamples {
@@ -51,7 +55,14 @@ final class CallExamples {
    */
   record Call(String group, boolean emptyForOthers, List<Example> examples) {}
 
-  private record Request(String account, String method, String path, String body) {}
+  private record Request(String account, String method, String path, String body) {
+    String line() {
+      return String.join(" ", account, method, path, body).strip();
+    }
+  }
+
+  /** Sends each request that must succeed. It gets the line, with its variables. */
+  BiFunction<String, Supplier<Reply>, Reply> around = (line, request) -> request.get();
 
   private final PopulatedChat chat;
   private final DescribedAnswers description;
@@ -83,13 +94,28 @@ final class CallExamples {
     transcript.define("$PICTURE", "GIF89a@\0@\0\0\0\0;");
   }
 
+  /** Prepares the servers that the calls need, and returns the settings of their node. */
+  static String[] settings(
+      FakePushService push, TestMailServer mail, FakeProvider provider, String more) {
+    // A confirmation that was sent would add an entry to the log at some time.
+    mail.refuse("bob@example.org", "451 4.3.0 Later");
+    provider.signInAs("248", Map.of("email", "sam@example.org"));
+    return new String[] {
+      mail.settings(),
+      "push.allowed-services = [\"" + push.origin() + "\"]",
+      "hooks.allowed-targets = [\"https://help.example.org\"]",
+      provider.settings(),
+      more
+    };
+  }
+
   /** Returns the calls by their {@code operationId}, in the order of their first examples. */
   Map<String, Call> play() throws IOException {
     for (String line : Files.readAllLines(REQUESTS)) {
       if (line.startsWith("# ")) {
         group = line.substring(2);
       } else if (line.startsWith("- ")) {
-        send(request(line.substring(2)));
+        send(line.substring(2));
       } else if (!line.isEmpty() && !line.startsWith("//")) {
         show(request(line));
       }
@@ -143,8 +169,13 @@ final class CallExamples {
     return empty;
   }
 
+  /** Sends a line in the format of {@code calls.txt}. */
+  void send(String line) {
+    send(request(line));
+  }
+
   private Example send(Request request) {
-    Reply reply = ask(request);
+    Reply reply = around.apply(request.line(), () -> ask(request));
     assertThat(reply.status()).as("%s: %s", request, reply.body()).isBetween(200, 299);
     if (request.path().endsWith("/sso/authorization")) {
       String url = reply.json().path("url").asText();

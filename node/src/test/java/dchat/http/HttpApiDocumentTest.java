@@ -34,14 +34,7 @@ class HttpApiDocumentTest extends HttpTest {
     try (var push = new FakePushService();
         var mail = new TestMailServer();
         var provider = new FakeProvider(() -> Instant.ofEpochMilli(node.nowMillis))) {
-      // A confirmation that was sent would add an entry to the log at some time.
-      mail.refuse("bob@example.org", "451 4.3.0 Later");
-      start(
-          mail.settings(),
-          "push.allowed-services = [\"" + push.origin() + "\"]",
-          "hooks.allowed-targets = [\"https://help.example.org\"]",
-          provider.settings());
-      provider.signInAs("248", Map.of("email", "sam@example.org"));
+      start(CallExamples.settings(push, mail, provider, ""));
       JsonNode subscription = Transcript.parse(push.subscribe("phone"));
       Map<String, CallExamples.Call> calls =
           new CallExamples(node, description, subscription, provider).play();

@@ -99,6 +99,14 @@ public final class HttpFixture implements AutoCloseable {
   /** Raft's response to a proposal; empty for none. */
   public volatile Function<RaftActor.Propose, Optional<RaftActor.ProposeReply>> raft = this::commit;
 
+  /** Answers several commands that are proposed together. */
+  volatile Consumer<RaftActor.ProposeAll> raftForAll = this::proposeEach;
+
+  /** How long {@link #request} waits for a response, and how {@link #send} reads it. */
+  volatile Duration responseTimeout = Duration.ofSeconds(20);
+
+  volatile HttpResponse.BodyHandler<String> bodies = HttpResponse.BodyHandlers.ofString();
+
   /** The node's clock, which decides when sessions expire. */
   public volatile long nowMillis = T0;
 
@@ -318,7 +326,12 @@ public final class HttpFixture implements AutoCloseable {
               raft.apply(propose).ifPresent(propose.replyTo()::tell);
               return Behaviors.same();
             })
-        .onMessage(RaftActor.ProposeAll.class, this::proposeEach)
+        .onMessage(
+            RaftActor.ProposeAll.class,
+            all -> {
+              raftForAll.accept(all);
+              return Behaviors.same();
+            })
         .onMessage(
             RaftActor.GetClusterView.class,
             ask -> {
@@ -350,18 +363,26 @@ public final class HttpFixture implements AutoCloseable {
         .build();
   }
 
-  private Behavior<RaftActor.Command> proposeEach(RaftActor.ProposeAll all) {
+  private void proposeEach(RaftActor.ProposeAll all) {
     List<RaftActor.ProposeReply> replies = new ArrayList<>();
     for (byte[] command : all.commands()) {
-      ActorRef<RaftActor.ProposeReply> nobody = kit.<RaftActor.ProposeReply>createTestProbe().ref();
-      var one = new RaftActor.Propose(command, all.forward(), nobody);
+      var one = new RaftActor.Propose(command, all.forward(), kit.system().ignoreRef());
       proposed.add(one);
       raft.apply(one).ifPresent(replies::add);
     }
     if (replies.size() == all.commands().size()) {
       all.replyTo().tell(new RaftActor.ProposeAllReply(replies));
     }
-    return Behaviors.same();
+  }
+
+  /** Applies the commands in one batch, as a real leader does. */
+  RaftActor.ProposeAllReply commitTogether(RaftActor.ProposeAll all) {
+    long index = chat.lastAppliedIndex();
+    List<RaftActor.ProposeReply> replies = new ArrayList<>();
+    for (byte[] result : applyAll(all.commands())) {
+      replies.add(new RaftActor.Committed(++index, result));
+    }
+    return new RaftActor.ProposeAllReply(replies);
   }
 
   /** Returns what was asked of Raft, without reads: the notifications ask for some, too. */
@@ -390,15 +411,20 @@ public final class HttpFixture implements AutoCloseable {
     return Optional.of(new RaftActor.Committed(index, result));
   }
 
-  public synchronized byte[] apply(byte[] command) {
+  public byte[] apply(byte[] command) {
+    return applyAll(List.of(command)).getFirst();
+  }
+
+  private synchronized List<byte[]> applyAll(List<byte[]> commands) {
     RaftStatus before = status.get();
-    long index = chat.lastAppliedIndex() + 1;
-    byte[] result =
-        chat.apply(
-                List.of(
-                    new LogEntry(
-                        index, before.term(), logMillis + index, LogEntry.Kind.COMMAND, command)))
-            .getFirst();
+    long index = chat.lastAppliedIndex();
+    List<LogEntry> entries = new ArrayList<>();
+    for (byte[] command : commands) {
+      index++;
+      entries.add(
+          new LogEntry(index, before.term(), logMillis + index, LogEntry.Kind.COMMAND, command));
+    }
+    List<byte[]> results = chat.apply(entries);
     status.set(
         new RaftStatus(
             before.self(),
@@ -413,7 +439,7 @@ public final class HttpFixture implements AutoCloseable {
             before.admitted(),
             before.removed(),
             before.trouble()));
-    return result;
+    return results;
   }
 
   /** Applies a command without an HTTP request. */
@@ -500,7 +526,7 @@ public final class HttpFixture implements AutoCloseable {
   }
 
   HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(uri(path)).timeout(Duration.ofSeconds(20));
+    return HttpRequest.newBuilder(uri(path)).timeout(responseTimeout);
   }
 
   Reply post(String body, String... headers) {
@@ -521,7 +547,7 @@ public final class HttpFixture implements AutoCloseable {
 
   Reply send(HttpRequest request) {
     try {
-      return new Reply(client.send(request, HttpResponse.BodyHandlers.ofString()));
+      return new Reply(client.send(request, bodies));
     } catch (IOException | InterruptedException e) {
       throw new AssertionError("no response to " + request, e);
     }

@@ -1,5 +1,6 @@
 package dchat.http;
 
+import dchat.chat.account.Account;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
@@ -39,13 +40,21 @@ final class PopulatedChat {
     return "x" + ++ids;
   }
 
-  /** Registers and signs in with the token {@code token-NAME}. The first one owns the chat. */
+  /**
+   * Signs in with the token {@code token-NAME}, and registers if necessary. The first owns the
+   * chat.
+   */
   void join(String name) {
     join(name, HOUR);
   }
 
   void join(String name, long sessionMillis) {
-    long account = apply(new AccountCommand.Register(id(), name, "phc"));
+    long account =
+        node.chat
+            .accounts()
+            .named(name)
+            .map(Account::id)
+            .orElseGet(() -> apply(new AccountCommand.Register(id(), name, "phc")));
     var logIn =
         new AccountCommand.LogIn(
             id(),
