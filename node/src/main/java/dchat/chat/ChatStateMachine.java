@@ -244,7 +244,12 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     appliedAtMillis = atMillis;
     view =
         new ChatView(
-            last.index(), last.term(), batch.rooms(), batch.moderation(), batch.countedTime());
+            last.index(),
+            last.term(),
+            batch.rooms(),
+            batch.roomsById(),
+            batch.moderation(),
+            batch.countedTime());
     listener.onApplied(last.index(), batch.events());
     return results;
   }

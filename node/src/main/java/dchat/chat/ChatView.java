@@ -15,12 +15,14 @@ import java.util.OptionalLong;
  * @param appliedIndex index of the last applied entry, or 0 for an empty state
  * @param appliedTerm term of that entry
  * @param rooms every existing room by name, including private ones; unmodifiable
+ * @param roomsById the same by the index at which they were created
  * @param countedTime empty until the log has a command of 0.4.0 or later
  */
 public record ChatView(
     long appliedIndex,
     long appliedTerm,
     Map<String, Room> rooms,
+    Map<Long, Room> roomsById,
     Moderation moderation,
     Optional<CountedTime> countedTime) {
 
@@ -28,6 +30,15 @@ public record ChatView(
   public ChatView(
       long appliedIndex, long appliedTerm, Map<String, Room> rooms, Moderation moderation) {
     this(appliedIndex, appliedTerm, rooms, moderation, Optional.empty());
+  }
+
+  ChatView(
+      long appliedIndex,
+      long appliedTerm,
+      Map<String, Room> rooms,
+      Moderation moderation,
+      Optional<CountedTime> countedTime) {
+    this(appliedIndex, appliedTerm, rooms, Room.byId(rooms), moderation, countedTime);
   }
 
   /**
@@ -44,7 +55,7 @@ public record ChatView(
   }
 
   public Optional<Room> room(long id) {
-    return Room.find(rooms, id);
+    return Optional.ofNullable(roomsById.get(id));
   }
 
   /**

@@ -49,6 +49,7 @@ public final class CommandBatch {
   private final List<Event> events = new ArrayList<>();
   private final MessageDigest sha256 = Sha256.newDigest();
   private Map<String, Room> rooms;
+  private Map<Long, Room> roomsById;
   private boolean roomsAreCopied;
   private final Accounts.Draft accounts;
   private Optional<Added> lastAdded = Optional.empty();
@@ -66,6 +67,7 @@ public final class CommandBatch {
     this.tables = tables;
     this.highestFormat = highestFormat;
     this.rooms = view.rooms();
+    roomsById = view.roomsById();
     this.accounts = accounts;
     countedTime = view.countedTime();
     chooseRules(view.moderation());
@@ -355,6 +357,10 @@ public final class CommandBatch {
     return roomsAreCopied ? Map.copyOf(rooms) : rooms;
   }
 
+  Map<Long, Room> roomsById() {
+    return roomsAreCopied ? Map.copyOf(roomsById) : roomsById;
+  }
+
   /** Returns the rooms in an order that is the same on all replicas. */
   public List<Room> roomsByAge() {
     return rooms.values().stream().sorted(Room.BY_AGE).toList();
@@ -377,30 +383,32 @@ public final class CommandBatch {
 
   /** Returns the room that was created at this index, unless it is deleted. */
   public Optional<Room> roomMadeAt(long index) {
-    return Room.find(rooms, index);
+    return Optional.ofNullable(roomsById.get(index));
   }
 
   public void change(Room room) {
-    changeableRooms().put(room.name(), room);
+    forget(room);
+    rooms.put(room.name(), room);
+    roomsById.put(room.createdIndex(), room);
   }
 
   /** Reads all rooms again, after a change that concerns several. */
   public void reloadRooms() throws SQLException {
     rooms = tables.rooms().load();
+    roomsById = Room.byId(rooms);
     roomsAreCopied = false;
   }
 
-  /** Removes a deleted room. */
+  /** Removes the room that has this one's name. */
   public void forget(Room room) {
-    changeableRooms().remove(room.name());
-  }
-
-  private Map<String, Room> changeableRooms() {
     if (!roomsAreCopied) {
       rooms = new HashMap<>(rooms);
+      roomsById = new HashMap<>(roomsById);
       roomsAreCopied = true;
     }
-    return rooms;
+    Optional.ofNullable(rooms.remove(room.name()))
+        .map(Room::createdIndex)
+        .ifPresent(roomsById::remove);
   }
 
   // --- conversations and messages

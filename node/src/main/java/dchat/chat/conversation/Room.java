@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * An existing room.
@@ -96,9 +97,10 @@ public record Room(
                 byName.values().stream().filter(room -> room.formerNames.contains(name)).findAny());
   }
 
-  /** Finds the room that was created at this index. */
-  public static Optional<Room> find(Map<String, Room> byName, long id) {
-    return byName.values().stream().filter(room -> room.createdIndex == id).findAny();
+  /** Returns the same rooms by the index at which they were created. */
+  public static Map<Long, Room> byId(Map<String, Room> byName) {
+    return byName.values().stream()
+        .collect(Collectors.toUnmodifiableMap(Room::createdIndex, room -> room));
   }
 
   Room archived(boolean archived) {
