@@ -34,6 +34,11 @@ public enum SqlDialect {
     }
 
     @Override
+    public String indexedBy(String index) {
+      return "INDEXED BY " + index;
+    }
+
+    @Override
     public void createLike(Statements sql, String table, String copy) throws SQLException {
       String definition =
           sql.first("SELECT sql FROM sqlite_master WHERE name = ?", row -> row.getString(1), table)
@@ -109,6 +114,11 @@ public enum SqlDialect {
 
   /** Writes without changing the state, so that the next commit isn't empty. */
   public abstract String writeAnything();
+
+  /** Follows a table's name. SQLite has no statistics here, and may choose a slower index. */
+  public String indexedBy(String index) {
+    return "";
+  }
 
   /** Creates an empty table with the columns and the key of another one. */
   public abstract void createLike(Statements sql, String table, String copy) throws SQLException;

@@ -5,19 +5,32 @@ import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Writes who is admitted to a conversation and how far people have read it, in the transaction of
  * its connection. A row exists only while it says one of the two.
  */
 public record MembershipTables(Statements sql) {
+  private static final String ADMIT =
+      "INSERT INTO chat_membership (conversation, account, admitted) VALUES ";
+  private static final String EVEN_IF_KNOWN =
+      " ON CONFLICT (conversation, account) DO UPDATE SET admitted = 1";
 
   public void admit(long conversation, long account) throws SQLException {
-    sql.update(
-        "INSERT INTO chat_membership (conversation, account, admitted) VALUES (?, ?, 1)"
-            + " ON CONFLICT (conversation, account) DO UPDATE SET admitted = 1",
-        conversation,
-        account);
+    sql.update(ADMIT + "(?, ?, 1)" + EVEN_IF_KNOWN, conversation, account);
+  }
+
+  /** Needs one statement, because a room may have thousands of members. */
+  void admitAll(long conversation, Set<Long> accounts) throws SQLException {
+    if (!accounts.isEmpty()) {
+      sql.update(
+          accounts.stream()
+              .sorted()
+              .map(account -> "(" + conversation + ", " + account + ", 1)")
+              .collect(Collectors.joining(", ", ADMIT, EVEN_IF_KNOWN)));
+    }
   }
 
   boolean isAdmitted(long conversation, OptionalLong account) throws SQLException {

@@ -445,9 +445,7 @@ public class RoomRules {
       visibility.publish(actor, room, room, ChatEvent.Type.ROOM_ADD, now);
       return;
     }
-    for (long member : members.get()) {
-      batch.tables().memberships().admit(room.createdIndex(), member);
-    }
+    batch.tables().memberships().admitAll(room.createdIndex(), members.get());
     batch.change(room.with(room.settings().with(members.get())));
     ChatEvent event = RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now);
     tables.notice(event, room, RoomTables.MEMBERS);

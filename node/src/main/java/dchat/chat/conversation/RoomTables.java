@@ -1,5 +1,6 @@
 package dchat.chat.conversation;
 
+import dchat.chat.SqlDialect;
 import dchat.chat.event.ChatEvent;
 import dchat.storage.Statements;
 import java.sql.ResultSet;
@@ -300,13 +301,17 @@ public record RoomTables(Statements sql) {
 
   /**
    * Returns the accounts that have written in a room or were members of it, including deleted ones.
+   * An account may occur twice.
    */
   List<Long> participants(Room room) throws SQLException {
     return sql.list(
-        "SELECT account FROM "
-            + MESSAGES
-            + " AND account IS NOT NULL"
-            + " UNION SELECT account FROM chat_membership WHERE conversation = ? AND admitted = 1",
+        """
+        SELECT account FROM (SELECT DISTINCT account FROM chat_event %s
+          WHERE conversation = ? AND type = 'chat' AND text IS NOT NULL) AS authors
+        WHERE account IS NOT NULL
+        UNION ALL SELECT account FROM chat_membership WHERE conversation = ? AND admitted = 1
+        """
+            .formatted(SqlDialect.of(sql.connection()).indexedBy("chat_message_by_conversation")),
         row -> row.getLong(1),
         room.createdIndex(),
         room.createdIndex());

@@ -61,9 +61,7 @@ public class RoomVisibility {
   void hide(Actor actor, Room room, Moment now) throws SQLException {
     Set<Long> members = room.settings().members().orElseThrow();
     forgetFormerMembers(room);
-    for (long member : members) {
-      memberships.admit(room.createdIndex(), member);
-    }
+    memberships.admitAll(room.createdIndex(), members);
     ChatEvent gone = event(ChatEvent.Type.ROOM_DELETE, actor, room, now);
     tables.hide(room, gone);
     batch.historyChanged(now);
