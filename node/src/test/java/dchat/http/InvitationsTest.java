@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.AccountCommand.Invite;
+import dchat.raft.RaftActor;
 import dchat.raft.log.LogEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,6 +132,39 @@ class InvitationsTest extends HttpTest {
     assertThat(seen).containsExactlyInAnyOrderElementsOf(made);
     assertProblem(
         chat.ask("olga", "GET", "/v1/invitations?before=x", ""), 400, "invalid-parameter");
+  }
+
+  @Test
+  void other_writes_wait_for_at_most_a_hundred_revocations() {
+    invite(250);
+    List<Integer> batches = new CopyOnWriteArrayList<>();
+    node.raftForAll =
+        all -> {
+          batches.add(all.commands().size());
+          all.replyTo().tell(node.commitTogether(all));
+        };
+    assertThat(chat.ask("olga", "DELETE", "/v1/invitations", "").json().path("revoked").asInt())
+        .isEqualTo(250);
+    assertThat(batches).containsExactly(100, 100, 50);
+    assertThat(codes(list(""))).isEmpty();
+  }
+
+  @Test
+  void a_refused_portion_ends_the_request_and_its_repetition_revokes_the_rest() {
+    invite(250);
+    Consumer<RaftActor.ProposeAll> usual = node.raftForAll;
+    node.raftForAll =
+        all -> {
+          node.raft = propose -> Optional.of(new RaftActor.Overloaded("too many proposals"));
+          node.raftForAll = usual;
+          all.replyTo().tell(node.commitTogether(all));
+        };
+    assertProblem(chat.ask("olga", "DELETE", "/v1/invitations", ""), 503, "overloaded");
+    assertThat(node.proposed).hasSize(100);
+
+    node.raft = node::commit;
+    assertThat(chat.ask("olga", "DELETE", "/v1/invitations", "").json().path("revoked").asInt())
+        .isEqualTo(150);
   }
 
   @Test

@@ -24,6 +24,7 @@ import dchat.service.Outcome;
 import dchat.service.PersonLimits;
 import dchat.service.ReadMarkers;
 import dchat.service.Services;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -42,6 +43,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public final class Proposals {
   private static final String SEND_AGAIN =
       " Send it again with the same id, if it has one, so that it takes effect at most once.";
+
+  private static final int PORTION = 100;
 
   private final Services services;
   private final Consensus consensus;
@@ -292,12 +295,34 @@ public final class Proposals {
    */
   public HttpResponse submitAsOne(
       Request request, List<? extends LogCommand> commands, Supplier<HttpResponse> accepted) {
+    return submitAsOne(request, commands, commands.size(), accepted);
+  }
+
+  /**
+   * The same for any number of commands that may be repeated. What is proposed together is applied
+   * together, within one timeout, and all other writes wait for it.
+   */
+  public HttpResponse submitInPortions(
+      Request request, List<? extends LogCommand> commands, Supplier<HttpResponse> accepted) {
+    return submitAsOne(request, commands, PORTION, accepted);
+  }
+
+  private HttpResponse submitAsOne(
+      Request request,
+      List<? extends LogCommand> commands,
+      int portion,
+      Supplier<HttpResponse> accepted) {
     if (commands.isEmpty()) {
       return accepted.get();
     }
     request.refuseRest();
     count(request, commands.subList(0, 1));
-    List<Outcome> outcomes = await(consensus.submitAll(commands, redirects.forwards(request)));
+    List<Outcome> outcomes = new ArrayList<>();
+    while (outcomes.size() < commands.size()
+        && outcomes.stream().allMatch(Outcome.Applied.class::isInstance)) {
+      var next = commands.stream().skip(outcomes.size()).limit(portion).toList();
+      outcomes.addAll(await(consensus.submitAll(next, redirects.forwards(request))));
+    }
     Function<ChatResult.Reason, HttpResponse> rejected = why -> Rejections.of(why, "").response();
     for (int i = 0; i < outcomes.size(); i++) {
       if (!(outcomes.get(i) instanceof Outcome.Applied(ChatResult.Accepted done))) {

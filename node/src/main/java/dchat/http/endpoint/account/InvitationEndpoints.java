@@ -255,12 +255,11 @@ public final class InvitationEndpoints extends Endpoint {
     return revokeRest(request, by, 0);
   }
 
-  /** Revokes them in portions, because a leader accepts only so many commands at once. */
   private HttpResponse revokeRest(Request request, Authority by, int revoked) {
     Page<Invitation> page = read(Place.START, MAX_LISTED, OptionalLong.empty());
     return page.items().isEmpty()
         ? Json.response(Json.object().put("revoked", revoked))
-        : proposals.submitAsOne(
+        : proposals.submitInPortions(
             request,
             page.items().stream()
                 .map(one -> new RevokeInvitation(by.origin(), one.code()))

@@ -91,7 +91,7 @@ public final class UnreadEndpoints extends Endpoint {
     if (!unread.threads().newest().isEmpty() || unread.reminders() > 0) {
       moves.add(new AttentionCommand.ReadThreads(member.session(), index));
     }
-    return proposals.submitAsOne(
+    return proposals.submitInPortions(
         request,
         moves,
         () -> Json.response(Json.object().put("index", services.chat().get().appliedIndex())));
