@@ -33,28 +33,27 @@ public final class UnreadCounts {
   private static final int MAX_LOOKED_AT = 200;
 
   /**
-   * The messages of {@code c} since the reader has read it, has registered or joined, and has last
-   * been shut out. The lower bounds are combined into one, so that the database can use the index.
+   * When the reader has read {@code c}, has registered or joined, or has last been shut out. These
+   * lower bounds are combined into one, so that the database can use the index.
    */
-  private static final String LATER =
-      "chat_event WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL AND log_index >"
-          + " (SELECT max(bound) FROM (SELECT coalesce(s.unread_after, :me) AS bound UNION ALL"
+  private static final String BOUND =
+      "(SELECT max(bound) FROM (SELECT coalesce(s.unread_after, :me) AS bound UNION ALL"
           + " SELECT m.marker UNION ALL SELECT "
           + Visibility.MISSED_UNTIL
           + ") AS bounds)";
 
+  private static final String AFTER =
+      "chat_event WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL AND log_index >";
+
   /** Programs that know nothing of threads see replies as messages, but the clients don't. */
-  private static final String COLLAPSED_LATER = LATER + " AND thread_only IS NULL";
+  private static final String COLLAPSED = " AND thread_only IS NULL";
 
   private static final String IS_NEWS =
       "account IS DISTINCT FROM :me AND NOT " + EventRows.IS_IMPORTED;
 
   private static final String FIRST_UNREAD =
-      "(SELECT log_index FROM "
-          + COLLAPSED_LATER
-          + " AND "
-          + IS_NEWS
-          + " ORDER BY log_index LIMIT 1)";
+      "(SELECT log_index FROM %s c.bound %s AND %s ORDER BY log_index LIMIT 1)"
+          .formatted(AFTER, COLLAPSED, IS_NEWS);
 
   private static final String LAST_MESSAGE =
       "(SELECT max(log_index) FROM chat_event WHERE conversation = c.id AND type = 'chat')";
@@ -67,7 +66,7 @@ public final class UnreadCounts {
   private static final String JOINED = Subscriptions.joined(":me");
 
   private static final String COUNT =
-      "(SELECT count(*) FROM (%s LIMIT :most) AS unread)".formatted(news(LATER));
+      "(SELECT count(*) FROM (%s LIMIT :most) AS unread)".formatted(news(AFTER + BOUND));
 
   private static final String ALL = select(COUNT, "NULL", "0", "");
 
@@ -81,12 +80,12 @@ public final class UnreadCounts {
               FROM (%1$s ORDER BY log_index DESC LIMIT :most) AS unread)
             ELSE CAST((%1$s ORDER BY log_index DESC LIMIT 1) AS TEXT) END
           """
-              .formatted(news(COLLAPSED_LATER)),
+              .formatted(news(AFTER + BOUND + COLLAPSED)),
           """
-          CASE WHEN c.id < 0 AND NOT %s THEN 0 WHEN EXISTS (%s) THEN %s - 1
+          CASE WHEN c.id < 0 AND NOT %s THEN 0 WHEN c.indexes IS NOT NULL THEN %s - 1
             ELSE coalesce(%s, 0) END
           """
-              .formatted(BEGINS_WITH_IMPORT, news(COLLAPSED_LATER), FIRST_UNREAD, LAST_MESSAGE),
+              .formatted(BEGINS_WITH_IMPORT, FIRST_UNREAD, LAST_MESSAGE),
           " AND (y.mentions > 0 OR " + JOINED + ")");
 
   private UnreadCounts() {}
@@ -103,33 +102,36 @@ public final class UnreadCounts {
   /**
    * Builds a query that either counts the unread messages or lists their indexes.
    *
-   * @param read an index up to which nothing is unread, even if the marker is lower
+   * @param read an index up to which nothing is unread, even if the marker is lower. It can use the
+   *     other columns, which are computed only once
    */
   private static String select(String count, String indexes, String read, String condition) {
     return """
+    WITH listed AS MATERIALIZED (
     SELECT c.id, c.name, c.created_at, c.topic, c.last_index, coalesce(m.marker, 0), %s, %s,
       c.id < 0 AND NOT EXISTS (SELECT 1 FROM chat_membership p JOIN chat_account a ON a.id = p.account
         WHERE p.conversation = c.id AND a.id <> :me AND a.deleted_at IS NULL),
-      %s, s.starred, %s, y.mentions, y.first_message, %s, %s AS indexes, y.items,
+      %s, s.starred, %s, y.mentions, y.first_message, %s AS bound, %s AS indexes, y.items,
       CASE WHEN s.unread_after > coalesce(s.back_index, 0) THEN s.unread_after END AS join_index
     FROM chat_conversation c
       LEFT JOIN chat_membership m ON m.conversation = c.id AND m.account = :me
       LEFT JOIN chat_subscription s ON s.conversation = c.id AND s.account = :me
       LEFT JOIN (%s) y ON y.conversation = c.id
-    WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index > 0) AND %s
-    ORDER BY c.last_index DESC, c.id
+    WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index > 0) AND %s)
+    SELECT c.*, %s AS read_until FROM listed c ORDER BY c.last_index DESC, c.id
     """
         .formatted(
             count,
             Conversations.participantsOf("c.id"),
             JOINED,
             Subscriptions.level(":me"),
-            read,
+            BOUND,
             indexes,
             "NULL".equals(indexes)
                 ? ActivityHistory.COUNT_BY_CONVERSATION
                 : ActivityHistory.UNREAD_BY_CONVERSATION,
-            Visibility.ALL_KNOWN + condition);
+            Visibility.ALL_KNOWN + condition,
+            read);
   }
 
   /** Counts in all conversations that the account can see. */
@@ -182,7 +184,7 @@ public final class UnreadCounts {
     return new RoomUnread(
         new Room(row.getString(2), row.getLong(1), row.getLong(3), row.getString(4)),
         row.getInt(7) + attention.indexes().messages().size(),
-        Math.max(row.getLong(6), row.getLong(15)),
+        Math.max(row.getLong(6), row.getLong("read_until")),
         row.getLong("join_index"),
         attention);
   }
@@ -211,7 +213,7 @@ public final class UnreadCounts {
         all.size() > 1 && row.getBoolean(9),
         row.getLong(5),
         row.getInt(7) + attention.indexes().messages().size(),
-        Math.max(row.getLong(6), row.getLong(15)),
+        Math.max(row.getLong(6), row.getLong("read_until")),
         attention);
   }
 }
