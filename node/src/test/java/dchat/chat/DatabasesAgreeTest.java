@@ -11,6 +11,7 @@ import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.MessageCommand;
+import dchat.chat.command.Policy;
 import dchat.chat.command.SessionRef;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventFeed;
@@ -24,6 +25,8 @@ import dchat.chat.paging.PageHistory;
 import dchat.chat.paging.PageQueries;
 import dchat.chat.push.NewsQueries;
 import dchat.chat.push.PushHistory;
+import dchat.chat.retention.Forecast;
+import dchat.chat.retention.Retention;
 import dchat.chat.search.SearchIndex;
 import dchat.chat.search.SearchQuery;
 import dchat.process.Await;
@@ -35,6 +38,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -108,6 +112,8 @@ class DatabasesAgreeTest {
     answers.add(chat.page(chat.history(0), 10_000));
     answers.add(chat.eventsAfter(100, 50, OptionalLong.empty()));
     answers.add(chat.findAccepted("id7"));
+    Policy brief = Policy.DEFAULT.with(Map.of(Retention.MESSAGES, "1d"));
+    answers.add(new Forecast(chat).of(Policy.DEFAULT, brief, ChatFixture.T0 + 300_000).toList());
     var profiles = new PeopleQueries(chat);
     answers.add(profiles.groups());
     answers.add(profiles.statuses(ChatFixture.T0));
@@ -172,6 +178,8 @@ class DatabasesAgreeTest {
           }
         }
       }
+      answers.add(people.extentOf(account(account, name)));
+      answers.add(people.extentOf(PersonHistory.Person.guest("user" + account % 16)));
       answers.add(people.former("USER" + account % 16));
       for (long after : List.of(0L, 200L, 500L)) {
         answers.add(chat.eventsAfter(after, 50, OptionalLong.of(account)));

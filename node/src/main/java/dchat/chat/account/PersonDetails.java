@@ -13,7 +13,7 @@ public enum PersonDetails {
     @Override
     String query(boolean complete) {
       return "SELECT message AS \"message\", at AS \"replacedAt\", replaced AS \"text\""
-          + " FROM chat_edit WHERE message IN (SELECT log_index FROM chat_event WHERE"
+          + " FROM chat_edit WHERE EXISTS (SELECT 1 FROM chat_event WHERE log_index = message AND"
           + BY_PERSON
           + visible(complete)
           + ")"

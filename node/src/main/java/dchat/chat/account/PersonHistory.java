@@ -71,7 +71,8 @@ public final class PersonHistory {
 
   /** Counts the person's messages under which somebody else has written. */
   private static final String ANSWERED_ROOTS =
-      "(SELECT count(*) FROM chat_event root WHERE type = 'chat' AND"
+      "(SELECT count(*) FROM chat_event root WHERE log_index IN (SELECT thread FROM chat_event"
+          + " WHERE thread IS NOT NULL) AND type = 'chat' AND"
           + BY_PERSON
           + " AND EXISTS (SELECT 1 FROM chat_event WHERE thread = root.log_index AND type = 'chat'"
           + " AND"

@@ -23,10 +23,12 @@ public final class Forecast {
 
   private static final String IN_ROOM = "chat_event e WHERE conversation = :room AND " + EXPIRES;
 
+  /** Makes SQLite go through the log. Room by room, it would read each page many times. */
   private static final String BY_POLICY =
       """
-      chat_event e JOIN chat_conversation c ON c.id = e.conversation
-      WHERE c.state <> 'deleted' AND c.retention IS NULL AND
+      chat_event e CROSS JOIN chat_conversation c
+      WHERE e.log_index > 0 AND c.id = e.conversation
+        AND c.state <> 'deleted' AND c.retention IS NULL AND
       """
           + EXPIRES;
 
