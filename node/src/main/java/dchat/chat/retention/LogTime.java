@@ -168,7 +168,8 @@ public record LogTime(Statements sql) {
         atMillis,
         atMillis);
     limit("chat_reset", "expires_at", atMillis + DAY_MILLIS);
-    for (String rows : List.of("(conversation IS NULL OR conversation >= 0)", "conversation < 0")) {
+    // With an OR instead of coalesce, SQLite reads all events through an index and sorts them.
+    for (String rows : List.of("coalesce(conversation, 0) >= 0", "conversation < 0")) {
       // Search from the end, because the history may be long.
       sql.update(
           ("UPDATE chat_event SET at = ? WHERE %1$s AND at > ? AND log_index > coalesce((SELECT"
