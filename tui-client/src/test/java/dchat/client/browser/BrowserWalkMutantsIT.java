@@ -9,6 +9,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Route;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +41,7 @@ class BrowserWalkMutantsIT {
         "if(false)",
         "what covers the chat has the focus"),
     CLOSES_CHANGED_DIALOGS(
-        "!this\\.hasSomethingToLose\\(\\)", "true", "a click outside keeps a changed dialog"),
+        "&&\\s*!this\\.hasSomethingToLose\\(\\)", "", "a click outside keeps a changed dialog"),
     ASKS_WITHOUT_AN_ANSWER(
         "async isCleared\\((\\w+)\\)\\{",
         "$0if(!navigator.onLine)return this.report($1,{state:'asking',reason:'May notify many.'});",
@@ -61,8 +62,9 @@ class BrowserWalkMutantsIT {
           "**/bundle.js",
           route -> {
             APIResponse original = route.fetch();
+            long places = Pattern.compile(pattern).matcher(original.text()).results().count();
+            assertThat(places).as("the places where %s applies", this).isOne();
             String changed = original.text().replaceFirst(pattern, replacement);
-            assertThat(changed.equals(original.text())).as("%s no longer applies", this).isFalse();
             route.fulfill(new Route.FulfillOptions().setResponse(original).setBody(changed));
           });
     }
