@@ -52,6 +52,18 @@ class LimitsTest extends HttpTest {
     assertThat(node.get("/live").status()).as("probes aren't counted").isEqualTo(200);
   }
 
+  @Test
+  void a_search_of_the_manual_has_the_limits_and_its_pages_stay_readable() throws Exception {
+    start(COUNT_ALL, "limits.requests-at-once = 3", "limits.requests-per-second = 1");
+    Reply tooLong = node.get("/help/search?q=backup" + "&a=1".repeat(100));
+    assertThat(tooLong.status()).isEqualTo(400);
+    assertThat(tooLong.body()).contains("The search was refused", "up to 100 parameters");
+    Reply tooOften = refused(i -> node.get("/help/search?q=backup"));
+    assertThat(tooOften.header("Retry-After")).hasValue("1");
+    assertThat(tooOften.body()).contains("Too many requests from this address", "role=\"search\"");
+    assertThat(node.get("/help/").status()).isEqualTo(200);
+  }
+
   /** The admin token lifts the limit on requests, so that check answers guesses, too. */
   @Test
   void wrong_admin_tokens_have_one_limit_wherever_they_are_checked() throws Exception {

@@ -24,10 +24,9 @@ public final class QueryParameters {
    * @throws ProblemException if there are other parameters than {@code known}, or one occurs twice
    */
   public static QueryParameters of(HttpRequest request, String... known) {
-    String query = request.getUri().rawQueryString().orElse("");
-    if (query.chars().filter(c -> c == '&').count() >= MAX_PARAMETERS) {
-      throw ProblemType.BAD_REQUEST.exception(
-          "A query may have up to " + MAX_PARAMETERS + " parameters.");
+    Optional<Problem> tooMany = tooMany(request);
+    if (tooMany.isPresent()) {
+      throw tooMany.get().asException();
     }
     Map<String, List<String>> values;
     try {
@@ -54,6 +53,15 @@ public final class QueryParameters {
           }
         });
     return new QueryParameters(values);
+  }
+
+  /** Returns a refusal if the request has too many parameters to parse them. */
+  public static Optional<Problem> tooMany(HttpRequest request) {
+    String query = request.getUri().rawQueryString().orElse("");
+    String detail = "A query may have up to " + MAX_PARAMETERS + " parameters.";
+    return query.chars().filter(c -> c == '&').count() >= MAX_PARAMETERS
+        ? Optional.of(Problem.of(ProblemType.BAD_REQUEST, detail))
+        : Optional.empty();
   }
 
   public Optional<String> text(String name) {

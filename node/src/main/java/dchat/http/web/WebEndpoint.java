@@ -6,7 +6,9 @@ import dchat.http.api.Sites;
 import dchat.http.api.StrictTransport;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
+import dchat.http.message.QueryParameters;
 import dchat.http.web.WebFiles.WebFile;
+import dchat.manual.ManualSearch;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
 import java.net.URI;
@@ -48,7 +50,14 @@ public final class WebEndpoint {
           + " X-DChat-Applied-Index, X-DChat-Cluster, X-DChat-Replay, Accept-Ranges, Content-Range,"
           + " ETag";
 
+  private static final Problem BUSY =
+      Problem.of(
+              ProblemType.UNAVAILABLE,
+              "Too many people are searching the manual. Try again in a moment.")
+          .with("Retry-After", "1");
+
   private final Context context;
+  private final java.util.function.Function<HttpRequest, Optional<Problem>> addressLimits;
   private final HttpSettings settings;
   private final Supplier<RaftStatus> status;
   private final Sites sites;
@@ -63,8 +72,15 @@ public final class WebEndpoint {
 
   /**
    * @param encrypted whether clients use HTTPS
+   * @param addressLimits counts a request, and returns why its address is refused
    */
-  public WebEndpoint(Context context, Sites sites, boolean encrypted, BooleanSupplier stopping) {
+  public WebEndpoint(
+      Context context,
+      Sites sites,
+      boolean encrypted,
+      BooleanSupplier stopping,
+      java.util.function.Function<HttpRequest, Optional<Problem>> addressLimits) {
+    this.addressLimits = addressLimits;
     this.stopping = stopping;
     this.context = context;
     settings = context.settings();
@@ -85,7 +101,8 @@ public final class WebEndpoint {
         return once(files, WebFiles::load).thenApply(loaded -> page(request, loaded));
       }
       if (isRead(request) && HelpSite.covers(request.getUri().path())) {
-        return once(help, HelpSite::new).thenApply(site -> helpPage(request, site));
+        return once(help, () -> new HelpSite(new ManualSearch()::find))
+            .thenCompose(site -> help(request, site));
       }
       Optional<String> origin =
           request
@@ -156,11 +173,34 @@ public final class WebEndpoint {
     return kept.get();
   }
 
-  private HttpResponse helpPage(HttpRequest request, HelpSite site) {
-    Optional<WebFile> found = site.find(request.getUri().path(), questionIn(request));
-    WebFile file = found.orElseGet(site::notFound);
-    return withContent(withHeaders(file, HelpSite.POLICY), request, file)
-        .withStatus(found.isPresent() ? StatusCodes.OK : StatusCodes.NOT_FOUND);
+  private CompletionStage<HttpResponse> help(HttpRequest request, HelpSite site) {
+    String path = request.getUri().path();
+    if (HelpSite.SEARCH.equals(path)) {
+      return search(request, site);
+    }
+    return CompletableFuture.completedFuture(
+        site.find(path)
+            .map(file -> helpPage(request, file))
+            .orElseGet(() -> helpPage(request, site.notFound()).withStatus(StatusCodes.NOT_FOUND)));
+  }
+
+  private CompletionStage<HttpResponse> search(HttpRequest request, HelpSite site) {
+    Optional<Problem> refusal =
+        addressLimits.apply(request).or(() -> QueryParameters.tooMany(request));
+    Optional<CompletionStage<WebFile>> results =
+        refusal.isEmpty() ? site.search(questionIn(request)) : Optional.empty();
+    if (results.isPresent()) {
+      return results.get().thenApply(file -> helpPage(request, file));
+    }
+    Problem why = refusal.orElse(BUSY);
+    return CompletableFuture.completedFuture(
+        helpPage(request, site.refusal(why))
+            .withStatus(why.response().status())
+            .addHeaders(why.headers()));
+  }
+
+  private HttpResponse helpPage(HttpRequest request, WebFile file) {
+    return withContent(withHeaders(file, HelpSite.POLICY), request, file);
   }
 
   private static String questionIn(HttpRequest request) {
