@@ -121,10 +121,11 @@ final class WebFiles {
     return new WebFiles();
   }
 
-  /** Removes comments and indentation. No string in the styles has a brace or a semicolon. */
+  /** Removes comments and needless spaces. No string in the styles has these characters. */
   private static String compact(String css) {
     return css.replaceAll("(?s)/\\*.*?\\*/", "")
-        .replaceAll("\\s*([{;}])\\s*", "$1")
+        .replaceAll("\\s*([{;}>,])\\s*", "$1")
+        .replace(": ", ":")
         .replace(";}", "}");
   }
 

@@ -36,7 +36,7 @@ import { Room } from './room.js';
 import { Rooms } from './rooms.js';
 import { SecretCard } from './secrets.js';
 import { SignIn } from './sign-in.js';
-import { WEBHOOK_DIALOGS, Webhooks } from './webhooks.js';
+import { REFRESH_MILLIS, WEBHOOK_DIALOGS, Webhooks } from './webhooks.js';
 
 /** @param {Props} props */
 const GroupsPage = (props) => [
@@ -73,6 +73,32 @@ const DIALOGS = {
   ...LIMIT_DIALOGS,
   ...INVITATION_DIALOGS,
 };
+
+/**
+ * Returns the parts of the model that a page may show. An arriving message changes none of them.
+ *
+ * @param {Props} props
+ */
+const inputsOf = ({ model, revision }) => [
+  revision,
+  model.data,
+  model.me,
+  model.link.phase,
+  !model.personal,
+  Math.floor(model.now / REFRESH_MILLIS),
+];
+
+/** Draws a page again only when it may have changed. @extends {Component<Props & {page: any, name: string}>} */
+class Sheet extends Component {
+  /** @param {Props} next */
+  shouldComponentUpdate(next) {
+    return inputsOf(next).some((input, at) => input !== inputsOf(this.props)[at]);
+  }
+
+  render() {
+    return h(this.props.page, this.props);
+  }
+}
 
 /** @extends {Component<Outer, {revision: number, secret: Secret | null}>} */
 export class Admin extends Component {
@@ -130,7 +156,7 @@ export class Admin extends Component {
               : (place?.title ?? 'No such page'),
           ),
           secret && h(SecretCard, { key: secret.values[0].value, secret, close: () => this.reveal(null) }),
-          refusal(props, place) || (place && h(name ? place.one : place.page, { ...props, name })),
+          refusal(props, place) || (place && h(Sheet, { ...props, name, page: name ? place.one : place.page })),
         ),
       ),
       dialog &&

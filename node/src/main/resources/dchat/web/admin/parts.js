@@ -17,7 +17,7 @@
  * @prop {{label: string, value: string}[]} values
  */
 
-import { h } from '../preact.js';
+import { Component, h } from '../preact.js';
 import { dayIn, timeOf } from '../messages/text.js';
 import { Pages, Remote } from '../page/forms.js';
 import { isEnter } from '../page/input.js';
@@ -57,8 +57,41 @@ export const intro = (words, ...buttons) => h('div', { class: 'intro' }, note(wo
 /** @param {string} words @param {boolean} [warns] */
 export const tag = (words, warns) => h('span', { class: warns ? 'tag warning' : 'tag' }, words);
 
-/** @param {Child[]} rows @param {Child} [empty] what stands there without any */
-export const list = (rows, empty) => (rows.length ? h('ul', { class: 'entries' }, rows) : empty && note(empty));
+/** No page of a paged list is longer, or it would get two buttons for more. */
+const ROWS_AT_ONCE = 200;
+
+/** Returns the words of a row, without drawing it. @param {any} node @returns {string} */
+const wordsOf = (node) =>
+  node?.map ? node.map(wordsOf).join('') : node?.props ? wordsOf(node.props.children) : node || '';
+
+/**
+ * Draws the first rows of a long list, with a filter for all and a button for more.
+ *
+ * @extends {Component<{rows: Child[], isFiltered?: boolean}, {search: string, shown: number}>}
+ */
+class List extends Component {
+  state = { search: '', shown: ROWS_AT_ONCE };
+
+  render() {
+    const { rows, isFiltered } = this.props;
+    const { search, shown } = this.state;
+    const found = rows.filter((one) => wordsOf(one).toLowerCase().includes(search));
+    const onFilter = (/** @type {string} */ text) => this.setState({ search: text.toLowerCase() });
+    const onClick = () => this.setState({ shown: shown + ROWS_AT_ONCE });
+    return [
+      (search || (rows.length > ROWS_AT_ONCE && !isFiltered)) &&
+        h('div', { class: 'filters' }, searchField('Filter', onFilter)),
+      found.length ? h('ul', { class: 'entries' }, found.slice(0, shown)) : note('Nothing was found.'),
+      found.length > shown && h('button', { onClick }, 'Show more'),
+    ];
+  }
+}
+
+/**
+ * @param {Child[]} rows @param {Child} [empty] what stands there without any
+ * @param {boolean} [isFiltered] whether the page has its own filter
+ */
+export const list = (rows, empty, isFiltered) => (rows.length ? h(List, { rows, isFiltered }) : empty && note(empty));
 
 /** @param {string | number} key @param {Child} title @param {Child} detail @param {...Child} controls */
 export const row = (key, title, detail, ...controls) =>

@@ -25,9 +25,6 @@ import { count } from '../rooms/questions.js';
 import { DeletedRooms } from '../rooms/room-dialogs.js';
 import { link, list, loaded, note, opener, searchField, section, tag } from './parts.js';
 
-/** The filter finds the others. */
-const MAX_SHOWN = 200;
-
 /** A form's field `room`. @param {Model} model @param {string} label @param {...string[]} others choices before the rooms */
 export const roomChoice = (model, label, ...others) =>
   choice(
@@ -68,10 +65,7 @@ export class Rooms extends Component {
       .filter((room) => Boolean(room.archived) === (this.state.shown === 'archived'))
       .filter(({ name, topic }) => `${name} ${topic}`.toLowerCase().includes(search))
       .sort((a, b) => a.name.localeCompare(b.name));
-    return [
-      list(rooms.slice(0, MAX_SHOWN).map(entry), 'No room was found.'),
-      rooms.length > MAX_SHOWN && note(`${rooms.length - MAX_SHOWN} more. Type to find them.`),
-    ];
+    return list(rooms.map(entry), 'No room was found.', true);
   }
 
   render() {

@@ -26,7 +26,7 @@ import { newToken } from './secrets.js';
 export const NAME_FIELD = { name: 'name', pattern: NAME, title: NAME_HINT, autocomplete: 'off', autocapitalize: 'off' };
 
 /** No event reports a sign of life, so the list is read again this often. */
-const REFRESH_MILLIS = 10_000;
+export const REFRESH_MILLIS = 10_000;
 
 const signOfLife = (/** @type {string} */ url) => `curl -fsS -X POST ${url}`;
 
