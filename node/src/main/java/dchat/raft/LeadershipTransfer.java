@@ -1,6 +1,7 @@
 package dchat.raft;
 
 import dchat.raft.cluster.NodeId;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -12,6 +13,8 @@ import org.apache.pekko.actor.typed.ActorRef;
  * continues to lead.
  */
 final class LeadershipTransfer {
+  /** Within this time, a healthy voter applies an entry and reports that in answer to a ping. */
+  private static final Duration REPORTED_WITHIN = RoundTrip.INTERVAL.plusMillis(500);
 
   private record Handover(
       NodeId target, long deadlineNanos, boolean requested, RaftActor.TransferLeadership request) {
@@ -38,7 +41,7 @@ final class LeadershipTransfer {
 
   void begin(RaftActor.TransferLeadership request) {
     ActorRef<RaftActor.AdminReply> replyTo = request.replyTo();
-    Optional<NodeId> target = request.to().or(() -> mostCaughtUpVoter(any -> true));
+    Optional<NodeId> target = request.to().or(() -> bestVoter(any -> true));
     if (handover.isPresent()) {
       replyTo.tell(refused("a transfer is already in progress"));
     } else if (target.isEmpty()) {
@@ -56,7 +59,7 @@ final class LeadershipTransfer {
 
   /** Begins a transfer to the best of these voters, if one of them is in contact. */
   void beginAmong(Predicate<Peer> voters) {
-    mostCaughtUpVoter(voters)
+    bestVoter(voters)
         .ifPresent(
             to -> begin(new RaftActor.TransferLeadership(Optional.of(to), replica.nobody())));
   }
@@ -67,15 +70,26 @@ final class LeadershipTransfer {
         : refused(replica.self() + " has just lost its leadership");
   }
 
-  /** A voter whose tables hang has all entries, too, but would refuse to campaign. */
-  private Optional<NodeId> mostCaughtUpVoter(Predicate<Peer> among) {
+  /**
+   * Speed decides only among equally complete logs, so that a stop never waits for a fast voter. A
+   * voter whose tables hang has all entries, too, and may look fast, but would refuse to campaign.
+   */
+  private Optional<NodeId> bestVoter(Predicate<Peer> among) {
+    long dueMillis = replica.clock().millis() - REPORTED_WITHIN.toMillis();
+    long due = replica.log().lastIndexBefore(dueMillis, replica.commitIndex());
     return peers.all().stream()
         .filter(among)
         .filter(peer -> replica.membership().isVoter(peer.id()) && peer.isInContact())
         .max(
             Comparator.comparing(Peer::matchIndex)
-                .thenComparing(peer -> replica.applyWatchdog().appliedBy(peer.id())))
+                .thenComparing(peer -> Math.min(due, appliedBy(peer)))
+                .thenComparing(peer -> replica.comparison().isFast(peer.id()))
+                .thenComparing(this::appliedBy))
         .map(Peer::id);
+  }
+
+  private long appliedBy(Peer peer) {
+    return replica.applyWatchdog().appliedBy(peer.id());
   }
 
   /** Asks the target to campaign once it has all entries and they are committed. */
@@ -98,7 +112,7 @@ final class LeadershipTransfer {
    * This node was removed. A successor campaigns now instead of waiting for the election timeout.
    */
   void startSuccessor() {
-    mostCaughtUpVoter(any -> true).ifPresent(this::requestCampaign);
+    bestVoter(any -> true).ifPresent(this::requestCampaign);
   }
 
   private void requestCampaign(NodeId successor) {

@@ -49,8 +49,13 @@ final class PeerComparison {
   private final Map<Bottleneck, Verdict> slow = new EnumMap<>(Bottleneck.class);
   private final Map<Bottleneck, String> descriptions = new EnumMap<>(Bottleneck.class);
   private final Verdict late = new Verdict();
+
+  /** The voters that were much faster when this node was last found late, while they report. */
+  private List<NodeId> outrunBy = List.of();
+
   private Map<Bottleneck, Duration> own = Map.of();
-  private boolean othersAreMajority;
+  private boolean othersCanServe;
+  private boolean wasSlowAsFollower;
   private boolean isInService;
   private long comparedNanos;
   private Optional<Bottleneck> loggedCause = Optional.empty();
@@ -101,10 +106,23 @@ final class PeerComparison {
             .filter(peer -> isMuchLonger(total(own), total(peer.delays()), LATE))
             .map(Report::from)
             .toList();
-    late.count(replica.membership().isMajority(faster));
-    othersAreMajority = replica.membership().isMajority(reports.keySet());
+    judgeLateness(faster);
+    if (status.leader().isPresent() && !status.isLeader()) {
+      wasSlowAsFollower = muchFasterVoter(any -> true).isPresent();
+    }
     logCause();
     logLateness(isLate() && !status.isLeader());
+  }
+
+  /**
+   * Another slow voter can't stand in for this one. It stops reporting while it is late, so the two
+   * would be ready in turns.
+   */
+  private void judgeLateness(List<NodeId> faster) {
+    boolean isEvident = replica.membership().isMajority(faster);
+    late.count(isEvident);
+    outrunBy = isEvident ? faster : outrunBy.stream().filter(reports::containsKey).toList();
+    othersCanServe = replica.membership().isMajority(outrunBy);
   }
 
   /** The health's warning reaches only the leader's log, and only if it lasts a minute. */
@@ -123,7 +141,7 @@ final class PeerComparison {
       String text = "{} isn't ready: it delivers messages at least {} ms late";
       replica.logger().warn(text, replica.self(), total(own).toMillis());
     } else if (!isLate && hasLoggedLateness) {
-      String reason = late.holds ? "the cluster needs it" : "it has recovered";
+      String reason = late.holds ? "the cluster needs it" : "its delays no longer stand out";
       replica.logger().info("{} no longer sends its clients away: {}", replica.self(), reason);
     }
     hasLoggedLateness = isLate;
@@ -146,7 +164,26 @@ final class PeerComparison {
    * majority of faster voters in service, so the last nodes never leave a load balancer.
    */
   boolean isLate() {
-    return late.holds && othersAreMajority;
+    return late.holds && othersCanServe;
+  }
+
+  /** Returns whether this node had a {@link #muchFasterVoter} when it last followed a leader. */
+  boolean wasSlowAsFollower() {
+    return wasSlowAsFollower;
+  }
+
+  /** Returns whether a voter is in service, and in no way much slower than another node. */
+  boolean isFast(NodeId voter) {
+    return reports.containsKey(voter)
+        && Stream.concat(
+                Stream.of(replica.delays().usual()), reports.values().stream().map(Report::delays))
+            .noneMatch(other -> isSlower(reports.get(voter).delays(), other));
+  }
+
+  private static boolean isSlower(Map<Bottleneck, Duration> one, Map<Bottleneck, Duration> other) {
+    return one.keySet().stream()
+        .filter(other::containsKey)
+        .anyMatch(cause -> isMuchLonger(one.get(cause), other.get(cause), cause.margin()));
   }
 
   /** Describes why this node is slow, if it is. */

@@ -83,7 +83,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   /**
    * Asks the leader to transfer its leadership.
    *
-   * @param to the successor; if empty, the most up-to-date voter
+   * @param to the successor; if empty, the most up-to-date voter, and of those a fast one
    */
   public record TransferLeadership(Optional<NodeId> to, ActorRef<AdminReply> replyTo)
       implements Request {}

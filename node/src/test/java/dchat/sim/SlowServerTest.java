@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dchat.raft.LogLines;
 import dchat.raft.PeerMessage;
 import dchat.raft.RaftActor;
+import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Warning;
 import java.time.Duration;
@@ -35,6 +36,7 @@ class SlowServerTest {
 
   private static final Duration LONG = Duration.ofMinutes(2);
   private static final Duration SECOND = Duration.ofSeconds(1);
+  private static final String NO_LONGER_LATE = "its delays no longer stand out";
   private static final Line LOCAL = Line.of(1, 1000);
 
   enum Fault {
@@ -80,6 +82,114 @@ class SlowServerTest {
     assertThat(writeTime(second)).isLessThan(Duration.ofMillis(20));
     term = sites.term();
     stays(() -> sites.term() == term && stale().isEmpty() && warnings().size() == 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LINK,3", "PROCESS,3", "DISK,3", "TABLES,3", "LINK,5"})
+  void a_stopping_leader_does_not_choose_a_slow_server(Fault fault, int voters) {
+    start(voters);
+    inject(fault, first);
+
+    for (int stops = 0; stops < 3; stops++) {
+      writeForAWhile();
+      assertThat(transfer(Optional.empty())).isLessThan(Duration.ofMillis(20));
+      assertThat(sites.leader()).isNotSameAs(first);
+    }
+  }
+
+  @Test
+  void a_stop_does_not_wait_for_a_fast_server_that_lacks_entries() {
+    start(3);
+    inject(Fault.TABLES, second);
+    writeForAWhile();
+    third.halt();
+    writeTime(first);
+
+    assertThat(transfer(Optional.empty())).isLessThan(Duration.ofMillis(20));
+    assertThat(sites.leader()).isSameAs(second);
+  }
+
+  @Test
+  void a_stop_does_not_wait_for_a_fast_server_whose_tables_hang() {
+    start(3);
+    inject(Fault.LINK, third);
+    writeForAWhile();
+    second.lockTables();
+    writeTime(first);
+    sites.runFor(Duration.ofMillis(1_600));
+
+    transfer(Optional.empty());
+
+    assertThat(sites.leader()).isSameAs(third);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void a_slow_server_never_leads_for_a_minute_while_a_fast_majority_is_there(Fault fault) {
+    start(3);
+    write(second);
+    inject(fault, first);
+
+    for (int returns = 0; returns < 3; returns++) {
+      sites.runFor(PROMISE);
+      assertThat(sites.leader()).isNotSameAs(first);
+      // A transfer to a slow disk may time out.
+      for (int attempts = 0; !first.isLeader(); attempts++) {
+        assertThat(attempts).isLessThan(20);
+        transfer(Optional.of(first.id()));
+        sites.runFor(SECOND);
+      }
+    }
+  }
+
+  @Test
+  void a_slow_server_that_is_elected_after_a_kill_hands_over_again() {
+    start(3);
+    inject(Fault.TABLES, first);
+    writeForAWhile();
+    SimulatedNode killed = sites.leader();
+    SimulatedNode other = killed == second ? third : second;
+    killed.crash(false);
+    // Only the slow node's requests for votes count.
+    sites.setWire(
+        message ->
+            message instanceof PeerMessage.PreVoteRequest request
+                    && request.electionTerm() > 0
+                    && request.from().equals(other.id())
+                ? new PeerMessage.CommitAdvanced(message.header(), 0)
+                : message);
+    sites.await("the slow node leads", first::isLeader);
+    killed.start();
+
+    writeForAWhile();
+
+    assertThat(sites.leader()).isNotSameAs(first);
+  }
+
+  @Test
+  void a_failed_transfer_does_not_keep_a_server_in_charge_when_it_is_slow_again() {
+    start(3);
+    boolean[] hasFailed = {false};
+    sites.setWire(
+        message -> {
+          hasFailed[0] |= message instanceof PeerMessage.TimeoutNow;
+          return message instanceof PeerMessage.TimeoutNow
+              ? new PeerMessage.CommitAdvanced(message.header(), 0)
+              : message;
+        });
+    inject(Fault.LINK, first);
+    sites.await("a transfer has failed", () -> hasFailed[0]);
+    recover();
+    sites.runFor(PROMISE);
+    sites.setWire(message -> message);
+    transfer(Optional.of(second.id()));
+    sites.runFor(SECOND);
+    transfer(Optional.of(first.id()));
+
+    inject(Fault.LINK, first);
+    sites.runFor(PROMISE);
+
+    assertThat(sites.leader()).isNotSameAs(first);
   }
 
   @ParameterizedTest
@@ -153,7 +263,7 @@ class SlowServerTest {
       assertThat(log.containing("no longer"))
           .containsExactlyInAnyOrder(
               "INFO " + second.id() + " is no longer reported as slow",
-              "INFO " + second.id() + " no longer sends its clients away: it has recovered");
+              "INFO " + second.id() + " no longer sends its clients away: " + NO_LONGER_LATE);
     }
   }
 
@@ -169,6 +279,46 @@ class SlowServerTest {
 
     stays(() -> stale().isEmpty());
     assertThat(warnings()).singleElement().asString().startsWith(second.id() + " has a slow disk");
+  }
+
+  @Test
+  @ResourceLock(LogLines.LOGGER)
+  void two_late_followers_of_five_become_ready_once_when_they_are_needed() {
+    start(5);
+    write(first);
+    slowDown(Fault.DISK, second, 2_000);
+    sites.runFor(SECOND.multipliedBy(3));
+    slowDown(Fault.DISK, third, 2_000);
+    sites.runFor(PROMISE);
+    assertThat(stale()).containsExactly(second, third);
+
+    try (LogLines log = LogLines.ofThisThread()) {
+      nodes().get(4).crash(false);
+      sites.runFor(Duration.ofSeconds(7));
+      stays(() -> stale().isEmpty());
+
+      assertThat(log.containing("isn't ready")).isEmpty();
+      assertThat(log.containing("no longer"))
+          .hasSize(2)
+          .allMatch(line -> line.endsWith("the cluster needs it"));
+    }
+  }
+
+  @Test
+  @ResourceLock(LogLines.LOGGER)
+  void a_late_follower_claims_no_recovery_when_the_others_become_as_slow() {
+    start(3);
+    write(first);
+    slowDown(Fault.DISK, second, 3_000);
+    sites.await("it is late", () -> stale().contains(second));
+
+    try (LogLines log = LogLines.ofThisThread()) {
+      nodes().forEach(node -> slowDown(Fault.DISK, node, 3_000));
+      sites.runFor(LONG);
+
+      assertThat(stale()).isEmpty();
+      assertThat(log.containing("recovered")).isEmpty();
+    }
   }
 
   @ParameterizedTest
@@ -245,13 +395,14 @@ class SlowServerTest {
     nothingHappens();
   }
 
-  @Test
-  void leadership_comes_to_rest_if_leading_makes_every_node_slow() {
-    start(3);
-    nodes().forEach(node -> stutter(node, node::isLeader));
+  @ParameterizedTest
+  @CsvSource({"3,false", "5,false", "3,true"})
+  void leadership_comes_to_rest_if_leading_makes_every_node_slow(int voters, boolean oneIsSlow) {
+    start(voters);
+    nodes().forEach(node -> stutter(node, () -> node.isLeader() || oneIsSlow && node == third));
 
     sites.runFor(Duration.ofMinutes(5));
-    assertThat(sites.term() - term).isBetween(1L, 3L);
+    assertThat(sites.term() - term).isBetween(1L, (long) voters);
     term = sites.term();
     stays(() -> sites.term() == term);
   }
@@ -325,11 +476,27 @@ class SlowServerTest {
     connect.run();
     sites.settle();
     sites.runFor(SECOND.multipliedBy(5));
-    this.<RaftActor.AdminReply>ask(
-        sites.leader(), to -> new RaftActor.TransferLeadership(Optional.of(first.id()), to));
+    transfer(Optional.of(first.id()));
     sites.runFor(SECOND.multipliedBy(10));
     assertThat(sites.leader()).isSameAs(first);
     term = sites.term();
+  }
+
+  /** Returns how long the transfer took. Without a name, it is that of a stopping leader. */
+  private Duration transfer(Optional<NodeId> to) {
+    long began = sites.cluster().simulation().nowNanos();
+    this.<RaftActor.AdminReply>ask(
+        sites.leader(), replyTo -> new RaftActor.TransferLeadership(to, replyTo));
+    return Duration.ofNanos(sites.cluster().simulation().nowNanos() - began);
+  }
+
+  /** Ends in a quiet moment, in which all nodes have all entries. */
+  private void writeForAWhile() {
+    for (int seconds = 0; seconds < PROMISE.toSeconds(); seconds++) {
+      sites.write(first, 10, () -> {});
+      sites.runFor(SECOND);
+    }
+    sites.runFor(SECOND.multipliedBy(3));
   }
 
   private List<SimulatedNode> nodes() {
