@@ -103,8 +103,11 @@ final class ApplyScheduler {
     };
   }
 
-  private Role onApplied(long index, Role role) {
+  private Role onApplied(long stored, Role role) {
     List<LogEntry> done = applying;
+    // The state is further if an installation succeeded but was reported as failed. The entries
+    // that the snapshot replaces must not count as committed, because they may differ from it.
+    long index = Math.min(stored, Math.max(done.getLast().index(), replica.appliedIndex()));
     applying = List.of();
     replica.applyWatchdog().batchEnded();
     replica.delays().applied(done, Duration.ofNanos(replica.nanos() - begunNanos));
@@ -163,7 +166,7 @@ final class ApplyScheduler {
     diskHealth.end(DiskHealth.Kind.SNAPSHOT);
     SnapshotMeta meta = installed.meta();
     // The log may lack the snapshot although the state contains it: an installation that succeeded
-    // can be reported as failed, and the next attempt to apply a batch then finds it.
+    // can be reported as failed.
     boolean isNew = meta.lastIndex() > replica.appliedIndex() || !replica.log().holds(meta);
     if (isNew) {
       // Recovery needs this position if it reads the journal before the journal contains the

@@ -5,7 +5,6 @@ import dchat.raft.cluster.RaftStatus;
 import dchat.raft.log.LogEntry;
 import dchat.raft.log.PersistentState;
 import dchat.raft.log.RaftLog;
-import dchat.raft.log.SnapshotMeta;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -69,6 +68,7 @@ final class Follower extends Role {
     OptionalLong contradicted = contradictedIndex(append);
     if (contradicted.isPresent()) {
       requireNoMajorityFor(append, contradicted.getAsLong());
+      replica.forgetHeardCommit();
       return this;
     }
     replica.leaderIs(append.from());
@@ -133,6 +133,10 @@ final class Follower extends Role {
    * @return the first entry found that is committed here and different in the leader's log
    */
   private OptionalLong contradictedIndex(PeerMessage.AppendEntries append) {
+    Optional<ContradictingSnapshot> offered = replica.contradictionOf(append);
+    if (offered.isPresent()) {
+      return OptionalLong.of(offered.get().index());
+    }
     long committed = replica.commitIndex();
     // A late message may come from before the leader appended its own entries.
     if (append.lastLogIndex() > 0
@@ -242,7 +246,11 @@ final class Follower extends Role {
 
   @Override
   Role onInstallSnapshot(PeerMessage.InstallSnapshot part) {
-    requireSameHistory(part.meta());
+    long shared = Math.min(part.meta().lastIndex(), replica.commitIndex());
+    if (replica.log().differsAt(shared, part.meta())) {
+      refuse(part, shared);
+      return this;
+    }
     replica.leaderIs(part.from());
     replica.directory().clientUrlIs(part.from(), part.clientUrl());
     replica.restartElectionTimer();
@@ -252,19 +260,14 @@ final class Follower extends Role {
 
   /**
    * A snapshot contains only committed entries, so it can't contradict the ones that are committed
-   * here unless disks were set back. Installing it would erase them.
+   * here unless disks were set back. Installing it would erase them. As in {@link
+   * #requireNoMajorityFor}, this node gives up its data only if a majority follows that leader.
    */
-  private void requireSameHistory(SnapshotMeta snapshot) {
-    RaftLog log = replica.log();
-    long committed = replica.commitIndex();
-    long last = snapshot.lastIndex();
-    boolean differs =
-        last <= committed
-            ? log.knowsTerm(last) && log.term(last) != snapshot.lastTerm()
-            : log.term(committed) > snapshot.lastTerm();
-    if (differs) {
-      throw new ContradictionException(Math.min(last, committed), committed);
+  private void refuse(PeerMessage.InstallSnapshot part, long contradicted) {
+    if (part.meta().lastTerm() == part.term()) {
+      throw new ContradictionException(contradicted, replica.commitIndex());
     }
+    replica.contradictedBy(new ContradictingSnapshot(part.from(), part.term(), contradicted));
   }
 
   @Override

@@ -508,7 +508,9 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
       noLeaderWarning.onPeerMessage(message);
       become(role.onPeerMessage(message));
       replica.timeouts().onPeerMessage(message, role);
-      catchUp.onPeerMessage(message);
+      if (replica.contradictionOf(message).isEmpty()) {
+        catchUp.onPeerMessage(message);
+      }
     }
   }
 

@@ -13,6 +13,7 @@ import dchat.raft.cluster.RaftStatus;
 import dchat.raft.log.JournalEvent;
 import dchat.raft.log.LogEntry;
 import dchat.raft.log.RaftCbor;
+import dchat.raft.log.RaftLog;
 import dchat.raft.log.SnapshotMeta;
 import java.util.List;
 import java.util.Optional;
@@ -306,8 +307,33 @@ class HistoriesTest extends ReplicaTest {
             new byte[0],
             true,
             "http://b"));
+    assertThat(replica.settle().status().leader()).isEmpty();
+
+    // The heartbeat shows that a majority follows this leader.
+    replica.tell(append(header(B, 5, HISTORY, "b1"), 3, BEGINNING));
 
     replica.expectStopped();
+  }
+
+  /** An installation that succeeded may be reported as failed. The leader then repeats it. */
+  @Test
+  void a_snapshot_that_is_already_in_the_state_does_not_commit_the_entries_that_it_replaces() {
+    var replica = replicaWithHistory();
+    var leader = header(A, 1, HISTORY, "a1");
+    replica.tell(append(leader, 2, entry(2, 1), entry(3, 1), entry(4, 1, "never committed")));
+    replica.makeDurable();
+    var chat = new RaftLog(ReplicaFixture.membershipOf(SELF, A, B));
+    chat.append(List.of(entry(1, 1), entry(2, 1), entry(3, 1), entry(4, 2), entry(5, 2)));
+    replica.stateMachine.apply(chat.slice(3, 5, Integer.MAX_VALUE, 3));
+    replica.clock.advance(replica.settings().batchingDelay());
+    replica.tell(new PeerMessage.CommitAdvanced(leader, 3));
+    replica.awaitStatus(status -> status.appliedIndex() >= 3);
+
+    replica.tell(
+        new PeerMessage.InstallSnapshot(
+            header(B, 2, HISTORY, "b1"), chat.describe(5), 1, 0, new byte[0], true, "http://b"));
+
+    replica.awaitStatus(status -> status.commitIndex() == 5);
   }
 
   /** The first list of a node can have the addresses of two others exchanged. */

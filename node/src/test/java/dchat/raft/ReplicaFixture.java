@@ -272,7 +272,7 @@ public final class ReplicaFixture {
     return entry(index, term, "i" + index + "t" + term);
   }
 
-  static LogEntry entry(long index, long term, String command) {
+  public static LogEntry entry(long index, long term, String command) {
     return new LogEntry(
         index, term, 0, LogEntry.Kind.COMMAND, command.getBytes(StandardCharsets.UTF_8));
   }

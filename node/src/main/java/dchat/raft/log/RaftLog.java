@@ -13,8 +13,12 @@ import java.util.TreeMap;
  * knows nothing about leadership or commitment.
  */
 public final class RaftLog {
+  /** Each chunk of a snapshot carries these, at about 12 bytes each. */
+  static final int MAX_COMPACTED_TERMS = 100;
+
   private final List<LogEntry> entries = new ArrayList<>();
   private final TreeMap<Long, Membership> memberships = new TreeMap<>();
+  private final TreeMap<Long, TermStart> terms = new TreeMap<>();
   private long baseIndex;
   private long baseTerm;
   private long baseTimestampMillis;
@@ -25,6 +29,7 @@ public final class RaftLog {
    */
   public RaftLog(Membership bootstrap) {
     memberships.put(0L, bootstrap);
+    terms.put(0L, new TermStart(0, 0, 0));
   }
 
   /** Returns a log that begins after a snapshot. */
@@ -43,6 +48,8 @@ public final class RaftLog {
     copy.bytes = bytes;
     copy.memberships.clear();
     copy.memberships.putAll(memberships);
+    copy.terms.clear();
+    copy.terms.putAll(terms);
     copy.entries.addAll(entries);
     return copy;
   }
@@ -165,6 +172,9 @@ public final class RaftLog {
             "entry %d of term %d can't follow entry %d of term %d"
                 .formatted(entry.index(), entry.term(), lastIndex(), lastTerm()));
       }
+      if (entry.term() > lastTerm()) {
+        terms.put(entry.index(), new TermStart(entry.index(), entry.term(), entry.checksum()));
+      }
       entries.add(entry);
       bytes += entry.sizeBytes();
       if (entry.kind() == LogEntry.Kind.CONFIGURATION) {
@@ -181,6 +191,7 @@ public final class RaftLog {
   void truncateFrom(long fromIndex) {
     drop(entries.subList(Math.toIntExact(fromIndex - baseIndex - 1), entries.size()));
     memberships.tailMap(fromIndex, true).clear();
+    terms.tailMap(fromIndex, true).clear();
   }
 
   /**
@@ -195,6 +206,7 @@ public final class RaftLog {
     baseTerm = meta.lastTerm();
     baseTimestampMillis = meta.lastTimestampMillis();
     memberships.headMap(meta.membershipIndex(), false).clear();
+    takeTerms(meta);
   }
 
   /**
@@ -204,6 +216,8 @@ public final class RaftLog {
   void install(SnapshotMeta meta) {
     if (continues(meta)) {
       compactTo(meta.lastIndex());
+      // After a rollback, the replaced entries may be those of another leader of the same term.
+      takeTerms(meta);
     } else {
       drop(entries);
       startBehind(meta);
@@ -225,6 +239,29 @@ public final class RaftLog {
     baseTimestampMillis = meta.lastTimestampMillis();
     memberships.clear();
     memberships.put(meta.membershipIndex(), meta.membership());
+    terms.clear();
+    takeTerms(meta);
+  }
+
+  private void takeTerms(SnapshotMeta meta) {
+    terms.headMap(meta.lastIndex(), true).clear();
+    meta.terms().forEach(start -> terms.put(start.index(), start));
+  }
+
+  /**
+   * Returns whether the snapshot certainly has another entry at {@code index} than this log has or
+   * had. Both must reach that far.
+   */
+  public boolean differsAt(long index, SnapshotMeta snapshot) {
+    if (index < terms.firstKey()) {
+      return false;
+    }
+    TermStart own = terms.floorEntry(index).getValue();
+    return snapshot.terms().reversed().stream()
+        .filter(start -> start.index() <= index)
+        .findFirst()
+        .map(own::differsFrom)
+        .orElse(own.term() > snapshot.terms().getFirst().term());
   }
 
   private void drop(List<LogEntry> part) {
@@ -238,12 +275,17 @@ public final class RaftLog {
    * @throws IndexOutOfBoundsException unless {@link #knowsTerm(long)}
    */
   public SnapshotMeta describe(long index) {
+    List<TermStart> latest =
+        terms.headMap(index, true).descendingMap().values().stream()
+            .limit(MAX_COMPACTED_TERMS)
+            .toList();
     return new SnapshotMeta(
         index,
         term(index),
         index == baseIndex ? baseTimestampMillis : entry(index).timestampMillis(),
         membershipAt(index),
-        memberships.floorKey(index));
+        memberships.floorKey(index),
+        latest.reversed());
   }
 
   /** Returns the last entry up to an index that is from before this time, or else the base. */

@@ -97,6 +97,7 @@ class JournalSerializerTest {
     assertThat(state.votedFor()).contains(A);
     assertThat(state.log().baseIndex()).isEqualTo(7);
     assertThat(state.log().lastIndex()).isEqualTo(8);
+    assertThat(state.log().describe(7).terms()).containsExactly(new TermStart(7, 3, 0));
     assertThat(state.log().lastTimestampMillis()).isEqualTo(100);
   }
 

@@ -124,6 +124,52 @@ class RaftLogTest {
   }
 
   @Test
+  void a_snapshot_shows_whether_it_includes_a_compacted_entry() {
+    log.append(List.of(entry(1, 1), entry(2, 1), entry(3, 2)));
+    RaftLog sameTerm = new RaftLog(bootstrap);
+    sameTerm.append(List.of(entry(1, 1), entry(2, 1), entry(3, 2, "other"), entry(4, 3)));
+    RaftLog laterTerm = log.copy();
+    laterTerm.truncateFrom(2);
+    laterTerm.append(List.of(entry(2, 3), entry(3, 3), entry(4, 4)));
+    laterTerm.compactTo(4);
+    log.compactTo(3);
+
+    assertThat(log.differsAt(2, sameTerm.describe(4))).isFalse();
+    assertThat(log.differsAt(3, sameTerm.describe(4))).isTrue();
+    assertThat(log.differsAt(1, laterTerm.describe(4))).isFalse();
+    assertThat(log.differsAt(2, laterTerm.describe(4))).isTrue();
+  }
+
+  @Test
+  void unknown_terms_are_no_difference() {
+    for (int i = 1; i <= 2 * RaftLog.MAX_COMPACTED_TERMS; i++) {
+      log.append(List.of(entry(2 * i - 1, i), entry(2 * i, i)));
+    }
+    long last = log.lastIndex();
+    SnapshotMeta bounded = log.describe(last);
+    var withoutTerms = new SnapshotMeta(last, log.lastTerm(), 0, bootstrap, 0);
+    assertThat(bounded.terms()).hasSize(RaftLog.MAX_COMPACTED_TERMS);
+
+    for (long index = 0; index <= last; index++) {
+      for (SnapshotMeta snapshot : List.of(bounded, withoutTerms)) {
+        assertThat(log.differsAt(index, snapshot)).isFalse();
+        assertThat(RaftLog.behind(snapshot).differsAt(index, log.describe(index))).isFalse();
+      }
+    }
+  }
+
+  @Test
+  void an_installed_snapshot_replaces_the_terms_of_entries_that_only_seem_to_match() {
+    RaftLog leaders = log.copy();
+    leaders.append(List.of(entry(1, 1), entry(2, 1)));
+    log.append(List.of(entry(1, 1, "uncommitted"), entry(2, 1, "uncommitted")));
+
+    log.install(leaders.describe(2));
+
+    assertThat(log.differsAt(2, leaders.describe(2))).isFalse();
+  }
+
+  @Test
   void a_copy_is_independent() {
     log.append(List.of(entry(1, 1)));
     RaftLog copy = log.copy();
