@@ -77,6 +77,48 @@ class ScopedEventsTest extends HttpTest {
   }
 
   @Test
+  void a_past_conversation_or_thread_can_be_read_alone_by_those_who_see_it() throws Exception {
+    chat.createPrivateRoom("olga", "board");
+    long secret = index(olga.write("/v1/rooms/board", "m0", "secret"));
+    long root = index(bob.write(OPS, "m1", "root"));
+    index(bob.write(OPS, "m2", "beside"));
+    index(bob.put(OPS + "/messages/m3", "{\"text\":\"reply\",\"thread\":\"m1\"}"));
+    index(bob.put(OPS + "/messages/m3/pin", ""));
+    index(bob.put(OPS + "/messages/m2/pin", ""));
+    index(bob.write(SALES, "m4", "elsewhere"));
+    index(bob.write("/v1/dms/ann", "m5", "direct"));
+    index(bob.write("/v1/dms/ann,olga", "m6", "group"));
+
+    assertThat(selected("thread=" + root))
+        .containsExactly("chat root", "chat reply", "message_change");
+    assertThat(selected("room=sales")).containsExactly("chat elsewhere");
+    assertThat(selected("dm=Bob")).containsExactly("dm direct");
+    assertThat(selected("dm=olga,ann,bob")).containsExactly("dm group");
+    for (String hidden : List.of("room=board", "room=nowhere", "dm=olga", "thread=" + secret)) {
+      assertThat(selected(hidden)).as(hidden).isEmpty();
+    }
+    String past = "/v1/events?follow=false&after=0&";
+    assertProblem(node.get(past + "dm=bob"), 401, "sign-in-required");
+    for (String wrong :
+        List.of(
+            past + "room=ops&thread=1",
+            past + "room=ops&scope=joined",
+            "/v1/events?room=ops&after=0",
+            "/v1/events?room=ops&follow=false")) {
+      assertProblem(ann.get(wrong), 400, "invalid-parameter");
+    }
+  }
+
+  private List<String> selected(String parameter) throws IOException {
+    try (EventReader past =
+        stream(ann, "/v1/events?follow=false&after=" + begin + "&" + parameter)) {
+      // The event "end" has no type.
+      List<String> events = until(past, "");
+      return events.subList(0, events.size() - 1);
+    }
+  }
+
+  @Test
   void joining_and_leaving_take_effect_in_the_open_stream() throws Exception {
     try (EventReader live = stream(ann, JOINED)) {
       assertThat(live.nextChange().type()).isEqualTo("snapshot");

@@ -266,6 +266,9 @@ public final class EventFeed<F> implements ChatListener {
   /** Returns what to do for a reader once the lock is released, or empty if it has to wait. */
   private Optional<Runnable> nextStep(Waiter<F> waiter) {
     StreamScope scope = waiter.scope;
+    if (scope.isSelective()) {
+      return Optional.of(selectiveStep(waiter, scope.staleAtOpening(ring::last, ring.last())));
+    }
     long stale = scope.staleAtOpening(() -> ring.staleUpTo(waiter.after, scope), ring.last());
     long floor = Math.max(ring.floor(), stale);
     if (waiter.after < floor) {
@@ -298,6 +301,14 @@ public final class EventFeed<F> implements ChatListener {
     return waiter.waits
         ? Optional.empty()
         : Optional.of(() -> waiter.answer.complete(new Batch<>(List.of(), waiter.after)));
+  }
+
+  /** Uses only the tables, because events in memory have no ids of conversations. */
+  private Runnable selectiveStep(Waiter<F> waiter, long end) {
+    return waiter.after < end
+        ? () ->
+            readTables(threads.resuming(), waiter, () -> serveFromTables(waiter, end, List.of()))
+        : () -> waiter.answer.complete(new Batch<>(List.of(), waiter.after));
   }
 
   private void serveFromRing(Waiter<F> waiter, List<EventRing.Slot<Optional<F>>> slice) {

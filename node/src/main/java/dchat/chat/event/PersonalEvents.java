@@ -109,7 +109,7 @@ final class PersonalEvents {
    * Returns notices of private rooms that have appeared or disappeared for this account, 0 for
    * guests.
    */
-  private static List<Event> noticesAfter(Handle handle, long account, long after, int max) {
+  static List<Event> noticesAfter(Handle handle, long account, long after, int max) {
     return handle
         .createQuery(NOTICES)
         .bind("me", account)

@@ -9,7 +9,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
@@ -158,6 +160,9 @@ public final class PublicHistory {
       long after, long upTo, int maxEvents, StreamScope scope, List<Event> unstored) {
     return reading.inTransaction(
         handle -> {
+          if (scope.isSelective()) {
+            return selectedBetween(handle, after, upTo, maxEvents, scope);
+          }
           long reader = scope.account().orElse(0);
           Page<Event> own = PersonalEvents.after(handle, reader, after, maxEvents);
           long last = Math.min(Math.min(upTo, end(own)), appliedIndex(handle));
@@ -168,19 +173,37 @@ public final class PublicHistory {
                   .map(rooms -> news.between(after, last, maxEvents, rooms))
                   .orElseGet(() -> news.between(after, last, maxEvents));
           return merged(
-              stored, Stream.concat(own.items().stream(), unstored.stream()), last, maxEvents);
+              Stream.of(stored.items(), own.items(), unstored).flatMap(List::stream),
+              Math.min(last, end(stored)),
+              maxEvents);
         });
   }
 
+  private static List<Event> selectedBetween(
+      Handle handle, long after, long upTo, int maxEvents, StreamScope scope) {
+    long reader = scope.account().orElse(0);
+    Page<Event> notices =
+        Page.of(PersonalEvents.noticesAfter(handle, reader, after, maxEvents + 1), maxEvents);
+    long last = Math.min(upTo, end(notices));
+    VisibleEvents news = new VisibleEvents(handle, reader).asNews();
+    Map<Long, Event> stored = new HashMap<>();
+    for (SelectedRows rows : scope.selectedRows(handle)) {
+      Page<ChatEvent> page = news.between(after, last, maxEvents, rows);
+      page.items().forEach(event -> stored.put(event.index(), event));
+      last = Math.min(last, end(page));
+    }
+    return merged(
+        Stream.concat(stored.values().stream(), notices.items().stream()), last, maxEvents);
+  }
+
   /**
-   * Merges both lists in log order. If a list was cut off at its limit, ends there, because the
-   * following events are unknown. Keeps the events of one index together.
+   * Merges lists in log order. Keeps the events of one index together.
+   *
+   * @param end where the first list was cut off at its limit, because later events are unknown
    */
-  private static List<Event> merged(
-      Page<ChatEvent> stored, Stream<Event> own, long upTo, int maxEvents) {
-    long end = Math.min(end(stored), upTo);
+  private static List<Event> merged(Stream<Event> events, long end, int maxEvents) {
     List<Event> all =
-        Stream.concat(stored.items().stream(), own)
+        events
             .filter(event -> event.index() <= end)
             .sorted(Comparator.comparingLong(Event::index))
             .toList();

@@ -8,13 +8,18 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Selects the events of one stream: all that its reader may see, or without the messages of rooms
- * that the reader doesn't follow. The {@link EventFeed} reads the followed rooms again after each
- * event that may change them. Serves one request at a time; any thread may call the public methods.
+ * that the reader doesn't follow, or a {@link Selection}. The {@link EventFeed} reads the followed
+ * rooms again after each event that may change them. Serves one request at a time; any thread may
+ * call the public methods.
  */
 public final class StreamScope {
   private final OptionalLong account;
   private final boolean joinedOnly;
   private final List<String> also;
+  private final Optional<Selection> selection;
+
+  /** Found only once, because a name may pass to another room while the stream is read. */
+  private volatile List<SelectedRows> selectedRows = List.of();
 
   /** Empty until they are first read, and if the stream has all rooms. */
   private volatile Optional<FollowedRooms> rooms = Optional.empty();
@@ -29,7 +34,9 @@ public final class StreamScope {
 
   private long lastAtOpening;
 
-  private StreamScope(OptionalLong account, boolean joinedOnly, List<String> also) {
+  private StreamScope(
+      OptionalLong account, boolean joinedOnly, List<String> also, Optional<Selection> selection) {
+    this.selection = selection;
     this.account = account;
     this.joinedOnly = joinedOnly;
     this.also = List.copyOf(also);
@@ -41,7 +48,12 @@ public final class StreamScope {
    * @param account empty for a guest
    */
   public static StreamScope all(OptionalLong account) {
-    return new StreamScope(account, false, List.of());
+    return new StreamScope(account, false, List.of(), Optional.empty());
+  }
+
+  /** Selects the stored events of one conversation or thread, up to the stream's first request. */
+  public static StreamScope past(OptionalLong account, Selection selection) {
+    return new StreamScope(account, false, List.of(), Optional.of(selection));
   }
 
   /**
@@ -50,7 +62,7 @@ public final class StreamScope {
    * @param also present or former names of further rooms; unknown names select nothing
    */
   public static StreamScope joined(long account, List<String> also) {
-    return new StreamScope(OptionalLong.of(account), true, also);
+    return new StreamScope(OptionalLong.of(account), true, also, Optional.empty());
   }
 
   /** Returns the reader's account, or empty for a guest. */
@@ -61,6 +73,18 @@ public final class StreamScope {
   /** Returns whether the stream leaves out rooms. */
   public boolean isJoinedOnly() {
     return joinedOnly;
+  }
+
+  /** Returns whether the stream has only a {@link Selection}. */
+  public boolean isSelective() {
+    return selection.isPresent();
+  }
+
+  List<SelectedRows> selectedRows(Handle handle) {
+    if (selectedRows.isEmpty()) {
+      selectedRows = SelectedRows.of(handle, selection.orElseThrow(), account.orElse(0));
+    }
+    return selectedRows;
   }
 
   /** Returns whether the stream has the messages of a room, provided that they are readable. */

@@ -85,6 +85,12 @@ final class VisibleEvents {
         followed.query(after, upTo).bind("rooms", rooms.parameter()), max);
   }
 
+  /** Same as the first method, but only among some rows. */
+  Page<ChatEvent> between(long after, long upTo, int max, SelectedRows rows) {
+    var selected = new VisibleEvents(handle, reader, rows.condition() + " AND " + condition);
+    return PublicHistory.readPage(selected.query(after, upTo).bind("id", rows.id()), max);
+  }
+
   private Query query(long after, long upTo) {
     return handle
         .createQuery(

@@ -30,6 +30,9 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
   private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
   private static final int BATCH_EVENTS = 64;
 
+  /** Larger, because each batch of a selection needs several queries. */
+  private static final int SELECTED_BATCH_EVENTS = 512;
+
   /** A snapshot event and the position after which to continue. */
   record SnapshotFrame(ByteString frame, long cursor) {}
 
@@ -309,10 +312,11 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
         receive(snapshots.get().thenApply(SnapshotTaken::new));
         return;
       }
+      int max = reader.scope().isSelective() ? SELECTED_BATCH_EVENTS : BATCH_EVENTS;
       var answer =
           range.until().isPresent()
-              ? feed.poll(cursor.getAsLong(), BATCH_EVENTS, reader.scope())
-              : feed.after(cursor.getAsLong(), BATCH_EVENTS, reader.scope());
+              ? feed.poll(cursor.getAsLong(), max, reader.scope())
+              : feed.after(cursor.getAsLong(), max, reader.scope());
       withdraw = () -> answer.cancel(false);
       receive(answer.thenApply(Answer::new));
     }

@@ -8,6 +8,7 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.EventFeed;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.event.Selection;
 import dchat.chat.event.StreamScope;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.moderation.Moderation;
@@ -105,7 +106,8 @@ public final class EventsEndpoint {
     if (address.filter(a -> streams.of(a) >= mostPerAddress).isPresent()) {
       throw AddressCounts.tooMany("event streams").asException();
     }
-    QueryParameters parameters = request.parameters("after", "follow", "scope", "also", "guest");
+    QueryParameters parameters =
+        request.parameters("after", "follow", "scope", "also", "guest", "room", "dm", "thread");
     Optional<String> guest =
         parameters
             .text("guest")
@@ -117,11 +119,12 @@ public final class EventsEndpoint {
       throw refusal.get().asException();
     }
     EventStream.Range range = range(request, parameters, Caller.idOf(reader).orElse(0));
-    HttpResponse response =
-        response(stream(range, scope(parameters, reader), reader, address, ban));
+    StreamScope scope = scope(parameters, reader, range);
+    HttpResponse response = response(stream(range, scope, reader, address, ban));
     // A node that catches up may install a snapshot, which skips the events that aren't stored.
     boolean isComplete =
         !services.consensus().status().progress().isCatchingUp()
+            && !scope.isSelective()
             && range.after().stream().anyMatch(feed::hasAllAfter)
             && range.after().getAsLong() >= range.limitChanged().getAsLong();
     return CompletableFuture.completedFuture(
@@ -203,22 +206,59 @@ public final class EventsEndpoint {
                 MediaTypes.TEXT_EVENT_STREAM.toContentType(), Source.fromGraph(stream)));
   }
 
-  private static StreamScope scope(QueryParameters parameters, Optional<Caller> reader) {
+  private static StreamScope scope(
+      QueryParameters parameters, Optional<Caller> reader, EventStream.Range range) {
     Optional<String> scope = parameters.text("scope");
     List<String> also = also(parameters);
+    Optional<Selection> selection = selection(parameters, reader, range);
     if (scope.isEmpty()) {
       if (!also.isEmpty()) {
         throw QueryParameters.invalid("also", "also needs scope=joined.");
       }
-      return StreamScope.all(Caller.idOf(reader));
+      OptionalLong account = Caller.idOf(reader);
+      return selection
+          .map(only -> StreamScope.past(account, only))
+          .orElseGet(() -> StreamScope.all(account));
     }
     if (!scope.get().equals("joined")) {
       throw QueryParameters.invalid("scope", "scope must be joined. Leave it out for all rooms.");
     }
-    Caller member =
-        reader.orElseThrow(
-            () -> Rejections.of(ChatResult.Reason.SIGN_IN_REQUIRED, "").asException());
-    return StreamScope.joined(member.id(), also);
+    return StreamScope.joined(member(reader).id(), also);
+  }
+
+  private static Caller member(Optional<Caller> reader) {
+    return reader.orElseThrow(
+        () -> Rejections.of(ChatResult.Reason.SIGN_IN_REQUIRED, "").asException());
+  }
+
+  private static Optional<Selection> selection(
+      QueryParameters parameters, Optional<Caller> reader, EventStream.Range range) {
+    List<String> given =
+        Stream.of("room", "dm", "thread", "scope")
+            .filter(name -> parameters.text(name).isPresent())
+            .toList();
+    if (given.size() > 1) {
+      throw QueryParameters.invalid(given.get(1), "Use only one of room, dm, thread and scope.");
+    }
+    Optional<Selection> selection =
+        parameters
+            .text("room")
+            .<Selection>map(name -> new Selection.InRoom(Valid.name("room", name)))
+            .or(() -> parameters.text("dm").map(names -> direct(names, member(reader).name())))
+            .or(() -> parameters.number("thread").map(Selection.InThread::new));
+    if (selection.isPresent() && (range.after().isEmpty() || range.until().isEmpty())) {
+      throw QueryParameters.invalid(
+          given.getFirst(), given.getFirst() + " needs after and follow=false.");
+    }
+    return selection;
+  }
+
+  private static Selection direct(String names, String own) {
+    List<String> others =
+        Valid.participants("dm", names, own).stream()
+            .filter(name -> !name.equalsIgnoreCase(own))
+            .toList();
+    return new Selection.Direct(others.isEmpty() ? own : String.join(",", others));
   }
 
   private static List<String> also(QueryParameters parameters) {

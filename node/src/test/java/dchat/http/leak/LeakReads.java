@@ -295,6 +295,15 @@ final class LeakReads {
       long any = dice.below((int) run.node.index());
       long after = dice.percent(50) ? 0 : any;
       get(path + "&after=" + after, LeakStreams.owed(model, reader, after).stream());
+      message(one -> true).ifPresent(one -> selectedEvents(path + "&after=" + after, after, one));
+    }
+
+    private void selectedEvents(String path, long after, Message message) {
+      Place place = message.place;
+      get(path + "&thread=" + message.index, Stream.empty());
+      get(
+          path + place.path(reader).replace("/v1/rooms/", "&room=").replace("/v1/dms/", "&dm="),
+          LeakStreams.owed(model, reader, after).stream().filter(text -> text.place == place));
     }
 
     /** Finding a message by a hidden word would confirm a guess. */

@@ -5,6 +5,7 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.events.PastEvents;
+import dchat.client.api.events.PastEvents.Wanted;
 import dchat.client.api.events.Records;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Part;
@@ -60,24 +61,34 @@ final class RoomTracker {
     freedAt = 0;
   }
 
-  /** Prepares for the events after an index: finds the name that the room had then. */
-  Outcome<Long> startAfter(long index) throws IOException, InterruptedException {
+  /**
+   * Prepares for the events after an index: finds the name that the room had then.
+   *
+   * @param part present if only a part of the room will be read
+   * @return the events to request
+   */
+  Outcome<Wanted> startAfter(long index, Optional<Wanted> part)
+      throws IOException, InterruptedException {
     Optional<String> present = lookUp(name);
-    if (present.isEmpty()) {
-      // The room may appear later.
-      return new Outcome.Done<>(0L);
-    }
-    name = present.get();
-    var renames = new Renames(firstMessageAfter(index));
+    name = present.orElse(name);
+    Wanted wanted = part.orElse(new Wanted.In(id()));
+    var renames = new Renames(present.flatMap(any -> firstMessageAfter(index)));
     Outcome<Long> outcome =
-        new PastEvents(client.downloads(), OptionalLong.of(index), renames)
+        new PastEvents(client.downloads(), OptionalLong.of(index), wanted, renames)
             .readUntil(() -> renames.isComplete);
+    if (present.isEmpty()) {
+      // The room may appear later. If the name no longer leads to its room, a node can't select it.
+      boolean wasInUse =
+          renames.newestFirst.stream()
+              .anyMatch(rename -> name.equals(rename.path(RENAMED_FROM).asText()));
+      return outcome.map(any -> wasInUse ? new Wanted.All() : wanted);
+    }
     if (!lookUp(name).orElse(name).equals(name)) {
       // Renamed meanwhile, which would look like another room giving up the name.
-      return startAfter(index);
+      return startAfter(index, part);
     }
     undo(renames.newestFirst);
-    return outcome;
+    return outcome.map(any -> wanted);
   }
 
   private void undo(Deque<JsonNode> renames) {

@@ -5,6 +5,7 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Session;
+import dchat.client.api.events.PastEvents.Wanted;
 import dchat.client.api.events.Records;
 import dchat.client.cli.common.Answers;
 import dchat.client.text.PlainFormat;
@@ -56,9 +57,13 @@ final class TailPrinter implements Records {
     this.onClosed = onClosed;
   }
 
-  /** Prepares for the events after an index. Fails if they can't be read. */
-  Outcome<Long> startAfter(long index) throws IOException, InterruptedException {
-    return room.isPresent() ? room.get().startAfter(index) : new Outcome.Done<>(0L);
+  /** Prepares for the events after an index, and returns which to request. */
+  Outcome<Wanted> startAfter(long index) throws IOException, InterruptedException {
+    Optional<Wanted> part = thread.map(only -> new Wanted.InThread(only.rootIndex()));
+    return room.isPresent()
+        ? room.get().startAfter(index, part)
+        : new Outcome.Done<>(
+            part.or(() -> conversation.map(Wanted.In::new)).orElse(new Wanted.All()));
   }
 
   /** A snapshot may lack the messages of a quiet room, so a single conversation is read itself. */

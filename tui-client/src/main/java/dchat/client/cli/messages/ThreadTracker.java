@@ -66,6 +66,10 @@ final class ThreadTracker {
     return named.conversation();
   }
 
+  long rootIndex() {
+    return index(root);
+  }
+
   /** Returns the index after which the thread begins. */
   long start() {
     return Math.max(0, first - 1);
