@@ -155,7 +155,9 @@ final class ApplyScheduler {
     diskHealth.end(DiskHealth.Kind.COMPACTION);
     compaction.end();
     if (!(role instanceof Recovering)) {
-      long held = Math.min(index, replica.persistent().durableIndex());
+      // As in onApplied, the state may be beyond entries that were never committed.
+      long applied = Math.min(index, replica.appliedIndex());
+      long held = Math.min(applied, replica.persistent().durableIndex());
       compaction
           .upTo(replica.log(), held, role.compactionLimit())
           .ifPresent(replica.persistent()::compactTo);
@@ -165,9 +167,7 @@ final class ApplyScheduler {
   private Role onSnapshotInstalled(Applier.SnapshotInstalled installed, Role role) {
     diskHealth.end(DiskHealth.Kind.SNAPSHOT);
     SnapshotMeta meta = installed.meta();
-    // The log may lack the snapshot although the state contains it: an installation that succeeded
-    // can be reported as failed.
-    boolean isNew = meta.lastIndex() > replica.appliedIndex() || !replica.log().holds(meta);
+    boolean isNew = meta.lastIndex() > replica.appliedIndex();
     if (isNew) {
       // Recovery needs this position if it reads the journal before the journal contains the
       // snapshot.
@@ -179,7 +179,7 @@ final class ApplyScheduler {
     if (isNew) {
       replica.persistent().install(meta);
       replica.advanceCommit(meta.lastIndex());
-      replica.appliedUpTo(Math.max(meta.lastIndex(), replica.appliedIndex()));
+      replica.appliedUpTo(meta.lastIndex());
     }
     return role.onSnapshotInstalled(installed);
   }

@@ -371,11 +371,13 @@ class DiskFailureTest extends ReplicaTest {
     chunks.forEach(replica::tell);
     replica.failpoints.awaitHit();
     replica.failpoints.disarm();
-    awaitRetry(replica, s -> s.appliedIndex() == 5);
+    awaitRetry(replica, s -> s.appliedIndex() == 1);
+    assertThat(replica.stateMachine.lastAppliedIndex()).isEqualTo(5);
 
     replica.tell(chunks.getLast());
 
     replica.awaitStatus(s -> s.lastLogIndex() == 5 && s.commitIndex() == 5);
+    replica.awaitStatus(s -> s.appliedIndex() == 5 && s.trouble().isEmpty());
   }
 
   @Test

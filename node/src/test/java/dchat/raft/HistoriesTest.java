@@ -18,6 +18,7 @@ import dchat.raft.log.SnapshotMeta;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Nodes of different chats, nodes that have lost their data, and disks that were set back. */
@@ -334,6 +335,25 @@ class HistoriesTest extends ReplicaTest {
             header(B, 2, HISTORY, "b1"), chat.describe(5), 1, 0, new byte[0], true, "http://b"));
 
     replica.awaitStatus(status -> status.commitIndex() == 5);
+  }
+
+  @Test
+  void a_snapshot_that_is_already_in_the_state_does_not_compact_uncommitted_entries() {
+    var replica =
+        replicaWith(
+            "compaction { after-entries = 3, keep-entries = 1, after-bytes = 200,"
+                + " keep-for-peers-bytes = 200 }",
+            0);
+    var leader = header(A, 1, HISTORY, "a1");
+    LogEntry[] entries =
+        LongStream.rangeClosed(1, 8).mapToObj(index -> entry(index, 1)).toArray(LogEntry[]::new);
+    replica.tell(append(leader, 0, BEGINNING, entries));
+    replica.makeDurable();
+    replica.stateMachine.apply(List.of(entry(1, 1), entry(9, 2)));
+
+    replica.tell(new PeerMessage.CommitAdvanced(leader, 3));
+
+    assertThat(replica.expectWrite().events()).containsExactly(new JournalEvent.Compacted(3));
   }
 
   /** The first list of a node can have the addresses of two others exchanged. */
