@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.raft.log.LogEntry;
+import dchat.raft.log.RaftLog;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
@@ -64,11 +66,15 @@ class PeerSerializerTest {
     var header = HistoriesTest.header(A, 7, "history", "disk");
     byte[] largest = new byte[RaftActor.MAX_COMMAND_BYTES];
     var twins = new PeerMessage.Twins(B, "b:1", "b:2", Optional.of("disk"));
+    var log = new RaftLog(ReplicaFixture.membershipOf(A, B));
+    LongStream.rangeClosed(1, 1_000).forEach(i -> log.append(List.of(ReplicaFixture.entry(i, i))));
     Serialization serialization = SerializationExtension.get(KIT.system());
     for (PeerMessage message :
         List.of(
             new PeerMessage.ForwardedProposal(header, 1, List.of(largest)),
             new PeerMessage.Part(header, 3, largest, true),
+            new PeerMessage.InstallSnapshot(
+                header, log.describe(1_000), 1, 2, new byte[128 << 10], true, "http://a"),
             new PeerMessage.SnapshotChunkStored(header, 1, 2, Optional.empty()),
             new PeerMessage.SnapshotChunkStored(header, 1, 2, Optional.of(new byte[0])),
             new PeerMessage.SnapshotChunkStored(header, 1, 2, Optional.of(new byte[64 << 10])),

@@ -32,8 +32,9 @@ class JournalSerializerTest {
 
   @Test
   void compactions_and_snapshots_survive_a_round_trip() {
+    List<TermStart> terms = List.of(new TermStart(1, 1, 0), new TermStart(5, 3, -77));
     SnapshotMeta meta =
-        new SnapshotMeta(7, 3, 99, ReplicaFixture.membershipOf(A, ReplicaFixture.B), 2);
+        new SnapshotMeta(7, 3, 99, ReplicaFixture.membershipOf(A, ReplicaFixture.B), 2, terms);
     Journal.Snapshot snapshot = new Journal.Snapshot(5, Optional.of(A), meta, List.of());
 
     assertThat(roundTrip(new JournalEvent.Compacted(9))).isEqualTo(new JournalEvent.Compacted(9));
