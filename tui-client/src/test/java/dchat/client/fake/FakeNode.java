@@ -565,7 +565,7 @@ public final class FakeNode implements AutoCloseable {
     boolean after = query.contains("after=");
     long index =
         query.matches(".*(before|after)=.*")
-            ? Long.parseLong(query.replaceFirst(".*=", ""))
+            ? Long.parseLong(query.replaceFirst(".*after=(\\d+).*", "$1"))
             : 1_000;
     List<ChatEvent> found =
         cluster.log().stream()
@@ -695,7 +695,7 @@ public final class FakeNode implements AutoCloseable {
     try (OutputStream out = exchange.getResponseBody()) {
       long cursor =
           query.contains("after=")
-              ? Long.parseLong(query.replaceFirst(".*=", ""))
+              ? Long.parseLong(query.replaceFirst(".*after=(\\d+).*", "$1"))
               : sendSnapshot(out);
       for (ChatEvent event : cluster.after(cursor)) {
         cursor = event.index();
