@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,17 +150,22 @@ class InvitationsTest extends HttpTest {
     assertThat(codes(list(""))).isEmpty();
   }
 
-  @Test
-  void a_refused_portion_ends_the_request_and_its_repetition_revokes_the_rest() {
-    invite(250);
+  @ParameterizedTest
+  @ValueSource(ints = {100, 500})
+  void a_refused_portion_ends_the_request_and_its_repetition_revokes_the_rest(int done) {
+    invite(done + 150);
     Consumer<RaftActor.ProposeAll> usual = node.raftForAll;
+    var revoked = new AtomicInteger();
     node.raftForAll =
         all -> {
-          node.raft = propose -> Optional.of(new RaftActor.Overloaded("too many proposals"));
-          node.raftForAll = usual;
+          if (revoked.addAndGet(all.commands().size()) == done) {
+            node.raft = propose -> Optional.of(new RaftActor.Overloaded("too many proposals"));
+            node.raftForAll = usual;
+          }
           all.replyTo().tell(node.commitTogether(all));
         };
-    assertProblem(chat.ask("olga", "DELETE", "/v1/invitations", ""), 503, "overloaded");
+    // "overloaded" would promise that nothing was written.
+    assertProblem(chat.ask("olga", "DELETE", "/v1/invitations", ""), 504, "outcome-unknown");
     assertThat(node.proposed).hasSize(100);
 
     node.raft = node::commit;

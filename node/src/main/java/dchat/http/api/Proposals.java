@@ -325,6 +325,10 @@ public final class Proposals {
     }
     Function<ChatResult.Reason, HttpResponse> rejected = why -> Rejections.of(why, "").response();
     for (int i = 0; i < outcomes.size(); i++) {
+      if (i >= portion && !(outcomes.get(i) instanceof Outcome.Applied)) {
+        // The usual answers would say that nothing was written.
+        return outcomeUnknown("Only a part has certainly taken effect. Send the request again.");
+      }
       if (!(outcomes.get(i) instanceof Outcome.Applied(ChatResult.Accepted done))) {
         return await(respond(request, commands.get(i), outcomes.get(i), Responses::ok, rejected));
       }

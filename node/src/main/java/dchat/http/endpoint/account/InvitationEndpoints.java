@@ -252,18 +252,11 @@ public final class InvitationEndpoints extends Endpoint {
     require(Role.MODERATOR, by);
     await(request.optionalFields());
     await(consensus.awaitLatest());
-    return revokeRest(request, by, 0);
-  }
-
-  private HttpResponse revokeRest(Request request, Authority by, int revoked) {
-    Page<Invitation> page = read(Place.START, MAX_LISTED, OptionalLong.empty());
-    return page.items().isEmpty()
-        ? Json.response(Json.object().put("revoked", revoked))
-        : proposals.submitInPortions(
-            request,
-            page.items().stream()
-                .map(one -> new RevokeInvitation(by.origin(), one.code()))
-                .toList(),
-            () -> revokeRest(request, by, revoked + page.items().size()));
+    List<RevokeInvitation> all =
+        read(Place.START, Integer.MAX_VALUE - 1, OptionalLong.empty()).items().stream()
+            .map(one -> new RevokeInvitation(by.origin(), one.code()))
+            .toList();
+    return proposals.submitInPortions(
+        request, all, () -> Json.response(Json.object().put("revoked", all.size())));
   }
 }
