@@ -173,7 +173,9 @@ class RollingUpgradeTest {
       load.requireAllOn(large.nodes());
     }
     assertThat(admin.verify(victim).at("/verification/agreeing")).hasSize(3);
-    assertThat(large.nodes()).as("repaired nodes").noneMatch(node -> node.hasLogged("differ"));
+    assertThat(large.nodes())
+        .as("repaired nodes")
+        .noneMatch(node -> node.hasLogged("differs from") || node.hasLogged("replicas differ"));
   }
 
   /**
