@@ -29,10 +29,10 @@ export const holdingsSection = (props, name) =>
     loaded(props, adminApi.holdings(name), (/** @type {Holdings} */ held) =>
       list(
         [
+          ...held.sessions.map((session) => sessionRow(props, name, session)),
           ...held.bots.map((bot) => botRow(props, bot)),
           ...held.hooks.map((hook) => hookRow(props, hook)),
           ...(held.hiddenHooks > 0 ? [hiddenRow(held.hiddenHooks)] : []),
-          ...held.sessions.map((session) => sessionRow(props, name, session)),
           ...held.invitations.map((invitation) => invitationRow(props, invitation)),
           ...held.resetCodes.map((reset) => resetRow(props, reset)),
         ],

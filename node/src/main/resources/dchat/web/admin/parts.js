@@ -60,9 +60,12 @@ export const tag = (words, warns) => h('span', { class: warns ? 'tag warning' : 
 /** No page of a paged list is longer, or it would get two buttons for more. */
 const ROWS_AT_ONCE = 200;
 
-/** Returns the words of a row, without drawing it. @param {any} node @returns {string} */
-const wordsOf = (node) =>
-  node?.map ? node.map(wordsOf).join('') : node?.props ? wordsOf(node.props.children) : node || '';
+/** Returns the words of a row except those of its buttons, without drawing it. @param {any} node @returns {string} */
+function wordsOf(node) {
+  if (!node?.props) return node?.map ? node.map(wordsOf).join('') : node || '';
+  if (node.props.class === 'controls') return '';
+  return wordsOf(node.props.children) + (node.type === 'div' ? ' ' : '');
+}
 
 /**
  * Draws the first rows of a long list, with a filter for all and a button for more.
@@ -77,7 +80,10 @@ class List extends Component {
     const { search, shown } = this.state;
     const found = rows.filter((one) => wordsOf(one).toLowerCase().includes(search));
     const onFilter = (/** @type {string} */ text) => this.setState({ search: text.toLowerCase() });
-    const onClick = () => this.setState({ shown: shown + ROWS_AT_ONCE });
+    const onClick = (/** @type {any} */ { currentTarget: { previousSibling: drawn } }) =>
+      this.setState({ shown: shown + ROWS_AT_ONCE }, () =>
+        Object.assign(drawn.children[shown], { tabIndex: -1 }).focus(),
+      );
     return [
       (search || (rows.length > ROWS_AT_ONCE && !isFiltered)) &&
         h('div', { class: 'filters' }, searchField('Filter', onFilter)),

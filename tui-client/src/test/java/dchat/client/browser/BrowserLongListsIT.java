@@ -64,6 +64,7 @@ class BrowserLongListsIT {
       Screenshots.takeIfWanted(ann, Path.of("target/long-list.png"));
       DemoInBrowser.press(ann, "Show more");
       assertThat(rows).hasCount(400);
+      assertThat(rows.nth(200)).isFocused();
 
       Object reads = ann.evaluate("window.reads");
       http.send(
@@ -74,7 +75,9 @@ class BrowserLongListsIT {
       assertThat(DemoInBrowser.lines(ann).last()).hasText("arrived");
       assertThat(ann.evaluate("window.reads")).isNotEqualTo(0).isEqualTo(reads);
 
-      ann.getByLabel("Filter").fill("HOOK-1449");
+      ann.getByLabel("Filter").fill("renew");
+      assertThat(rows).hasCount(0);
+      ann.getByLabel("Filter").fill("HOOK-1449 posts");
       assertThat(rows).hasCount(1);
       DemoInBrowser.press(ann, "Remove hook-1449");
       DemoInBrowser.press(ann, "Remove");
@@ -90,6 +93,8 @@ class BrowserLongListsIT {
 
       OwnersFirstDay.open(ann, "People");
       OwnersFirstDay.open(ann, "ann");
+      assertThat(ann.locator(".admin section:has([type=search]) li").first())
+          .containsText("Sign out");
       ann.getByLabel("Filter").fill("hook-144");
       assertThat(ann.locator(".admin section:has([type=search]) li")).hasCount(9);
       Screenshots.takeIfWanted(ann, Path.of("target/long-list-person.png"));
