@@ -2,6 +2,7 @@ package dchat.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.http.web.OpenApiEndpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,6 +92,10 @@ record DescribedRoute(
   static JsonNode resolved(JsonNode schema) {
     if (schema.has("$ref")) {
       return resolved(DESCRIPTION.at(schema.path("$ref").asText().substring(1)));
+    }
+    // The second type is null.
+    if (schema.path("type").isArray()) {
+      return schema.<ObjectNode>deepCopy().set("type", schema.at("/type/0"));
     }
     return schema.has("oneOf") && !schema.has("type") ? resolved(schema.at("/oneOf/0")) : schema;
   }

@@ -60,7 +60,7 @@ final class ValidRequests {
       PUT /v1/groups/.* | name=<new>
       .* /v1/groups/.* | name=<group> add=<account> remove=<account>
       .* /v1/hooks/.name./.token. | token=<token> thread_key=<new> thread_ts=<message>
-      PATCH /v1/hooks/.name. | name=<outgoingHook>
+      PATCH /v1/hooks/.name. | name=<hook> expect!=3600 pages=<group>
       .* /v1/hooks/.* | name=<hook>
       PUT /v1/imports/.id. | room=<new>
       POST /v1/imports/.id./messages | id=<import> messages!=one messages/id=<new> accounts!=<account>
@@ -226,13 +226,6 @@ final class ValidRequests {
       case "upload" -> upload(name, new byte[131_072], 131_072 + PICTURE.length);
       case "token" -> name + "t".repeat(32);
       case "bot" -> ask("POST", "/v1/bots", "{'name':'" + name + "'}").path("name").asText();
-      case "outgoingHook" -> {
-        ask(
-            "POST",
-            "/v1/hooks",
-            "{'name':'" + name + "','room':'<room>','to':'<url>','word':'!x'}");
-        yield name;
-      }
       case "hook" -> {
         ask("POST", "/v1/hooks", "{'name':'" + name + "','room':'<room>','token':'<token>'}");
         yield name;
