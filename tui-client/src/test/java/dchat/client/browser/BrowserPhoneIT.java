@@ -150,7 +150,7 @@ class BrowserPhoneIT {
         Map.of("room", "general", "message", "rude"));
     assertThat(page.locator(".troubles")).containsText("A message was reported");
     press(page, "Menu");
-    press(page, "Admin");
+    page.locator(".menu-items").getByText("Admin").click();
     page.getByText("Show reports").click();
     assertThat(page.locator(".admin blockquote")).hasText("Rude");
     assertThat(page.locator(".admin .troubles")).isEmpty();
