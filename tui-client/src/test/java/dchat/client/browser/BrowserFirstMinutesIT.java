@@ -105,21 +105,26 @@ class BrowserFirstMinutesIT {
     }
   }
 
-  /** The worker gets the new subscription to the node without any help from the page. */
+  /** The worker notices that the subscription is lost, and the open page replaces it. */
   private void replaceSubscription(FakePushService service, Page page) {
-    String sent = (String) page.evaluate("JSON.parse(localStorage.getItem('dchat.push')).sent");
+    page.evaluate(
+        """
+        () => {
+          const { address, key, secret } = JSON.parse(JSON.parse(localStorage['dchat.push']).sent);
+          const toJSON = () => ({ endpoint: `${address}-new`, keys: { p256dh: key, auth: secret } });
+          PushManager.prototype.subscribe = async () => ({ toJSON });
+        }
+        """);
     FakePushService.inWorker(
         page,
         address,
         """
         new Promise((resolve) => {
-          const { address, key, secret } = %s;
-          const toJSON = () => ({ endpoint: `${address}-new`, keys: { p256dh: key, auth: secret } });
-          PushManager.prototype.subscribe = async () => ({ toJSON });
           dispatchEvent(Object.assign(new Event('pushsubscriptionchange'), { waitUntil: resolve }));
         }).then(() => true)
-        """
-            .formatted(sent));
+        """);
+    page.waitForCondition(
+        () -> page.evaluate("localStorage['dchat.push']").toString().contains("laptop-new"));
     page.evaluate(
         """
         async () => void (await fetch('/v1/session/push/test', {
