@@ -174,7 +174,10 @@ class BrowserHourIT {
         .awaitText("your name>")
         .type("dan")
         .press("Enter")
-        .awaitText("sign in to read and write here");
+        .awaitText("if you are new, Esc")
+        .awaitText("password of dan>")
+        .press("Escape");
+    eventually(TIMEOUT, () -> assertThat(terminal.screen()).doesNotContain("password of dan>"));
     terminal.type("/register dan " + link.replaceAll(".*=", "")).press("Enter");
     terminal.awaitText("password for dan>").type(PASSWORD).press("Enter");
     terminal.awaitText("once more>").type(PASSWORD).press("Enter");
