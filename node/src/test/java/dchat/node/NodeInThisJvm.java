@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -76,8 +78,12 @@ public final class NodeInThisJvm extends Process {
       Config config =
           NodeConfig.load(
               Optional.empty(), ConfigFactory.parseProperties(properties).withFallback(given));
-      exitCode = Main.run(NodeSettings.from(config), running, stopping);
+      NodeSettings node = NodeSettings.from(config);
+      exitCode = Main.run(node, running, stopping);
       awaitPresence();
+      // A node doesn't wait for Pekko's remoting either.
+      Await.until(
+          "Raft's port is free", Duration.ofMinutes(1), () -> isFree(node.raftBind().port()));
     } catch (InterruptedException | RuntimeException e) {
       append(log, "dchat node: " + e);
     }
@@ -90,6 +96,14 @@ public final class NodeInThisJvm extends Process {
           && thread.getContextClassLoader() == main.getContextClassLoader()) {
         thread.join();
       }
+    }
+  }
+
+  private static boolean isFree(int port) {
+    try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
     }
   }
 
