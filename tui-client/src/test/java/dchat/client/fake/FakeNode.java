@@ -565,7 +565,7 @@ public final class FakeNode implements AutoCloseable {
     boolean after = query.contains("after=");
     long index =
         query.matches(".*(before|after)=.*")
-            ? Long.parseLong(query.replaceFirst(".*after=(\\d+).*", "$1"))
+            ? Long.parseLong(query.replaceFirst(".*(?:before|after)=(\\d+).*", "$1"))
             : 1_000;
     List<ChatEvent> found =
         cluster.log().stream()
