@@ -25,7 +25,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <compiler.on-warning>-Werror</compiler.on-warning>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -83,8 +83,8 @@
     <cyclonedx.skip>true</cyclonedx.skip>
     <!-- Only releases and images empty node/target/lib. Copying it again makes the JVM's cache invalid. -->
     <former-libraries.phase>none</former-libraries.phase>
-    <!-- What JDK 21+ wants to hear before the libraries may do what they do. -->
-    <jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</jvm.flags>
+    <!-- What the JVM wants to hear before the libraries may do what they do. -->
+    <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Verifying the same bytecode again takes a quarter of a start. The training run verifies it. -->
     <jvm.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.unverified>
     <!-- Tests run without the launchers and main methods, which set UTF-8 and this locale. -->
@@ -585,7 +585,7 @@
                 <goal>exec</goal>
               </goals>
               <configuration>
-                <executable>java</executable>
+                <executable>${java.home}/bin/java</executable>
                 <classpathScope>runtime</classpathScope>
                 <arguments>
                   <argument>-XX:TieredStopAtLevel=1</argument>
@@ -615,35 +615,17 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
+                  <message>DChat needs Maven 3.10 or newer: https://maven.apache.org/download.cgi</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
+                  <message>DChat needs JDK 25 or newer. Set JAVA_HOME to its folder.</message>
                 </requireJavaVersion>
                 <!-- One version of each library, whoever asks for it: what was tested is what runs. -->
                 <dependencyConvergence />
                 <requireUpperBoundDeps />
               </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Maven itself may run on 17; compiling and testing use a JDK from 21 on, an LTS release if there is one. -->
-      <plugin>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
-        <executions>
-          <execution>
-            <!-- Maven shows this name when it finds no such JDK. -->
-            <id>needs-JDK-21-or-newer--see-README.md</id>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <!-- Else, where Maven runs on such a JDK, none is chosen, and the bundler would run on
-                   whatever java is on the path. -->
-              <useJdk>Never</useJdk>
             </configuration>
           </execution>
         </executions>

@@ -297,7 +297,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
@@ -320,7 +320,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
@@ -338,7 +338,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>java</executable>
+              <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
@@ -402,7 +402,7 @@
               <port>11000</port>
             </ports>
             <jvmFlags>
-              <!-- JDKs before 23 lack the next flag, and those from 28 on lack AlwaysActAsServerClassMachine. -->
+              <!-- JDKs from 28 on lack AlwaysActAsServerClassMachine. -->
               <jvmFlag>-XX:+IgnoreUnrecognizedVMOptions</jvmFlag>
               <jvmFlag>--sun-misc-unsafe-memory-access=allow</jvmFlag>
               <jvmFlag>--enable-native-access=ALL-UNNAMED</jvmFlag>
@@ -576,7 +576,7 @@
       <id>coverage</id>
       <properties>
         <!-- The flags of the parent, and the agent. Surefire replaces @{...} after JaCoCo has set the property. -->
-        <jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow @{jacoco.agent}</jvm.flags>
+        <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow @{jacoco.agent}</jvm.flags>
       </properties>
       <build>
         <plugins>
