@@ -34,38 +34,37 @@
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
-    <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <postgresql.version>42.7.15</postgresql.version>
-    <!-- The line that Slick is made for. -->
-    <hikaricp.version>4.0.3</hikaricp.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
     <flyway.version>13.15.0</flyway.version>
-    <jdbi.version>3.55.0</jdbi.version>
+    <jdbi.version>3.56.0</jdbi.version>
     <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <acme4j.version>4.0.0</acme4j.version>
     <java-otp.version>0.4.0</java-otp.version>
-    <zxing.version>3.5.4</zxing.version>
-    <nimbus.version>11.39</nimbus.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <zxing.version>3.6.0</zxing.version>
+    <nimbus.version>11.39.1</nimbus.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <logback.version>1.6.10</logback.version>
-    <kubernetes-client.version>27.0.0</kubernetes-client.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <micrometer.version>1.18.1</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
     <lanterna.version>3.1.5</lanterna.version>
-    <mcp.version>2.2.0</mcp.version>
+    <mcp.version>2.2.1</mcp.version>
     <reactor.version>3.9.1</reactor.version>
-    <junit.version>5.14.4</junit.version>
-    <archunit.version>1.5.0</archunit.version>
+    <junit.version>5.14.5</junit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <lincheck.version>2.39</lincheck.version>
     <!-- Where libraries ask for different versions of these: the newest of them. -->
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <slf4j.version>2.0.20</slf4j.version>
     <scala.version>2.13.18</scala.version>
-    <kotlin.version>2.1.21</kotlin.version>
+    <kotlin.version>2.5.0</kotlin.version>
     <commonmark.version>0.33.0</commonmark.version>
     <closure-compiler.version>v20261118</closure-compiler.version>
 
@@ -336,14 +335,14 @@
       <dependency>
         <groupId>org.webjars.npm</groupId>
         <artifactId>typescript</artifactId>
-        <version>5.9.3</version>
+        <version>6.0.3</version>
         <scope>test</scope>
       </dependency>
       <!-- Without the 200 MB of Node.js for all systems: tests use the one on the machine. -->
       <dependency>
         <groupId>com.microsoft.playwright</groupId>
         <artifactId>playwright</artifactId>
-        <version>1.64.0</version>
+        <version>1.66.1</version>
         <scope>test</scope>
         <exclusions>
           <exclusion>
@@ -418,11 +417,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.15.0</version>
+          <version>3.16.0</version>
           <configuration>
             <!-- Warnings are errors. Left out: annotations without a processor, and what only
                  matters to code that uses Java serialization, which nothing here does. -->
@@ -463,7 +462,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.5</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${jvm.flags} ${jvm.locale} ${jvm.short-lived} ${jvm.test-memory}</argLine>
             <environmentVariables>
@@ -488,12 +487,12 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>com.google.cloud.tools</groupId>
           <artifactId>jib-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.5.4</version>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
@@ -544,7 +543,7 @@
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
           <executions>
             <execution>
               <id>bill-of-materials</id>
@@ -566,7 +565,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.10.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
@@ -575,7 +574,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.1</version>
           <executions>
             <!-- Puts the licences of all libraries into the jar. Fails if one is unknown. -->
             <execution>
@@ -605,7 +604,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>the-build-needs</id>
