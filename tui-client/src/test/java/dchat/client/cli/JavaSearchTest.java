@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs both launchers on the same folder layouts, with scripts in place of Java. */
 class JavaSearchTest {
@@ -36,20 +37,20 @@ class JavaSearchTest {
   @CsvSource({
     "java home,",
     "elsewhere, tools/java",
-    "usr/lib/jvm/21,",
-    "ann/.sdkman/candidates/java/21,",
-    "ann/.jdks/21,",
-    "ann/.jdks/21/Contents/Home,",
-    "Library/Java/JavaVirtualMachines/21.jdk/Contents/Home,",
-    "ann/Library/Java/JavaVirtualMachines/21/Contents/Home,",
+    "usr/lib/jvm/25,",
+    "ann/.sdkman/candidates/java/25,",
+    "ann/.jdks/25,",
+    "ann/.jdks/25/Contents/Home,",
+    "Library/Java/JavaVirtualMachines/25.jdk/Contents/Home,",
+    "ann/Library/Java/JavaVirtualMachines/25/Contents/Home,",
     "keg/libexec/openjdk.jdk/Contents/Home, opt/homebrew/opt/openjdk/bin/java",
-    "keg/libexec/openjdk.jdk/Contents/Home, usr/local/opt/openjdk@21/bin/java",
+    "keg/libexec/openjdk.jdk/Contents/Home, usr/local/opt/openjdk@25/bin/java",
     "keg/libexec/openjdk.jdk/Contents/Home, brew/opt/openjdk/bin/java",
     "keg/libexec/openjdk.jdk/Contents/Home, java home/bin/java",
     "keg/libexec, home/linuxbrew/.linuxbrew/opt/openjdk/bin/java"
   })
   void both_launchers_find_the_jdk(String home, String link) throws IOException {
-    jdk(home, 21);
+    jdk(home, 25);
     if (link != null) {
       link(link, home + "/bin/java");
     }
@@ -58,25 +59,38 @@ class JavaSearchTest {
 
   @Test
   void the_stub_of_macos_is_not_taken_for_a_jdk() throws IOException {
-    String home = "Library/Java/JavaVirtualMachines/21.jdk/Contents/Home";
-    jdk(home, 21);
-    script("usr/bin/java", "echo 'openjdk version \"21\"' >&2");
+    String home = "Library/Java/JavaVirtualMachines/25.jdk/Contents/Home";
+    jdk(home, 25);
+    script("usr/bin/java", "echo 'openjdk version \"25\"' >&2");
     assertChosen(home, home);
   }
 
   @Test
-  void the_checkout_takes_the_newest_jdk_and_the_archive_the_first_usable_one() throws IOException {
-    jdk("java home", 17);
-    jdk("usr/lib/jvm/21", 21);
+  void the_checkout_takes_the_tested_jdk_and_the_archive_the_first_usable_one() throws IOException {
+    jdk("java home", 24);
+    jdk("usr/lib/jvm/26", 26);
     jdk("ann/.jdks/a", 25);
-    jdk("ann/.jdks/b", 22);
-    assertChosen("ann/.jdks/a", "usr/lib/jvm/21");
+    jdk("ann/.jdks/b", 27);
+    assertChosen("ann/.jdks/a", "usr/lib/jvm/26");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {21, 24})
+  void both_launchers_refuse_an_older_java(int version) throws IOException {
+    jdk("java home", version);
+    script("usr/bin/apt-cache", "exit 1");
+    assertThat(run("bash", "links/checkout", "java-home"))
+        .startsWith("dchat: needs a JDK 25 or newer: download");
+    assertThat(run("sh", "links/archive"))
+        .startsWith(
+            "dchat: needs Java 25 or newer, but %s/java home/bin/java is Java %d."
+                .formatted(root, version));
   }
 
   @Test
   void both_launchers_report_that_java_is_missing() throws IOException {
     script("usr/bin/apt-cache", "exit 1");
-    assertThat(run("bash", "links/checkout", "java-home")).startsWith("dchat: needs a JDK 21");
+    assertThat(run("bash", "links/checkout", "java-home")).startsWith("dchat: needs a JDK 25");
     assertThat(run("sh", "links/archive")).contains("no Java was found");
   }
 

@@ -1,5 +1,6 @@
 package dchat.client.cli;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -84,7 +85,10 @@ class LauncherTest {
     Path output = home.resolve("output");
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-    builder.environment().keySet().removeAll(List.of("DCHAT_JAVA_OPTS", "JAVA_TOOL_OPTIONS"));
+    builder
+        .environment()
+        .keySet()
+        .removeAll(List.of("DCHAT_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
     builder.environment().put("DCHAT_JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -98,7 +102,10 @@ class LauncherTest {
         new ProcessBuilder("bash", "-c", "exec bash '" + home.resolve("dchat") + "' read <&-")
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-    builder.environment().keySet().removeAll(List.of("HOME", "DCHAT_JAVA_HOME"));
+    builder
+        .environment()
+        .keySet()
+        .removeAll(List.of("HOME", "DCHAT_JAVA_HOME", "JDK_JAVA_OPTIONS"));
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     assertThat(builder.start().waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(output).hasContent("read -1");
@@ -138,6 +145,25 @@ class LauncherTest {
     assertThat(home.resolve("target/build.log")).hasContent(System.getProperty("java.home"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"3.8.7, false", "3.9.11, false", "3.10.0, true", "4.0.0-rc-5, true"})
+  void only_maven_3_10_or_newer_builds(String version, boolean builds) throws Exception {
+    Files.delete(home.resolve("tui-client/target/dchat.jar"));
+    // Debian's Maven begins with an escape sequence, even in batch mode.
+    Scripts.write(home.resolve("mvn"), "printf '\\033[0mApache Maven " + version + "\\n'; exit 1");
+    var builder = new ProcessBuilder("bash", home.resolve("dchat").toString(), "demo");
+    builder.environment().put("PATH", home + ":" + System.getenv("PATH"));
+    builder.environment().put("DCHAT_JAVA_HOME", System.getProperty("java.home"));
+    String errors = builder.start().errorReader().lines().collect(joining("\n"));
+    if (builds) {
+      assertThat(errors).startsWith("building DChat");
+    } else {
+      assertThat(errors)
+          .startsWith("dchat: needs Maven 3.10 or newer")
+          .contains(home + "/mvn is Maven " + version, "https://maven.apache.org/download.cgi");
+    }
+  }
+
   @Test
   void later_jdks_get_all_options_except_those_that_have_changed() throws Exception {
     Files.write(
@@ -150,9 +176,8 @@ class LauncherTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"27 25 21, 21, 25", "21 26, 21, 21", "28 26 17 27, 21, 26", "21 27 26, 25, 26"})
-  void a_tested_jdk_is_preferred_to_a_newer_one(String installed, String oldest, String chosen)
-      throws Exception {
+  @CsvSource({"27 25 21, 25", "25 26, 25", "28 26 17 27, 26", "24 27 26, 26"})
+  void a_tested_jdk_is_preferred_to_a_newer_one(String installed, String chosen) throws Exception {
     var search = new StringBuilder("search_java() {\n");
     for (String version : installed.split(" ")) {
       Scripts.write(home.resolve(version + "/bin/java"), "");
@@ -160,15 +185,14 @@ class LauncherTest {
       search.append("$1 '%s/%s/bin/java'\n".formatted(home, version));
     }
     Files.writeString(home.resolve("conf/package/java-search.sh"), search + "}\n");
-    var builder = new ProcessBuilder("bash", "" + home.resolve("dchat"), "java-home", oldest);
+    var builder = new ProcessBuilder("bash", "" + home.resolve("dchat"), "java-home");
     builder.environment().remove("DCHAT_JAVA_HOME");
     assertThat(builder.start().inputReader().readLine()).endsWith("/" + chosen);
   }
 
   @Test
-  void the_native_heap_is_trimmed_unless_java_may_refuse_the_option() throws Exception {
-    assertThat(nodeOptions("23")).contains("-XX:TrimNativeHeapInterval=5000");
-    assertThat(nodeOptions("22")).contains("-jar").doesNotContain("TrimNative");
+  void the_native_heap_is_trimmed() throws Exception {
+    assertThat(nodeOptions("25")).contains("-XX:TrimNativeHeapInterval=5000");
   }
 
   private String nodeOptions(String javaVersion) throws IOException, InterruptedException {

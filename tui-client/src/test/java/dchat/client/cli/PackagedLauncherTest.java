@@ -36,17 +36,17 @@ class PackagedLauncherTest {
   }
 
   @Test
-  void java_21_gets_no_option_that_it_would_refuse() throws Exception {
-    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("21.0.5"))))
-        .startsWith("21.0.5 ")
+  void an_installed_java_starts_the_node_without_a_cache() throws Exception {
+    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("25.0.1"))))
+        .startsWith("25.0.1 ")
         .contains("-jar " + folder.toRealPath() + "/my dchat/node/dchat-node.jar")
-        .doesNotContain("AOTCache", "sun-misc-unsafe", "IgnoreUnrecognized", "TrimNative");
+        .doesNotContain("AOTCache", "IgnoreUnrecognized");
   }
 
   @Test
   void the_native_heap_is_trimmed_unless_the_user_turns_that_off() throws Exception {
     var environment =
-        Map.of("DCHAT_JAVA_HOME", java("23"), "DCHAT_JAVA_OPTS", "-XX:TrimNativeHeapInterval=0");
+        Map.of("DCHAT_JAVA_HOME", java("25"), "DCHAT_JAVA_OPTS", "-XX:TrimNativeHeapInterval=0");
     assertThat(node(environment))
         .containsSubsequence("-XX:TrimNativeHeapInterval=5000", "-XX:TrimNativeHeapInterval=0")
         .as("no warning without glibc")
@@ -70,30 +70,30 @@ class PackagedLauncherTest {
   @Test
   void an_old_java_home_is_passed_over_for_a_newer_java_on_the_path() throws Exception {
     script("tools/java", "exec " + java("25") + "/bin/java \"$@\"");
-    assertThat(node(Map.of("JAVA_HOME", java("17.0.2"))))
+    assertThat(node(Map.of("JAVA_HOME", java("21.0.5"))))
         .startsWith("25 ")
         .contains("--sun-misc-unsafe-memory-access=allow");
   }
 
   @ParameterizedTest
-  @CsvSource({"1.8.0_402, 8", "17.0.2, 17", "20, 20"})
+  @CsvSource({"1.8.0_402, 8", "21.0.5, 21", "24, 24"})
   void an_old_java_is_named(String version, int major) throws Exception {
     String home = java(version);
     assertThat(node(Map.of("DCHAT_JAVA_HOME", home)))
         .startsWith(
-            "dchat: needs Java 21 or newer, but %s/bin/java is Java %d.".formatted(home, major));
+            "dchat: needs Java 25 or newer, but %s/bin/java is Java %d.".formatted(home, major));
   }
 
   @Test
   void a_missing_java_is_named() throws Exception {
     assertThat(node(Map.of("DCHAT_JAVA_HOME", folder.toString())))
-        .startsWith("dchat: needs Java 21 or newer, but " + folder + " has no bin/java.");
+        .startsWith("dchat: needs Java 25 or newer, but " + folder + " has no bin/java.");
   }
 
   @Test
   void macos_ignores_the_options_that_only_linux_has() throws Exception {
     script("tools/uname", "echo Darwin arm64");
-    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("21.0.5"))))
+    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("25.0.1"))))
         .contains("-XX:+IgnoreUnrecognizedVMOptions");
   }
 
