@@ -127,7 +127,7 @@ public final class ProxyRules extends ProxySelector {
 
   /**
    * Adds the proxy's credentials, which Java sends to the proxy only. An {@code Authenticator}
-   * won't do: with one, Java 21 drops the {@code Authorization} header meant for the server.
+   * would supply them only after the proxy has refused a request.
    */
   public HttpRequest.Builder authorize(HttpRequest.Builder request, URI url) {
     serverFor(url)

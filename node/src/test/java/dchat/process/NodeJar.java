@@ -29,9 +29,6 @@ public final class NodeJar {
   private static final Path JAR = TARGET.resolve("dchat-node.jar");
   private static final Path CACHE = TARGET.resolve("dchat-node.aot");
 
-  /** The first release that makes such a cache in one step (JEP 514). */
-  private static final int CACHES_FROM = 25;
-
   private NodeJar() {}
 
   /** Returns the command that starts a node with these JVM options and the cache. */
@@ -62,12 +59,9 @@ public final class NodeJar {
     return JAR;
   }
 
-  /** Returns the options that use the cache, or none if there is no cache for this jar and JVM. */
+  /** Returns the options that use the cache, or none if there is no cache for this jar. */
   private static List<String> aotCache() {
-    boolean fits =
-        Runtime.version().feature() >= CACHES_FROM
-            && Files.exists(CACHE)
-            && timeOf(CACHE).compareTo(timeOf(path())) >= 0;
+    boolean fits = Files.exists(CACHE) && timeOf(CACHE).compareTo(timeOf(path())) >= 0;
     return fits ? List.of("-XX:AOTCache=" + CACHE, "-Xlog:aot*=off,cds*=off") : List.of();
   }
 

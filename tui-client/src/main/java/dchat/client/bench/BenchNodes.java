@@ -75,10 +75,8 @@ final class BenchNodes implements Victims {
       // Only Linux has the option for huge pages in that file.
       options.add("-XX:+IgnoreUnrecognizedVMOptions");
     }
-    if (Runtime.version().feature() >= 23) {
-      // As in the launchers, so that a benchmark measures an ordinary node.
-      options.addAll(List.of("-XX:TrimNativeHeapInterval=5000", "-Xlog:trimnative=off"));
-    }
+    // As in the launchers, so that a benchmark measures an ordinary node.
+    options.addAll(List.of("-XX:TrimNativeHeapInterval=5000", "-Xlog:trimnative=off"));
     return options;
   }
 

@@ -91,9 +91,7 @@ public record LocalNodes(int size, int offset) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("--enable-native-access=ALL-UNNAMED");
-    if (Runtime.version().feature() >= 23) {
-      command.add("--sun-misc-unsafe-memory-access=allow");
-    }
+    command.add("--sun-misc-unsafe-memory-access=allow");
     command.addAll(cacheOptions(jar));
     command.addAll(jvmOptions);
     command.addAll(List.of("-jar", jar.toString(), "--id", "node" + i));
@@ -109,12 +107,11 @@ public record LocalNodes(int size, int offset) {
         .collect(Collectors.joining(","));
   }
 
-  /** Returns JVM options for the cache of a training run, if it matches the jar and the JVM. */
+  /** Returns JVM options for the cache of a training run, if it matches the jar. */
   public static List<String> cacheOptions(Path jar) throws IOException {
     Path cache = jar.resolveSibling("dchat-node.aot");
     boolean fits =
-        Runtime.version().feature() >= 25
-            && Files.isReadable(cache)
+        Files.isReadable(cache)
             && Files.getLastModifiedTime(cache).compareTo(Files.getLastModifiedTime(jar)) >= 0;
     return fits ? List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off,cds*=off") : List.of();
   }

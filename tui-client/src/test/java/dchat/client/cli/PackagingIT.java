@@ -19,7 +19,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -182,7 +181,6 @@ class PackagingIT {
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  @EnabledForJreRange(minVersion = 25)
   void a_trained_cache_loads_and_has_no_machine_code() throws Exception {
     Path jar = folder.resolve("tiny.jar");
     String entry = Tiny.class.getName().replace('.', '/') + ".class";

@@ -15,9 +15,6 @@ public final class Cli {
   private static final Path JAR = TARGET.resolve("dchat.jar");
   private static final Path CACHE = TARGET.resolve("dchat.aot");
 
-  /** The first release that makes a start-up cache in one step (JEP 514). */
-  private static final int CACHES_FROM = 25;
-
   private static final List<String> CODE =
       isCacheCurrent()
           ? List.of("-XX:AOTCache=" + CACHE, "-Xlog:aot*=off,cds*=off", "-cp", JAR.toString())
@@ -28,9 +25,7 @@ public final class Cli {
   /** The cache needs the jar, which may be from an earlier build and lack the code under test. */
   private static boolean isCacheCurrent() {
     long packaged = JAR.toFile().lastModified();
-    if (Runtime.version().feature() < CACHES_FROM
-        || packaged == 0
-        || CACHE.toFile().lastModified() < packaged) {
+    if (packaged == 0 || CACHE.toFile().lastModified() < packaged) {
       return false;
     }
     try (Stream<Path> files = Files.walk(TARGET.resolve("classes"))) {

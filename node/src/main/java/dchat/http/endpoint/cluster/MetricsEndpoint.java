@@ -14,8 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -38,9 +36,7 @@ public final class MetricsEndpoint extends Endpoint {
   private final HealthEndpoints health;
   private final IntSupplier eventStreams;
   private final AtomicLong requests = new AtomicLong();
-
-  /** Not a monitor: on Java 21, waiting for one blocks a carrier thread that all handlers share. */
-  private final Lock rendering = new ReentrantLock(true);
+  private final Object rendering = new Object();
 
   // The latest page, and how many requests had arrived when its rendering began.
   private HttpResponse latest = HttpResponse.create();
@@ -67,16 +63,13 @@ public final class MetricsEndpoint extends Endpoint {
     requireAccess(request);
     request.parameters();
     long number = requests.incrementAndGet();
-    rendering.lock();
-    try {
+    synchronized (rendering) {
       if (covered < number) {
         long arrived = requests.get();
         latest = render();
         covered = arrived;
       }
       return latest;
-    } finally {
-      rendering.unlock();
     }
   }
 

@@ -20,7 +20,6 @@ class CanvasTest {
   void a_syllable_may_be_three_columns_wide() {
     String syllable = "\u0e99\u0eb3";
     Canvas canvas = new Canvas(6, 1);
-    // A conjunct wouldn't do, because Java 21 splits it into two graphemes.
     canvas.put(0, 0, "\u0915\u093f\u0903" + syllable, Tone.NORMAL);
     assertThat(canvas.frame().cells().getFirst())
         .extracting(Frame.Cell::width)
