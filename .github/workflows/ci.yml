@@ -28,6 +28,11 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 21
+          java-version: 25
+      - name: Install Maven
+        run: .ci/install-maven "$RUNNER_TEMP" >> "$GITHUB_PATH"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: mvn -B --no-transfer-progress verify
       - run: ./dchat demo < /dev/null

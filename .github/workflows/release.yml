@@ -37,6 +37,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - name: Install Maven
+        run: .ci/install-maven "$RUNNER_TEMP" >> "$GITHUB_PATH"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - name: Build
         env:
           DCHAT_MAINTAINER: ${{ vars.DCHAT_MAINTAINER }}

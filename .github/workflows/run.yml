@@ -24,12 +24,12 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      # Without Git, the checkout would have no history.
+      # Without Git, the checkout would have no history. Node.js needs libatomic1.
       - name: Install the basic tools
         run: |
           apt-get -qq update
           DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends \
-            binutils bzip2 ca-certificates curl e2fsprogs git maven openssl procps unzip xz-utils
+            binutils bzip2 ca-certificates curl e2fsprogs git libatomic1 openssl procps unzip xz-utils
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
@@ -40,9 +40,11 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - name: Install Maven
+        run: .ci/install-maven "$RUNNER_TEMP" >> "$GITHUB_PATH"
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -1,7 +1,7 @@
 # Builds DChat's image from the checkout, which is the build context. The host needs neither Maven nor a JDK.
 
-# Debian or Ubuntu with Maven and Temurin 25.
-ARG BUILD_BASE=maven:3.9-eclipse-temurin-25
+# Debian or Ubuntu with Maven 3.10 and Temurin 25.
+ARG BUILD_BASE=maven:3.10-eclipse-temurin-25
 # Debian or Ubuntu. The image brings its own Java.
 ARG BASE=debian:bookworm-slim
 

@@ -95,7 +95,7 @@ inside() {
 # JDK and Maven, with its local repository in place of Maven Central.
 import_bases() {
   local java_home maven_home extra=$WORK/extra
-  java_home=$("$ROOT/dchat" java-home 25)
+  java_home=$("$ROOT/dchat" java-home)
   maven_home=$(dirname "$(readlink -f "$(command -v mvn)")")/..
   mkdir -p "$extra"/{opt,root/.m2}
   tar -cf "$WORK/base.tar" -C "$CACHE/debian" .
@@ -108,7 +108,7 @@ import_bases() {
   tar -rf "$WORK/base.tar" -C "$extra" opt/maven root/.m2
   tar -rhf "$WORK/base.tar" --hard-dereference -C "$java_home" --transform 's,^\.,opt/java,' --exclude src.zip .
   inside "$1" "docker import --change 'ENV JAVA_HOME=/opt/java PATH=/opt/java/bin:/opt/maven/bin:/usr/bin:/bin' \
-    $WORK/base.tar maven:3.9-eclipse-temurin-25"
+    $WORK/base.tar maven:3.10-eclipse-temurin-25"
   rm -rf "$WORK/base.tar" "$extra"
 }
 
