@@ -426,6 +426,7 @@
             <!-- Warnings are errors. Left out: annotations without a processor, and what only
                  matters to code that uses Java serialization, which nothing here does. -->
             <fork>true</fork>
+            <executable>${java.home}/bin/javac</executable>
             <compilerArgs>
               <!-- A compiler lives too shortly to be worth compiling itself well. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>

@@ -12,7 +12,7 @@
   <name>DChat node</name>
 
   <properties>
-    <!-- What the image stands on: any JRE from 21 on. Pin it by digest where that matters. -->
+    <!-- What the image stands on: any JRE from 25 on. Pin it by digest where that matters. -->
     <dchat.image.base>eclipse-temurin:25-jre-noble</dchat.image.base>
     <dchat.image.architecture>amd64</dchat.image.architecture>
     <dchat.image>dchat-node:dev</dchat.image>
