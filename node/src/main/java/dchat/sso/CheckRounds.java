@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * Decides whom to ask, and whether an {@link Objection} is about the person or about the provider.
@@ -201,8 +202,8 @@ final class CheckRounds {
 
   private List<Reply> ask(List<Standing> people) {
     List<Reply> replies = new ArrayList<>();
-    for (int i = 0; i < people.size(); i += AT_A_TIME) {
-      replies.addAll(checks.askAll(people.subList(i, Math.min(people.size(), i + AT_A_TIME))));
+    for (var portion : people.stream().gather(Gatherers.windowFixed(AT_A_TIME)).toList()) {
+      replies.addAll(checks.askAll(portion));
     }
     for (Reply reply : replies) {
       askedInRound.add(reply.account());

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 
@@ -86,18 +87,18 @@ final class NewestLines {
   /** Begins with the rooms that were active last, because the others may have nothing as new. */
   private List<Long> messagesOfMany(List<Long> rooms) {
     Map<Long, Long> lastEvents = lastEvents(rooms);
-    List<Long> sorted =
+    List<List<Long>> portions =
         rooms.stream()
             .sorted(Comparator.<Long, Long>comparing(lastEvents::get).reversed())
+            .gather(Gatherers.windowFixed(ROOMS_PER_QUERY))
             .toList();
     var newest = new PriorityQueue<Long>();
-    for (int from = 0; from < sorted.size(); from += ROOMS_PER_QUERY) {
+    for (List<Long> portion : portions) {
       long after = newest.size() < max || newest.isEmpty() ? 0 : newest.element();
-      if (lastEvents.get(sorted.get(from)) <= after) {
+      if (lastEvents.get(portion.getFirst()) <= after) {
         break;
       }
-      newest.addAll(
-          messages(sorted.subList(from, Math.min(sorted.size(), from + ROOMS_PER_QUERY)), after));
+      newest.addAll(messages(portion, after));
       while (newest.size() > max) {
         newest.remove();
       }

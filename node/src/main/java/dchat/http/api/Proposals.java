@@ -34,6 +34,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -318,10 +319,10 @@ public final class Proposals {
     request.refuseRest();
     count(request, commands.subList(0, 1));
     List<Outcome> outcomes = new ArrayList<>();
-    while (outcomes.size() < commands.size()
-        && outcomes.stream().allMatch(Outcome.Applied.class::isInstance)) {
-      var next = commands.stream().skip(outcomes.size()).limit(portion).toList();
-      outcomes.addAll(await(consensus.submitAll(next, redirects.forwards(request))));
+    for (var next : commands.stream().gather(Gatherers.windowFixed(portion)).toList()) {
+      if (outcomes.stream().allMatch(Outcome.Applied.class::isInstance)) {
+        outcomes.addAll(await(consensus.submitAll(next, redirects.forwards(request))));
+      }
     }
     Function<ChatResult.Reason, HttpResponse> rejected = why -> Rejections.of(why, "").response();
     for (int i = 0; i < outcomes.size(); i++) {
