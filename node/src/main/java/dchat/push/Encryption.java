@@ -9,9 +9,11 @@ import java.security.interfaces.ECPublicKey;
 import java.util.Arrays;
 import java.util.HexFormat;
 import javax.crypto.Cipher;
+import javax.crypto.KDF;
 import javax.crypto.KeyAgreement;
 import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -37,7 +39,7 @@ public final class Encryption {
     try {
       byte[] secretBytes = Curve.bytes(secret);
       encrypt(new byte[1], Curve.bytes(key), secretBytes);
-      return secretBytes.length <= MAX_SECRET_BYTES;
+      return secretBytes.length > 0 && secretBytes.length <= MAX_SECRET_BYTES;
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return false;
     }
@@ -91,16 +93,17 @@ public final class Encryption {
 
   static Derived derive(byte[] agreed, byte[] secret, byte[] browser, byte[] sender, byte[] salt)
       throws GeneralSecurityException {
-    byte[] shared = derived(secret, agreed, joined(text("WebPush: info\0"), browser, sender));
+    byte[] info = joined(text("WebPush: info\0"), browser, sender);
+    byte[] shared = hkdf(secret, agreed, info, 32);
     return new Derived(
-        Arrays.copyOf(derived(salt, shared, text("Content-Encoding: aes128gcm\0")), KEY_BYTES),
-        Arrays.copyOf(derived(salt, shared, text("Content-Encoding: nonce\0")), NONCE_BYTES));
+        hkdf(salt, shared, text("Content-Encoding: aes128gcm\0"), KEY_BYTES),
+        hkdf(salt, shared, text("Content-Encoding: nonce\0"), NONCE_BYTES));
   }
 
-  /** HKDF with SHA-256 (RFC 5869) for results of at most one hash. */
-  private static byte[] derived(byte[] salt, byte[] input, byte[] info)
+  private static byte[] hkdf(byte[] salt, byte[] input, byte[] info, int length)
       throws GeneralSecurityException {
-    return hmac(hmac(salt, input), joined(info, new byte[] {1}));
+    var spec = HKDFParameterSpec.ofExtract().addSalt(salt).addIKM(input).thenExpand(info, length);
+    return KDF.getInstance("HKDF-SHA256").deriveData(spec);
   }
 
   private static byte[] hmac(byte[] key, byte[] input) throws GeneralSecurityException {

@@ -39,6 +39,12 @@ class EncryptionTest {
   }
 
   @Test
+  void an_empty_secret_is_refused() {
+    assertThat(Encryption.isUsable(BROWSER, SECRET)).isTrue();
+    assertThat(Encryption.isUsable(BROWSER, "")).isFalse();
+  }
+
+  @Test
   void a_key_that_is_not_on_the_curve_is_refused() {
     byte[] key = Curve.bytes(BROWSER);
     key[64]++;
