@@ -110,7 +110,7 @@ public final class SetAside {
 
   /** Copies the chat's database of a running node page by page, so damage doesn't stop it. */
   static Path copyOfChat(Path folder, Database chat, Instant now) {
-    Path copy = folder.resolve(COPYING).resolve("chat.db");
+    Path copy = folder.resolve(COPYING, "chat.db");
     try (Connection source = chat.snapshots().getConnection()) {
       Files.createDirectories(copy.getParent());
       Files.deleteIfExists(copy);

@@ -42,7 +42,7 @@ final class IdleCost {
   }
 
   private OptionalLong wakeUps(long pid) throws IOException {
-    Path threads = proc.resolve(Long.toString(pid)).resolve("task");
+    Path threads = proc.resolve(Long.toString(pid), "task");
     if (!Files.isDirectory(threads)) {
       return OptionalLong.empty();
     }

@@ -16,7 +16,7 @@ public final class StateFolder {
     return Optional.ofNullable(environment.get("XDG_STATE_HOME"))
         .filter(s -> s.startsWith("/"))
         .map(Path::of)
-        .orElseGet(() -> home(environment).resolve(".local").resolve("state"))
+        .orElseGet(() -> home(environment).resolve(".local", "state"))
         .resolve("dchat");
   }
 

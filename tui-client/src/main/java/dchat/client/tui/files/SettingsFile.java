@@ -58,8 +58,7 @@ public final class SettingsFile {
             .filter(s -> s.startsWith("/"))
             .map(Path::of)
             .orElseGet(() -> StateFolder.home(environment).resolve(".config"));
-    return new SettingsFile(
-        folder.resolve("dchat").resolve("client.toml"), Theme.fromEnvironment());
+    return new SettingsFile(folder.resolve("dchat", "client.toml"), Theme.fromEnvironment());
   }
 
   /**
