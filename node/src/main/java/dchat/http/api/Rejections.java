@@ -270,12 +270,10 @@ public final class Rejections {
               "You already have a full account. To join a private room, ask one of its members.";
           case AccountCommand.RenewBot renew ->
               "Only owners may do this, and only for a bot that isn't banned.";
-          case PeopleCommand.SetDeactivated set ->
+          case PeopleCommand.SetDeactivated _, TwoFactorCommand.RemoveSecondFactor _ ->
               "Only owners may do this, and not to their own account.";
           case MailCommand.SetAddress set -> "A bot has no e-mail address.";
           case TwoFactorCommand.OfferSecret offer -> "A bot has a token, and no second factor.";
-          case TwoFactorCommand.RemoveSecondFactor remove ->
-              "Only owners may do this, and not to their own account.";
           case AccountCommand.AllowReset reset ->
               "Only moderators may do this, and only for accounts with a lower role.";
           case Sent.By by when by.lowestRole() != Role.MEMBER -> onlyFor(by.lowestRole());
@@ -286,17 +284,15 @@ public final class Rejections {
           case PeopleCommand.SetStatus clear -> "Only moderators may clear somebody else's status.";
           case FileCommand.SetPicture picture ->
               "Only moderators may remove somebody else's picture.";
-          case RoomCommand.RestoreRoom restore ->
-              "Only moderators and the room's former owner may do this.";
-          case RoomCommand.RestoreRoomAs restore ->
+          case RoomCommand.RestoreRoom _, RoomCommand.RestoreRoomAs _ ->
               "Only moderators and the room's former owner may do this.";
           case RoomCommand.ChangeRoom room when room.hidden().isPresent() ->
               "Only the room's owner and owners of the chat may decide who sees it.";
           case RoomCommand.ChangeRoom room when room.retention().isPresent() ->
               "Only owners of the chat may keep other people's messages for a shorter time.";
-          case RoomCommand.AddPrivateRoom add -> "Only moderators may create rooms.";
-          case ChatCommand.RoomAdd add -> "Only moderators may create rooms.";
-          case AsMember(var session, ChatCommand.RoomAdd add) ->
+          case RoomCommand.AddPrivateRoom _,
+              ChatCommand.RoomAdd _,
+              AsMember(_, ChatCommand.RoomAdd _) ->
               "Only moderators may create rooms.";
           case ModerationCommand.Restrict restrict when restrict.room().isEmpty() ->
               "Only moderators may do this, and only to people with a lower role.";

@@ -139,24 +139,19 @@ final class Effects implements AutoCloseable {
       case Cmd.Visit(Set<ConversationId> rooms) -> stream.changeScope(new Scope.Joined(rooms));
       case Cmd.Query<?> query -> queries.execute(() -> query(query));
       case Cmd.StartOver s -> stream.startOver();
-      case Cmd.Recall r -> {}
       case Cmd.Remember(String name) -> {
         stream.rename(name);
         threads.execute(() -> session.names().write(name));
       }
       case Cmd.Extra extra -> threads.execute(() -> session.host().run(extra));
-      case Cmd.Bell b -> {}
       case Cmd.Notify(String title, String text, Optional<String> own) ->
           own.ifPresent(shell -> threads.execute(() -> settings.notify(shell, title, text)));
       case Cmd.Open(String url) -> threads.execute(() -> files.open(url));
       case Cmd.CopyLink(long index) ->
           untilEnded(
               () -> post.accept(new Msg.Told("link: " + MessageLink.of(client, index), false)));
-      case Cmd.Copy c -> {}
-      case Cmd.CopySecret c -> {}
-      case Cmd.Redraw r -> {}
-      case Cmd.Suspend s -> {}
-      case Cmd.Quit q -> {}
+      case Cmd.Recall _, Cmd.Bell _, Cmd.Copy _, Cmd.CopySecret _ -> {}
+      case Cmd.Redraw _, Cmd.Suspend _, Cmd.Quit _ -> {}
     }
   }
 

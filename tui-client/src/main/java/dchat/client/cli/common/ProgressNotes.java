@@ -20,11 +20,8 @@ public final class ProgressNotes implements Consumer<Progress> {
     switch (progress) {
       case Progress.Electing electing -> once("waiting for the cluster to elect a leader");
       case Progress.Retrying retrying -> once(retrying.reason() + "; trying again");
-      case Progress.Asking asking -> {
+      case Progress.Asking _, Progress.Redirected _ -> {
         // Usually short, so don't print anything.
-      }
-      case Progress.Redirected redirected -> {
-        // Usually short, too.
       }
     }
   }

@@ -45,12 +45,10 @@ public sealed interface Form {
     return switch (this) {
       case SignIn(String name) -> "password of " + name;
       case Register(String name, Enrolment enrolment) -> "new password for " + name;
-      case RegisterAgain r -> "once more";
-      case OldPassword o -> "current password";
+      case RegisterAgain _, NewPasswordAgain _ -> "once more";
+      case OldPassword _, TwoFactorPassword _ -> "current password";
       case NewPassword n -> "new password";
-      case NewPasswordAgain n -> "once more";
       case DeleteAccount d -> "password, to delete the account";
-      case TwoFactorPassword p -> "current password";
       case Code code ->
           code.challenge().setup().isPresent()
               ? TwoFactorText.FIRST_CODE_PROMPT

@@ -24,8 +24,7 @@ public record Excerpt(ConversationId conversation, String id, long index) {
       case Entry.Called called -> Optional.of(of(called.item().message()));
       case Entry.Followed one ->
           one.root().map(root -> of(one.target().place().conversation(), root));
-      case Entry.Chatting any -> Optional.empty();
-      case Entry.Listed any -> Optional.empty();
+      case Entry.Chatting _, Entry.Listed _ -> Optional.empty();
     };
   }
 

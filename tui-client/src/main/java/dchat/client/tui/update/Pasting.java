@@ -32,9 +32,7 @@ final class Pasting {
     }
     Model model =
         switch (before.pane().mode()) {
-          case Mode.Naming n -> before;
-          case Mode.NewRoom n -> before;
-          case Mode.Confirming c -> before;
+          case Mode.Naming _, Mode.NewRoom _, Mode.Confirming _ -> before;
           // Pages close, so that the text isn't lost.
           default -> Prompts.back(before);
         };

@@ -208,9 +208,7 @@ final class Prompts {
       case Question.Notify(String id, String warning) -> Audiences.refused(model, id);
       case Question.Slip s -> model.note("not sent; Up brings the text back");
       case Question.Copy c -> model.note("not forwarded");
-      case Question.Block b -> model;
-      case Question.Open o -> model;
-      case Question.TakeBack t -> model;
+      case Question.Block _, Question.Open _, Question.TakeBack _ -> model;
       case Question.Paste(String text, String warning) -> insert(model, text);
       case Question.AsFile(String text, var parts, var offer) ->
           model.pane().editor().text().equals(text) ? model : insert(model, text);

@@ -173,8 +173,7 @@ final class SigningIn {
       case Form.TwoFactorPassword(Challenge.Change change) ->
           secondFactor.submitPassword(model, change, secret);
       case Form.Code code -> secondFactor.submitCode(model, code, secret);
-      case Form.Checking waiting -> Step.of(asking);
-      case Form.SaveCodes page -> Step.of(asking);
+      case Form.Checking _, Form.SaveCodes _ -> Step.of(asking);
     };
   }
 

@@ -111,19 +111,10 @@ public final class InputLine {
 
   private static boolean hasEditor(Mode mode) {
     return switch (mode) {
-      case Mode.Typing t -> true;
-      case Mode.Naming n -> true;
-      case Mode.NewRoom n -> true;
-      case Mode.Asking a -> false;
-      case Mode.Confirming c -> true;
-      case Mode.Recalling r -> false;
-      case Mode.Browsing b -> false;
-      case Mode.Picking p -> false;
-      case Mode.Help h -> false;
-      case Mode.Choosing c -> false;
-      case Mode.Preview p -> false;
-      case Mode.Bare b -> false;
-      case Mode.ClusterView c -> false;
+      case Mode.Typing _, Mode.Naming _, Mode.NewRoom _, Mode.Confirming _ -> true;
+      case Mode.Asking _, Mode.Recalling _, Mode.Browsing _, Mode.Picking _, Mode.Choosing _ ->
+          false;
+      case Mode.Help _, Mode.Preview _, Mode.Bare _, Mode.ClusterView _ -> false;
     };
   }
 
@@ -151,8 +142,7 @@ public final class InputLine {
               ? brief(b.room(), layout) + "? arrows Enter + - Esc"
               : brief(b.room(), layout)
                   + "?  arrows or a name, Enter opens, + new, - delete, Esc back ";
-      case Mode.Help h -> "PgUp PgDn, Esc closes ";
-      case Mode.Preview p -> "PgUp PgDn, Esc closes ";
+      case Mode.Help _, Mode.Preview _ -> "PgUp PgDn, Esc closes ";
       case Mode.Choosing list -> "filter> " + list.filter();
       case Mode.Bare b -> "";
       case Mode.ClusterView c -> "Esc closes ";

@@ -175,8 +175,7 @@ public final class View {
     return switch (model.identity()) {
       case Identity.Guest g -> name.isEmpty() ? "" : "you are " + name + ", a guest";
       case Identity.Member m -> "you are " + name;
-      case Identity.Joining j -> "";
-      case Identity.Locked l -> "";
+      case Identity.Joining _, Identity.Locked _ -> "";
     };
   }
 
