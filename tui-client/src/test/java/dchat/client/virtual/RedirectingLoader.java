@@ -1,22 +1,35 @@
 package dchat.client.virtual;
 
+import static java.lang.classfile.ClassHierarchyResolver.ofResourceParsing;
+import static java.lang.invoke.MethodType.methodType;
+
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassFile.ClassHierarchyResolverOption;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /** Loads a copy of the client whose clock, random numbers and network are {@link JdkStubs}. */
 final class RedirectingLoader extends ClassLoader {
+  private static final ClassDesc SOCKET = ClassDesc.of("java.net.Socket");
+  private static final ClassDesc PROBE = ClassDesc.of(ProbeSocket.class.getName());
+  private static final ClassDesc JDK_STUBS = ClassDesc.of(JdkStubs.class.getName());
   private static final Set<String> STUBS =
       Stream.of(JdkStubs.class.getDeclaredMethods())
-          .map(method -> method.getName() + Type.getMethodDescriptor(method))
+          .map(
+              m ->
+                  m.getName()
+                      + methodType(m.getReturnType(), m.getParameterTypes()).descriptorString())
           .collect(Collectors.toUnmodifiableSet());
 
   RedirectingLoader() {
@@ -36,49 +49,36 @@ final class RedirectingLoader extends ClassLoader {
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     try (InputStream original = getResourceAsStream(name.replace('.', '/') + ".class")) {
-      var writer = new ClassWriter(0);
-      var visitor =
-          new ClassVisitor(Opcodes.ASM9, writer) {
-            @Override
-            public MethodVisitor visitMethod(
-                int access, String method, String type, String signature, String[] thrown) {
-              return new Redirect(super.visitMethod(access, method, type, signature, thrown));
-            }
-          };
-      new ClassReader(original).accept(visitor, 0);
-      byte[] bytes = writer.toByteArray();
+      var files = ClassFile.of(ClassHierarchyResolverOption.of(ofResourceParsing(this)));
+      var redirects = ClassTransform.transformingMethodBodies(RedirectingLoader::redirect);
+      byte[] bytes = files.transformClass(files.parse(original.readAllBytes()), redirects);
       return defineClass(name, bytes, 0, bytes.length);
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
     }
   }
 
-  private static final class Redirect extends MethodVisitor {
-    Redirect(MethodVisitor next) {
-      super(Opcodes.ASM9, next);
+  private static void redirect(CodeBuilder code, CodeElement element) {
+    switch (element) {
+      case InvokeInstruction call when hasStub(call) ->
+          code.invokestatic(JDK_STUBS, call.name().stringValue(), asStatic(call));
+      case InvokeInstruction call
+          when call.owner().matches(SOCKET) && call.name().equalsString("<init>") ->
+          code.invokespecial(PROBE, "<init>", call.typeSymbol());
+      case NewObjectInstruction created when created.className().matches(SOCKET) ->
+          code.new_(PROBE);
+      default -> code.with(element);
     }
+  }
 
-    @Override
-    public void visitMethodInsn(
-        int code, String owner, String name, String type, boolean isInterface) {
-      String asStatic =
-          code == Opcodes.INVOKESTATIC ? type : "(L" + owner + ";" + type.substring(1);
-      if (owner.startsWith("java/") && STUBS.contains(name + asStatic)) {
-        String stubs = Type.getInternalName(JdkStubs.class);
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, stubs, name, asStatic, false);
-      } else {
-        super.visitMethodInsn(
-            code, name.equals("<init>") ? created(owner) : owner, name, type, isInterface);
-      }
-    }
+  private static boolean hasStub(InvokeInstruction call) {
+    return call.owner().asInternalName().startsWith("java/")
+        && STUBS.contains(call.name().stringValue() + asStatic(call).descriptorString());
+  }
 
-    @Override
-    public void visitTypeInsn(int code, String type) {
-      super.visitTypeInsn(code, code == Opcodes.NEW ? created(type) : type);
-    }
-
-    private static String created(String type) {
-      return type.equals("java/net/Socket") ? Type.getInternalName(ProbeSocket.class) : type;
-    }
+  private static MethodTypeDesc asStatic(InvokeInstruction call) {
+    return call.opcode() == Opcode.INVOKESTATIC
+        ? call.typeSymbol()
+        : call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol());
   }
 }
