@@ -16,7 +16,11 @@
     </module>
 
     <!-- Code that does nothing. -->
-    <module name="UnusedLocalVariable" />
+    <module name="UnusedLocalVariable">
+      <property name="allowUnnamedVariables" value="true" />
+      <!-- From 22 on, the rule also refuses names in a case or a record pattern that only explain it. -->
+      <property name="jdkVersion" value="21" />
+    </module>
     <module name="EmptyStatement" />
     <module name="SimplifyBooleanExpression" />
     <!-- Checkstyle's attributes support substring(@text, 1), but not string(@text). -->
