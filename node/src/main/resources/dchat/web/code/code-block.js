@@ -6,12 +6,13 @@
  */
 
 import { copied } from '../page/input.js';
-import { Component, h } from '../preact.js';
+import { Component, createRef, h } from '../preact.js';
 import { Code, wrapsWell } from './code.js';
 import { languageOf } from './languages.js';
 
 /** @extends {Component<Props, {wraps?: boolean, outcome?: string, columns?: number}>} */
 export class CodeBlock extends Component {
+  box = createRef();
   /** Measuring the unwrapped text would move the timeline. A character of a monospaced font is about 0.6 em wide. */
   observer = new ResizeObserver(([{ target, contentRect }]) => {
     const em = parseFloat(getComputedStyle(target.querySelector('pre') ?? target).fontSize);
@@ -19,7 +20,7 @@ export class CodeBlock extends Component {
   });
 
   componentDidMount() {
-    this.observer.observe(/** @type {Element} */ (this.base));
+    this.observer.observe(this.box.current);
   }
 
   componentWillUnmount() {
@@ -40,6 +41,7 @@ export class CodeBlock extends Component {
         h('button', { 'aria-label': wraps ? 'Unwrap' : 'Wrap', onClick: () => this.setState({ wraps: !wraps }) }),
     ];
     const shown = h(Code, { key: `${language} ${code}`, code, language: languageOf(language), wraps }, children);
-    return h('div', { class: 'code-block', dir: 'ltr' }, h('div', { 'data-language': language }, buttons), shown);
+    const bar = h('div', { 'data-language': language }, buttons);
+    return h('div', { class: 'code-block', dir: 'ltr', ref: this.box }, bar, shown);
   }
 }

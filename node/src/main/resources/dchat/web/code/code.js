@@ -6,7 +6,7 @@
  */
 
 import { scriptUrl } from '../page/scripts.js';
-import { Component, h } from '../preact.js';
+import { Component, createRef, h } from '../preact.js';
 import { diffTokens } from './diff.js';
 import { Highlighter } from './highlighter.js';
 
@@ -43,6 +43,8 @@ function drawLines(code, tokens) {
 
 /** Its key must change with its code or language. @extends {Component<Props, {coloured: any}>} */
 export class Code extends Component {
+  box = createRef();
+
   componentDidMount() {
     const { code, language } = this.props;
     if (!language) return;
@@ -52,7 +54,7 @@ export class Code extends Component {
       if (language === 'diff') this.show(diffTokens(code));
       else this.cancel = highlighter.request(language, code, (tokens) => this.show(tokens));
     });
-    this.observer.observe(/** @type {Element} */ (this.base));
+    this.observer.observe(this.box.current);
   }
 
   componentWillUnmount() {
@@ -69,6 +71,7 @@ export class Code extends Component {
   /** @param {Props} props */
   render({ code, wraps, label, children }) {
     const attributes = {
+      ref: this.box,
       class: wraps ? 'wraps' : '',
       tabIndex: 0,
       translate: false,

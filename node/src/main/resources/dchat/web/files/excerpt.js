@@ -7,7 +7,7 @@
  * @typedef {{file: SharedFile, actions: Actions}} Props
  */
 
-import { Component, h } from '../preact.js';
+import { Component, createRef, h } from '../preact.js';
 import { Code, wrapsWell } from '../code/code.js';
 import { languageOfFile } from '../code/languages.js';
 import { clean } from '../messages/text.js';
@@ -24,11 +24,12 @@ export const hasExcerpt = ({ name, size }) =>
 /** Its height is fixed, so that nothing moves when the text arrives. @extends {Component<Props, {text: string, open: boolean}>} */
 export class Excerpt extends Component {
   state = { text: '', open: false };
+  box = createRef();
   loading = new AbortController();
   observer = new IntersectionObserver((seen) => seen.some((entry) => entry.isIntersecting) && this.load());
 
   componentDidMount() {
-    this.observer.observe(/** @type {Element} */ (this.base));
+    this.observer.observe(this.box.current);
   }
 
   componentWillUnmount() {
@@ -57,7 +58,7 @@ export class Excerpt extends Component {
     const wraps = open && (language === 'json' || wrapsWell(text));
     return h(
       'div',
-      { class: open ? 'excerpt open' : 'excerpt' },
+      { class: open ? 'excerpt open' : 'excerpt', ref: this.box },
       h(Code, { key: text, code: text, language, wraps, label: clean(file.name) }),
       h(
         'button',

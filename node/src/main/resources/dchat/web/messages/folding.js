@@ -9,7 +9,7 @@
  * @typedef {{id: string, found: boolean, fold: Fold, groups: Group[], draw: (piece: Piece) => any}} Props
  */
 
-import { Component, h } from '../preact.js';
+import { Component, createRef, h } from '../preact.js';
 import { heightWithoutKeyboard } from '../page/viewport.js';
 import { MAX_EXCERPTS, MAX_ROWS, openingOf, shorten } from './folds.js';
 
@@ -51,12 +51,13 @@ function isInView(mention) {
 
 /** @extends {Component<Props>} */
 export class Folding extends Component {
+  box = createRef();
   /** A change of heights inside the callback would reach the timeline's observer too late. */
   observer = new ResizeObserver(() => requestAnimationFrame(() => this.measure()));
   size = { width: 0, height: 0 };
 
   componentDidMount() {
-    this.observer.observe(/** @type {Element} */ (this.base));
+    this.observer.observe(this.box.current);
     this.measure();
   }
 
@@ -70,7 +71,7 @@ export class Folding extends Component {
 
   /** Changes the elements directly, because the timeline reports what is on the screen before the next rendering. */
   measure() {
-    const box = /** @type {HTMLElement | null} */ (this.base);
+    const box = /** @type {HTMLElement | null} */ (this.box.current);
     if (!box?.offsetHeight) return;
     const [body, ...parts] = allIn(box, '.body, .part');
     const frames = allIn(box, '.part :is(pre, .table)');
@@ -141,7 +142,7 @@ export class Folding extends Component {
     };
     return h(
       'div',
-      { class: 'folding', onScrollCapture: (/** @type {any} */ { target }) => this.scrolled(target) },
+      { class: 'folding', ref: this.box, onScrollCapture: (/** @type {any} */ { target }) => this.scrolled(target) },
       h('div', { class: 'body' }, groups.map(partOf)),
       fold.excerpts.map((excerpt) => cite(excerpt, excerpt.pieces)),
       button(isOpen ? 'Show less' : `Text is hidden. ${showAll(fold.count)}`),
@@ -170,7 +171,7 @@ export class Folding extends Component {
    * @param {'top' | 'bottom'} edge
    */
   toggle(part, edge = 'top', scrolled = 0) {
-    const box = /** @type {Element} */ (this.base);
+    const box = /** @type {Element} */ (this.box.current);
     const list = box.closest('.lines');
     const folds = unfolded.delete(this.props.id);
     if (!folds) unfolded.add(this.props.id);

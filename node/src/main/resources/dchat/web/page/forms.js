@@ -61,7 +61,11 @@ export const copyable = (link) =>
 export class Remote extends Component {
   componentDidMount() {
     const { actions, call } = this.props;
-    actions.read(call, { retryWhile: () => this.base?.isConnected && this.props.call.path === call.path });
+    actions.read(call, { retryWhile: () => !this.isRemoved && this.props.call.path === call.path });
+  }
+
+  componentWillUnmount() {
+    this.isRemoved = true;
   }
 
   /** @param {Remote['props']} old */

@@ -15,7 +15,7 @@ import { dayWords, spanWords, timeOf } from '../messages/text.js';
 import { isPaused, isQuiet } from '../notifications/levels.js';
 import { badge, icon, iconButton } from '../page/icons.js';
 import { PATIENCE } from '../page/trouble.js';
-import { Component, h } from '../preact.js';
+import { Component, createRef, h } from '../preact.js';
 import { nextStop } from '../reading/next-unread.js';
 import { isGroup } from '../state/conversation.js';
 import { isBold, isMuted, mentionsInAll, numberOf, showsCluster } from '../state/model.js';
@@ -30,6 +30,7 @@ const HOLD = 1500;
 
 /** Holds the order while the pointer moves in the list, or a phone's drawer opens. @extends {Component<Props>} */
 export class Sidebar extends Component {
+  list = createRef();
   movedAt = 0;
   layout = '';
   holds = false;
@@ -50,7 +51,7 @@ export class Sidebar extends Component {
   /** The shortcuts' own height doesn't count, so that they can't be their own reason. */
   componentDidUpdate() {
     const { model, actions } = this.props;
-    const list = /** @type {HTMLElement} */ (this.base).querySelector('.lists');
+    const list = this.list.current;
     if (!list || this.holds) return;
     const top =
       list.querySelector('.for-you')?.getBoundingClientRect().bottom ?? list.children[0].getBoundingClientRect().top;
@@ -74,12 +75,12 @@ export class Sidebar extends Component {
     this.holds = !isHidden && Math.abs(Date.now() - this.movedAt) < HOLD && model.started && layout === this.layout;
     this.layout = layout;
     this.shown = this.holds && this.shown ? heldSections(model, this.shown) : sections(model);
-    return drawSidebar(this.props, this.shown, this.onPointer);
+    return drawSidebar(this.props, this.shown, this);
   }
 }
 
-/** @param {Props} props @param {ReturnType<typeof sections>} shown @param {(event: Event) => void} onPointer */
-function drawSidebar({ model, actions }, { calling, hasStarred, starred, directs, rooms, added, omitted }, onPointer) {
+/** @param {Props} props @param {ReturnType<typeof sections>} shown @param {Sidebar} sidebar */
+function drawSidebar({ model, actions }, { calling, hasStarred, starred, directs, rooms, added, omitted }, sidebar) {
   const online = new Map(model.people.connected.map((name) => [name, 'here']));
   for (const name of model.people.idle ?? []) online.set(name, 'idle');
   const member = model.me?.token;
@@ -122,7 +123,7 @@ function drawSidebar({ model, actions }, { calling, hasStarred, starred, directs
     h(Shortcuts, { model, actions }),
     h(
       Scroller,
-      { tools: h(UnreadTools, { model, actions }), onPointer },
+      { tools: h(UnreadTools, { model, actions }), list: sidebar.list, onPointer: sidebar.onPointer },
       calling.length > 0 && [caption('For you'), h('div', { class: 'for-you' }, shortcuts)],
       hasStarred && [heading('starred', 'Starred'), list(starred)],
       (directs.length > 0 || member) &&
