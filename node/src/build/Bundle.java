@@ -75,7 +75,7 @@ final class Bundle {
 
   private static void bundle(Path sources, Path preact, Path output) throws IOException {
     List<SourceFile> modules = modulesIn(sources);
-    String library = Files.readString(preact.resolve("preact.module.js"));
+    String library = Files.readString(preact.resolve("preact.mjs"));
     modules.add(SourceFile.fromCode("preact.js", library));
     var compiler = new Compiler(System.err);
     if (!compiler.compile(List.of(), modules, options()).success) {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { h, render } from './preact.js';
+import { Fragment, h, options, render } from './preact.js';
 
 /** As much of an element as Preact needs for a list. */
 class Element {
@@ -32,15 +32,22 @@ class Element {
     this.childNodes.splice(this.childNodes.indexOf(child), 1);
     child.parentNode = null;
   }
+
+  remove() {
+    this.parentNode?.removeChild(this);
+  }
 }
 
 globalThis.document = { createElementNS: () => new Element() };
 
+const asElement = (index) => h('article', { key: `m${index}`, 'data-id': index });
+const asFragment = (index) => h(Fragment, { key: `m${index}` }, h('article', { 'data-id': index }));
+
 /** Returns a function that draws a range of messages as the timeline does, and returns what the page has then. */
-function timeline() {
+function timeline(draw) {
   const page = new Element();
   const drawn = [];
-  const row = (index) => (drawn[index] ??= h('article', { key: `m${index}`, 'data-id': index }));
+  const row = (index) => (drawn[index] ??= draw(index));
   const Outgoing = () => h('p', { 'data-id': 'outgoing' });
   return (from, to) => {
     const day = h('h2', { key: `day ${from}`, 'data-id': 'day' });
@@ -51,13 +58,25 @@ function timeline() {
 
 const range = (from, to) => Array.from({ length: to - from }, (_, i) => from + i);
 
-test('every message is on the page, in order, however far the loaded part has moved between two paintings', () => {
-  const draw = timeline();
-  let seed = 1;
-  const below = (limit) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
-  for (let i = 0; i < 2000; i++) {
-    const from = below(40);
-    const to = from + below(40);
-    assert.deepEqual(draw(from, to), ['day', ...range(from, to), 'outgoing']);
-  }
+for (const row of [asElement, asFragment]) {
+  test(`every message is on the page, in order, however far the loaded part has moved between two paintings (${row.name})`, () => {
+    const draw = timeline(row);
+    let seed = 1;
+    const below = (limit) => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+    for (let i = 0; i < 2000; i++) {
+      const from = below(40);
+      const to = from + below(40);
+      assert.deepEqual(draw(from, to), ['day', ...range(from, to), 'outgoing']);
+    }
+  });
+}
+
+test('the messages that were drawn before are not compared again', (t) => {
+  const draw = timeline(asFragment);
+  draw(0, 100);
+  const compared = [];
+  options.diffed = ({ type, props }) => type === 'article' && compared.push(props['data-id']);
+  t.after(() => delete options.diffed);
+  draw(1, 101);
+  assert.deepEqual(compared, [100]);
 });

@@ -29,6 +29,10 @@ class Node {
     records.push({ target: this });
   }
 
+  moveBefore(child, next) {
+    Node.prototype.insertBefore.call(this, child, next);
+  }
+
   removeChild(child) {
     this.childNodes.splice(this.childNodes.indexOf(child), 1);
     child.parentNode = null;
@@ -40,8 +44,26 @@ class Node {
   }
 }
 
+/** Without the attribute, an option's value is its text. */
+class Option extends Node {
+  attributes = new Map();
+  hasAttribute = (name) => this.attributes.has(name);
+  setAttribute = (name, value) => this.attributes.set(name, value);
+
+  get value() {
+    return this.attributes.get('value') ?? wordsOf(this).join('');
+  }
+
+  set value(value) {
+    this.setAttribute('value', value);
+  }
+}
+
 globalThis.Node = Node;
-globalThis.document = { createElementNS: () => new Node(), createTextNode: (data) => new Node(String(data)) };
+globalThis.document = {
+  createElementNS: (_, name) => (name === 'option' ? new Option() : new Node()),
+  createTextNode: (data) => new Node(String(data)),
+};
 globalThis.MutationObserver = class {
   observe() {}
   takeRecords = () => records.splice(0);
@@ -115,3 +137,25 @@ for (let start = 1; start <= 100; start++) {
     }
   });
 }
+
+test('a translated option keeps a value that equals its text', () => {
+  const page = new Node();
+  followTranslation(page);
+  render(h('option', { value: 'member' }, 'member'), page);
+  translate(page, () => 1, false);
+  assert.deepEqual(wordsOf(page), ['MEMBER']);
+  assert.equal(page.childNodes[0].value, 'member');
+});
+
+test('elements change their order after a translator has wrapped one of them', () => {
+  const page = new Node();
+  followTranslation(page);
+  const draw = (keys) => render(h('p', null, ...keys.map((key) => h('b', { key }, key))), page);
+  draw(['a', 'b', 'c', 'd']);
+  const [sentence] = page.childNodes;
+  const font = new Node();
+  sentence.insertBefore(font, sentence.childNodes[0]);
+  font.insertBefore(sentence.childNodes[1], null);
+  draw(['d', 'a', 'b', 'c']);
+  assert.deepEqual(wordsOf(page), ['d', 'a', 'b', 'c']);
+});

@@ -48,7 +48,7 @@ class WebLogicTest extends HttpTest {
   @Test
   void the_browser_clients_logic_passes_its_tests() throws Exception {
     copyScripts(TESTS);
-    copyPreact("preact.module.js", "preact.js");
+    copyPreact("preact.mjs", "preact.js");
     assertThat(node("--test", "--test-reporter=tap"))
         .contains("# fail 0")
         .doesNotContain("# pass 0");
@@ -59,7 +59,7 @@ class WebLogicTest extends HttpTest {
   @Test
   void the_simulated_page_keeps_its_invariants() throws Exception {
     copyScripts(TESTS);
-    copyPreact("preact.module.js", "preact.js");
+    copyPreact("preact.mjs", "preact.js");
     String seeds = System.getProperty("dchat.web.seeds");
     assertThat(
             seeds == null
@@ -72,7 +72,7 @@ class WebLogicTest extends HttpTest {
   @Test
   void the_page_adds_no_load_to_a_failing_cluster() throws Exception {
     copyScripts(TESTS);
-    copyPreact("preact.module.js", "preact.js");
+    copyPreact("preact.mjs", "preact.js");
     assertThat(node("simulation/load.js", System.getProperty("dchat.web.seeds", "1-50")))
         .contains("seeds failed");
   }
@@ -81,7 +81,7 @@ class WebLogicTest extends HttpTest {
   @Test
   void every_failure_has_its_recorded_outcome() throws Exception {
     copyScripts(TESTS);
-    copyPreact("preact.module.js", "preact.js");
+    copyPreact("preact.mjs", "preact.js");
     Path golden = TESTS.resolve("simulation/failover-outcomes.txt");
     String table = node("simulation/outcomes.js");
     if (Boolean.getBoolean("dchat.golden.write")) {

@@ -85,7 +85,6 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
   return h(
     'article',
     {
-      key: line.id,
       'data-id': line.id,
       tabIndex: -1,
       class: looks.flatMap(([look, on]) => (on ? look : [])).join(' '),

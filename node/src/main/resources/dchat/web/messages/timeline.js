@@ -10,7 +10,7 @@ import { limitTabStops } from './tab-stops.js';
 import { markMatch } from '../search/match.js';
 import { FirstSteps } from '../page/welcome.js';
 import { OutgoingLines } from '../composer/outgoing.js';
-import { Component, h } from '../preact.js';
+import { Component, Fragment, h } from '../preact.js';
 import { changed, changesIn } from '../composer/writing.js';
 import { dayOf, dayWords } from './text.js';
 import { covers } from '../reading/counts.js';
@@ -101,7 +101,8 @@ export class Timeline extends Component {
     const zone = new Date(line.at).getTimezoneOffset();
     const known = this.drawn.get(line);
     if (known && known.before === before && known.active === active && known.found === found && known.me === me && known.inputs.every((input, at) => input === inputs[at]) && known.changes === changes && known.zone === zone && known.archived === archived) return known.row;
-    const row = drawLine(changed(line, changes), before, me, { active, found, pending: Boolean(changes), model }, actions);
+    // Preact skips a component that it has seen before, but compares an element and all its contents again.
+    const row = h(Fragment, { key: line.id }, drawLine(changed(line, changes), before, me, { active, found, pending: Boolean(changes), model }, actions));
     this.drawn.set(line, { before, active, found, me, inputs, changes, zone, archived, row });
     return row;
   }

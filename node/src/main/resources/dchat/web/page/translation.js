@@ -5,7 +5,7 @@
  * an element change, it gets its own nodes back, and the browser translates them again. Unchanged texts aren't touched.
  *
  * No public API leads from an element to its nodes, so this uses names from Preact's mangle.json, which stay the same
- * throughout version 10. BrowserTranslationIT fails if they change.
+ * throughout version 11. BrowserTranslationIT fails if they change.
  *
  * @typedef {{type: unknown, props: any, __: VNode | null, __k: (VNode | null)[] | null, __e: Element & Text}} VNode
  *     __: its parent; __k: its children; __e: its node in the DOM
@@ -33,7 +33,7 @@ function noteTranslated(records) {
     while (element && !vnodes.has(element)) element = element.parentNode;
     if (!element || translated.has(element)) continue;
     translated.set(element, childrenOf(vnodes.get(element)));
-    element.insertBefore = insertAnywhere;
+    Object.assign(element, { insertBefore: insertAnywhere, moveBefore: insertAnywhere });
   }
 }
 
@@ -57,6 +57,7 @@ function isOutdated(element) {
 function restore(element) {
   if (!translated.delete(element)) return;
   Reflect.deleteProperty(element, 'insertBefore');
+  Reflect.deleteProperty(element, 'moveBefore');
   const children = childrenOf(vnodes.get(element));
   const own = new Set(children.map(({ node }) => /** @type {Node} */ (node)));
   for (const node of [...element.childNodes]) if (!own.has(node)) node.remove();
@@ -86,6 +87,9 @@ export function followTranslation(root) {
     diffed(vnode) {
       if (typeof vnode.type !== 'string') return;
       vnodes.set(vnode.__e, vnode);
+      // Preact leaves out a value that equals the option's text, so a form would send the translation.
+      if (vnode.type === 'option' && !vnode.__e.hasAttribute('value'))
+        vnode.__e.setAttribute('value', vnode.props.value);
       if (translated.has(vnode.__e)) passed?.push(vnode.__e);
     },
     /** Runs after a rendering, before components measure the page. @param {VNode | null} vnode where it began */

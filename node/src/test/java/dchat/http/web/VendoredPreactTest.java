@@ -18,7 +18,7 @@ class VendoredPreactTest {
   @Test
   void the_files_have_their_recorded_checksums() throws IOException {
     List<String> sums = new ArrayList<>();
-    try (var files = Files.newDirectoryStream(FOLDER, "{LICENSE,*.js,*.ts}")) {
+    try (var files = Files.newDirectoryStream(FOLDER, "{LICENSE,*.mjs,*.ts}")) {
       for (Path file : files) {
         String sum = HexFormat.of().formatHex(Sha256.of(Files.readAllBytes(file)));
         sums.add(sum + "  " + file.getFileName());

@@ -126,7 +126,7 @@ class PackagingIT {
     }
     assertThat(notices)
         .contains(
-            "preact 10.", "Jason Miller", "Legion of the Bouncy Castle", licence("slick.txt"));
+            "preact 11.", "Jason Miller", "Legion of the Bouncy Castle", licence("slick.txt"));
   }
 
   @Test
