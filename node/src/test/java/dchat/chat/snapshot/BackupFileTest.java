@@ -172,7 +172,7 @@ class BackupFileTest {
                 "local", "node0", last.index(), last.term(), last.timestampMillis(), "5", 7));
     assertThat(target.chat.view())
         .usingRecursiveComparison()
-        .ignoringFields("rooms.general.createdAtMillis")
+        .ignoringFields("rooms.general.createdAtMillis", "roomsById.0.createdAtMillis")
         .isEqualTo(source.chat.view());
     assertThat(target.chat.view().clusterId())
         .as("the old chat may still exist")
