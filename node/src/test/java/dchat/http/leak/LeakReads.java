@@ -167,8 +167,11 @@ final class LeakReads {
             message(any -> true)
                 .ifPresent(one -> get("/v1/messages/" + one.index, Stream.of(one.text())));
         case "/v1/rooms/{room}" -> {
-          Place room = dice.any(places()).orElseThrow();
-          get(room.path(reader), model.topicsOf(room));
+          Place any = dice.any(places()).orElseThrow();
+          Stream<Place> known = places().filter(room -> model.finds(reader, room)).limit(1);
+          Stream.concat(Stream.of(any), known)
+              .distinct()
+              .forEach(room -> get(room.path(reader), model.topicsOf(room)));
         }
         case "/v1/rooms/{room}/messages", "/v1/dms/{user}/messages" -> pages();
         case "/v1/rooms/{room}/messages/{id}/replies", "/v1/dms/{user}/messages/{id}/replies" ->
