@@ -59,6 +59,9 @@ class HostileClientTest {
           3,
           "dchat.http.limits.exempt.0=10.0.0.0/8",
           "dchat.http.limits.connections-per-address=" + (BENCHMARK ? 1024 : STREAMS / 3),
+          // On a busy machine, the client would register too slowly to reach the usual limit.
+          "dchat.accounts.limits.registrations.at-once=" + (BENCHMARK ? 20 : 2),
+          "dchat.accounts.limits.registrations.then-every=" + (BENCHMARK ? "10s" : "1h"),
           "dchat.http.not-leader=forward");
 
   @Test
