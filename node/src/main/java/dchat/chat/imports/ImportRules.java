@@ -170,6 +170,7 @@ public final class ImportRules {
       if (replayed) {
         if (author.isPresent() && messages.assign(index, author.get())) {
           threads.authorChanged(index, author.get().id(), now);
+          batch.markStale(now);
         }
         imported.react(index, post, now);
       }

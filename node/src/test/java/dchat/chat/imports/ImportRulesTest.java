@@ -21,6 +21,7 @@ import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.command.SharedFile;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.event.PersonalEvent;
 import dchat.chat.file.FileHistory;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
@@ -199,8 +200,12 @@ class ImportRulesTest {
     begin("ops");
     assertThat(add("m1", "ops")).isEqualTo(first);
     long carol = people.accepted(new Register("r1", "Carol", "phc"));
+    node.events.clear();
     assertThat(people.accepted(message(people.by("ann"), "m1", "ops", Optional.of(carol))))
         .isEqualTo(first);
+    assertThat(node.events)
+        .as("cached replies name the former author of their root")
+        .hasAtLeastOneElementOfType(PersonalEvent.HistoryChanged.class);
 
     List<ChatEvent> messages = read("bob", "ops").orElseThrow();
     assertThat(messages).hasSize(1);
