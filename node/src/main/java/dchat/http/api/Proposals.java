@@ -320,8 +320,10 @@ public final class Proposals {
     count(request, commands.subList(0, 1));
     List<Outcome> outcomes = new ArrayList<>();
     for (var next : commands.stream().gather(Gatherers.windowFixed(portion)).toList()) {
-      if (outcomes.stream().allMatch(Outcome.Applied.class::isInstance)) {
-        outcomes.addAll(await(consensus.submitAll(next, redirects.forwards(request))));
+      List<Outcome> latest = await(consensus.submitAll(next, redirects.forwards(request)));
+      outcomes.addAll(latest);
+      if (!latest.stream().allMatch(Outcome.Applied.class::isInstance)) {
+        break;
       }
     }
     Function<ChatResult.Reason, HttpResponse> rejected = why -> Rejections.of(why, "").response();
