@@ -3,9 +3,12 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -107,6 +110,21 @@ class ScopedEventsTest extends HttpTest {
             "/v1/events?room=ops&follow=false")) {
       assertProblem(ann.get(wrong), 400, "invalid-parameter");
     }
+  }
+
+  @Test
+  void after_an_erasure_only_the_reserved_name_selects_the_conversation() throws Exception {
+    index(ann.write("/v1/dms/bob", "m1", "stays"));
+    assertThat(olga.delete("/v1/accounts/bob?messages=erase").status()).isEqualTo(200);
+    for (int step = 0; step < 10; step++) {
+      chat.apply(new CleanUp(LogCommand.LATEST_FORMAT, 0));
+    }
+    String all = ann.get("/v1/events?follow=false&after=" + begin).body();
+    String reserved =
+        Pattern.compile("account-\\d+").matcher(all).results().toList().getFirst().group();
+
+    assertThat(selected("dm=bob")).doesNotContain("dm stays");
+    assertThat(selected("dm=" + reserved)).contains("dm stays");
   }
 
   private List<String> selected(String parameter) throws IOException {

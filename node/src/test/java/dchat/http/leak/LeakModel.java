@@ -217,6 +217,7 @@ final class LeakModel {
   final Set<String> signedOut = new HashSet<>();
   final Set<String> bannedEverywhere = new HashSet<>();
   final Set<String> deletedAccounts = new HashSet<>();
+  final Set<String> erasedPeople = new HashSet<>();
   final Set<String> limited = new TreeSet<>();
   boolean guestsRead = true;
 
@@ -490,6 +491,7 @@ final class LeakModel {
   }
 
   void erase(String author) {
+    erasedPeople.add(author);
     texts.values().stream()
         .filter(text -> text.author.equals(author))
         .forEach(text -> text.erase("of an erased person"));

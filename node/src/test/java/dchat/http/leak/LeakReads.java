@@ -304,9 +304,13 @@ final class LeakReads {
     private void selectedEvents(String path, long after, Message message) {
       Place place = message.place;
       get(path + "&thread=" + message.index, Stream.empty());
+      // Erasure replaces a participant's name, so the former one selects nothing.
+      boolean isNamed =
+          !place.isDirect || place.members.stream().noneMatch(model.erasedPeople::contains);
       get(
           path + place.path(reader).replace("/v1/rooms/", "&room=").replace("/v1/dms/", "&dm="),
-          LeakStreams.owed(model, reader, after).stream().filter(text -> text.place == place));
+          LeakStreams.owed(model, reader, after).stream()
+              .filter(text -> isNamed && text.place == place));
     }
 
     /** Finding a message by a hidden word would confirm a guess. */
