@@ -26,6 +26,9 @@ final class Openings {
   /** Where the messages begin that the user has skipped, and not scrolled through to the end. */
   private final Map<String, Long> skippedAfter = new HashMap<>();
 
+  /** The most that was visible where the user last stayed. The window may have shrunk since. */
+  private final Map<String, List<Line>> lastShown = new HashMap<>();
+
   Openings(Simulation simulation) {
     this.simulation = simulation;
   }
@@ -41,6 +44,18 @@ final class Openings {
         && model.chat().panes().room().anchor().isEmpty()) {
       skippedAfter.remove(key);
     }
+    if (!model.chat().place().isThread()) {
+      List<Line> now = model.pane().anchor().isPresent() ? shown(model) : List.of();
+      lastShown.merge(key, now, (old, any) -> isPartOf(now, old) ? old : now);
+    }
+  }
+
+  /** Returns whether a screen shows the beginning of an earlier one. */
+  private static boolean isPartOf(List<Line> now, List<Line> earlier) {
+    return !now.isEmpty()
+        && !earlier.isEmpty()
+        && now.getFirst().index() == earlier.getFirst().index()
+        && now.getLast().index() <= earlier.getLast().index();
   }
 
   /** Rooms change their names. */
@@ -101,8 +116,9 @@ final class Openings {
     if ((isMuted ? mention : first) == Long.MAX_VALUE) {
       return;
     }
+    List<Line> left = lastShown.getOrDefault(key(model(), id), List.of());
     open(user, id);
-    List<Line> shown = Viewport.of(simulation.c.view.timeline(), model()).touched();
+    List<Line> shown = shown(model());
     if (shown.isEmpty()) {
       return;
     }
@@ -113,12 +129,17 @@ final class Openings {
     boolean isAtFirst =
         List.of(first, isMuted ? mention : first).stream()
             .anyMatch(index -> top <= next(index) && (next(index) <= bottom || isAtEnd));
+    long reached = isPartOf(shown, left) ? left.getLast().index() : bottom;
     boolean isAmongNew =
-        !isMuted && (hasUnread && firstUnread <= next(bottom + 1) || bottom > skipped);
+        !isMuted && (hasUnread && firstUnread <= next(reached + 1) || reached > skipped);
     simulation.count(isAtFirst ? Situation.OPENED_AT_FIRST_NEW : Situation.OPENED_AMONG_NEW, true);
     assertThat(isAtFirst || isAmongNew)
         .as("3: %s opens at %d or among new messages, not at %d to %d", id, first, top, bottom)
         .isTrue();
+  }
+
+  private List<Line> shown(Model model) {
+    return Viewport.of(simulation.c.view.timeline(), model).touched();
   }
 
   /** Returns the first loaded message of somebody else from an index on. */
