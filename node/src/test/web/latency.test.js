@@ -12,6 +12,8 @@ const members = URLS.map((http) => ({ id: http.slice(-2), http, suffrage: 'voter
 /** Three nodes on a simulated clock. `delayOf` gives the time for an answer: Infinity if none comes, or REFUSED. */
 function network(t, delayOf) {
   t.mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'], now: 1e6 });
+  // Pauses have a random length. A run of short ones would add probes.
+  t.mock.method(Math, 'random', () => 0.5);
   globalThis.document = { hidden: false };
   const net = { delayOf, leader: 'n0', sent: [], open: {}, maxOpen: 0, nodes: new Nodes(URLS[0], URLS) };
   globalThis.fetch = (url, { signal }) => {
