@@ -208,6 +208,23 @@ class HttpListenerTest extends HttpTest {
     assertThat(rest(socket)).as("the last record of TLS").isNotEmpty();
   }
 
+  @Tag("gate")
+  @Test
+  void a_client_that_closes_its_half_of_tls_gets_the_response() throws Exception {
+    var ca = new Authority("the CA");
+    connect(LONG, keysOf(ca));
+    Socket tls =
+        ca.clientContext()
+            .getSocketFactory()
+            .createSocket(socket, "127.0.0.1", socket.getPort(), false);
+    get(tls, "/slow", "");
+    assertThat(slowRequest).succeedsWithin(LONG);
+    socket.shutdownOutput();
+    String body = "x".repeat(300_000);
+    slowResponse.complete(HttpResponse.create().withEntity(body));
+    assertThat(rest(tls).endsWith(body)).isTrue();
+  }
+
   @Test
   void what_a_client_sends_after_the_end_is_discarded() throws Exception {
     connect(LONG, Optional.empty());

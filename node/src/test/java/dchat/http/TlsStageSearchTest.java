@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.http.TlsConversation.End;
 import dchat.http.TlsConversation.Keys;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -74,7 +73,7 @@ class TlsStageSearchTest {
   @MethodSource("seeds")
   void both_stages_agree(long seed) throws Exception {
     var run = new Run(seed);
-    Outcome ours = run.on(new TlsStage(keys.node()::serverEngine, Duration.ofHours(1)));
+    Outcome ours = run.on(new TlsStage(keys.node()::serverEngine));
     Outcome pekkos =
         new Run(seed).on(TLS.create(keys.node()::serverEngine, TLSClosing.eagerClose()));
     String what = "%s with %s".formatted(run.ending, run.protocol);

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TlsStageTest {
   private static final String TLS_12 = "TLSv1.2";
   private static final String TLS_13 = "TLSv1.3";
-  private static final Duration NEVER = Duration.ofHours(1);
   private static final ByteString HELLO = ByteString.fromString("hello");
   private static final ByteString NOTHING = ByteString.emptyByteString();
   private static final ByteString LARGE = ByteString.fromArray(new byte[200_000]);
@@ -40,13 +39,13 @@ class TlsStageTest {
     keys = Keys.create(folder);
   }
 
-  private void open(String protocol, Duration halfClosedTimeout) throws Exception {
-    var stage = new TlsStage(keys.node()::serverEngine, halfClosedTimeout);
+  private void open(String protocol) throws Exception {
+    var stage = new TlsStage(keys.node()::serverEngine);
     tls = new TlsConversation(stage, keys.ca().clientContext(), protocol, () -> Integer.MAX_VALUE);
   }
 
   private void connect(String protocol) throws Exception {
-    open(protocol, NEVER);
+    open(protocol);
     tls.handshake();
   }
 
@@ -88,17 +87,12 @@ class TlsStageTest {
     assertThat(tls.readToEnd(tls.client)).isEqualTo(End.ERROR);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {TLS_12, TLS_13})
-  void a_silent_stream_ends_with_an_error_after_its_client_has_left(String protocol)
-      throws Exception {
-    open(protocol, Duration.ofMillis(1));
-    tls.handshake();
-    tls.serverSends(HELLO);
-    tls.read(tls.client, HELLO.size());
+  @Test
+  void close_notify_in_tls_12_is_answered_once_the_server_has_completed() throws Exception {
+    connect(TLS_12);
     tls.clientSendsCloseNotify();
-    assertThat(tls.readToEnd(tls.client)).isEqualTo(End.ERROR);
-    assertThat(tls.client.failure()).as("an alert, not a reset").isInstanceOf(SSLException.class);
+    assertThat(tls.readToEnd(tls.server)).isEqualTo(End.COMPLETE);
+    assertCompletesWith(NOTHING);
   }
 
   @Test
@@ -116,7 +110,7 @@ class TlsStageTest {
   /** The header alone makes the JDK demand a buffer of 32 KiB for each record that it writes. */
   @Test
   void a_handshake_ends_although_the_engine_has_no_room_for_its_alert() throws Exception {
-    open(TLS_13, NEVER);
+    open(TLS_13);
     tls.clientWrites(ByteString.fromInts(22, 3, 3, 0x47, 0xff));
     tls.clientSendsFin();
     tls.engine.beginHandshake();
@@ -185,7 +179,7 @@ class TlsStageTest {
 
   @Test
   void a_handshake_may_be_three_times_as_large_as_a_browsers() throws Exception {
-    open(TLS_13, NEVER);
+    open(TLS_13);
     offerProtocolNames(6000);
     tls.handshake();
     tls.serverSends(HELLO);
@@ -194,7 +188,7 @@ class TlsStageTest {
 
   @Test
   void a_larger_handshake_is_refused() throws Exception {
-    open(TLS_13, NEVER);
+    open(TLS_13);
     offerProtocolNames(TlsStage.MAX_CONTROL_BYTES);
     tls.handshake();
     tls.clientSendsFin();
@@ -203,7 +197,7 @@ class TlsStageTest {
 
   @Test
   void a_failed_handshake_sends_its_reason() throws Exception {
-    open(TLS_12, NEVER);
+    open(TLS_12);
     tls.engine.setEnabledCipherSuites(new String[] {"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"});
     tls.handshake();
     assertThat(tls.client.failure()).hasMessageContaining("Received fatal alert: handshake_failure");
