@@ -212,7 +212,6 @@ class ArchitectureTest {
     }
     assertThat(users)
         .containsExactlyInAnyOrder(
-            "dchat.http.ConnectionGate",
             "dchat.http.HttpListener",
             "dchat.http.api.TargetClient",
             "dchat.node.PeerListener",

@@ -44,6 +44,7 @@ final class Findings {
                 Stream.of(Warning.Kind.values()).map(kind -> WarningCheck.of(kind, periods)),
                 Stream.<Check>of(
                     new NodeChecks.Unrecovered(),
+                    new CapacityCheck(periods),
                     new NodeChecks.Disk(),
                     new NodeChecks.SnapshotSpace(),
                     new NodeChecks.Certificates(),

@@ -1,153 +1,245 @@
 package dchat.http;
 
 import dchat.http.api.AddressCounts;
-import dchat.http.api.HttpSettings;
+import dchat.http.api.Exchange;
 import dchat.http.api.Sites;
 import dchat.http.message.Problem;
+import dchat.service.HeapBudget;
+import dchat.service.HeapPlan;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.http.impl.engine.server.HttpAttributes;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.ResponseEntity;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
-import org.apache.pekko.japi.function.Function;
-import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.FlowShape;
-import org.apache.pekko.stream.Inlet;
-import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.stage.AbstractInOutHandler;
-import org.apache.pekko.stream.stage.GraphStage;
-import org.apache.pekko.stream.stage.GraphStageLogic;
-import org.apache.pekko.stream.stage.TimerGraphStageLogic;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
 
 /**
- * The first stage of every connection. Limits the number of connections, in total and per address.
- * A connection over a limit may still send one request, which is answered if it is a health probe.
- * Otherwise supervisors would conclude that the node is dead.
+ * Limits the connections of a port, in total and per address, and gives each request its {@link
+ * Exchange}. A connection over a limit may still send one request, because supervisors would take a
+ * node that doesn't answer their probes for dead. Thread-safe.
  */
-final class ConnectionGate extends GraphStage<FlowShape<HttpRequest, HttpRequest>> {
-  /** How many connections over the limits are accepted for probes, in total and per address. */
-  static final int SPARE = 512;
+final class ConnectionGate {
+  /** How often {@link #tick} has to be called. */
+  static final Duration TICKS = Duration.ofSeconds(1);
+
+  /** Without this, the members of a crowd would close each other's connections unanswered. */
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
+  /** Beyond this usage of the budget, a large head or body may be refused. */
+  private static final double SHORTAGE = 0.95;
 
   private static final int SPARE_PER_ADDRESS = 32;
-  private static final Duration FIRST_REQUEST_WITHIN = Duration.ofSeconds(2);
   private static final AttributeKey<Boolean> OVER_LIMIT =
       AttributeKey.create("dchat-over-limit", Boolean.class);
   private static final HttpHeader CLOSE = Connection.create("close");
 
-  private final Inlet<HttpRequest> in = Inlet.create("ConnectionGate.in");
-  private final Outlet<HttpRequest> out = Outlet.create("ConnectionGate.out");
-  private final FlowShape<HttpRequest, HttpRequest> shape = FlowShape.of(in, out);
-  private final int most;
-  private final int mostPerAddress;
-  private final HttpSettings settings;
-  private final AtomicInteger open = new AtomicInteger();
+  private final Exchange.Capacity capacity;
+  private final int maxPerAddress;
+  private final Predicate<InetAddress> isProxy;
+  private final LongSupplier nanoTime;
   private final AddressCounts counts = new AddressCounts();
+  private final AddressCounts sockets = new AddressCounts();
 
-  ConnectionGate(HttpSettings settings) {
-    most = settings.maxConnections();
-    mostPerAddress = settings.connectionsPerAddress();
-    this.settings = settings;
+  /** Until their sockets are closed. */
+  private final Set<ClientConnection> all = ConcurrentHashMap.newKeySet();
+
+  /** Those that still take requests, and whose address is within its limit. */
+  private final Set<ClientConnection> open = ConcurrentHashMap.newKeySet();
+
+  /**
+   * @param isProxy a proxy's connections belong to many clients, whose streams are limited instead
+   * @param onRefusal as in {@link Exchange.Capacity}
+   */
+  ConnectionGate(
+      int max,
+      int maxPerAddress,
+      Predicate<InetAddress> isProxy,
+      HeapBudget budget,
+      Runnable onRefusal,
+      LongSupplier nanoTime) {
+    capacity = new Exchange.Capacity(max, new AtomicInteger(), budget, onRefusal);
+    this.maxPerAddress = maxPerAddress;
+    this.isProxy = isProxy;
+    this.nanoTime = nanoTime;
   }
 
-  /** Answers the requests of one connection. */
-  Flow<HttpRequest, HttpResponse, NotUsed> before(
-      Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
-    return Flow.of(HttpRequest.class)
-        .via(this)
-        .mapAsync(
-            1,
-            request ->
-                isOverLimit(request)
-                    ? handler.apply(request).thenApply(response -> response.addHeader(CLOSE))
-                    : handler.apply(request));
+  /** Returns how many sockets may exist. Further clients wait in the kernel's backlog. */
+  int maxSockets() {
+    return capacity.connections() + (int) HeapPlan.spare(capacity.connections());
   }
 
-  /** Returns why a request is refused if its connection is over a limit. */
-  static Optional<Problem> refusal(HttpRequest request) {
-    return isOverLimit(request) && !Sites.isProbe(request)
-        ? Optional.of(AddressCounts.tooMany("connections"))
-        : Optional.empty();
+  int maxStreams() {
+    return capacity.connectionsFor(HeapBudget.Use.ANSWER);
   }
 
-  private static boolean isOverLimit(HttpRequest request) {
-    return request.getAttribute(OVER_LIMIT).isPresent();
+  Set<ClientConnection> connections() {
+    return all;
   }
 
-  @Override
-  public FlowShape<HttpRequest, HttpRequest> shape() {
-    return shape;
-  }
-
-  @Override
-  public GraphStageLogic createLogic(Attributes attributes) {
-    // Pekko HTTP has no public method that returns the address before the first request.
-    return new Logic(
-        attributes
-            .getAttribute(HttpAttributes.RemoteAddress.class)
-            .map(remote -> remote.address().getAddress()));
-  }
-
-  private final class Logic extends TimerGraphStageLogic {
-    private final Optional<InetAddress> address;
-    private boolean overLimit;
-
-    Logic(Optional<InetAddress> address) {
-      super(shape);
-      this.address = address;
-      setHandlers(
-          in,
-          out,
-          new AbstractInOutHandler() {
-            @Override
-            public void onPush() {
-              cancelTimer(FIRST_REQUEST_WITHIN);
-              HttpRequest request = grab(in);
-              push(out, overLimit ? request.addAttribute(OVER_LIMIT, true) : request);
-            }
-
-            @Override
-            public void onPull() {
-              pull(in);
-            }
-          });
+  /** Counts a new connection until it ends. */
+  ClientConnection accept(InetAddress address) {
+    var connection = new ClientConnection(capacity, nanoTime);
+    int ofAddress = counts.add(address);
+    int socketsOfAddress = sockets.add(address);
+    all.add(connection);
+    // Sockets linger after their last response, and those of one address mustn't fill the port.
+    boolean isFlood =
+        ofAddress > maxPerAddress + SPARE_PER_ADDRESS
+            || socketsOfAddress > Math.max(maxPerAddress + SPARE_PER_ADDRESS, maxStreams());
+    if (isProxy.test(address) || ofAddress <= maxPerAddress && !isFlood) {
+      open.add(connection);
+      closeIdle();
+    } else if (isFlood) {
+      connection.aborted.complete(Done.getInstance());
     }
+    CompletableFuture.anyOf(connection.responded, connection.ended)
+        .thenRun(
+            () -> {
+              open.remove(connection);
+              counts.remove(address);
+            });
+    connection.ended.thenRun(
+        () -> {
+          all.remove(connection);
+          sockets.remove(address);
+        });
+    return connection;
+  }
 
-    @Override
-    public void preStart() {
-      int all = open.incrementAndGet();
-      // Don't limit a proxy's connections, because they belong to many clients. Their streams are
-      // counted by client instead.
-      int its = address.map(a -> settings.isProxy(a) ? countUnlimited(a) : counts.add(a)).orElse(0);
-      overLimit = all > most || its > mostPerAddress;
-      if (its > mostPerAddress + SPARE_PER_ADDRESS) {
-        completeStage();
-      } else if (overLimit) {
-        scheduleOnce(FIRST_REQUEST_WITHIN, FIRST_REQUEST_WITHIN);
+  /** Closes the connections that have been idle longest, until the others are within the limit. */
+  private synchronized void closeIdle() {
+    while (open.size() > capacity.connections()) {
+      long now = nanoTime.getAsLong();
+      Optional<ClientConnection> idlest = Optional.empty();
+      long longest = GRACE.toNanos() - 1;
+      for (ClientConnection connection : open) {
+        long idle = connection.idleNanos(now);
+        if (idle > longest) {
+          longest = idle;
+          idlest = Optional.of(connection);
+        }
+      }
+      if (idlest.isEmpty()) {
+        return;
+      }
+      open.remove(idlest.get());
+      idlest.get().dismissed.complete(Done.getInstance());
+      idlest.get().closing.complete(Done.getInstance());
+    }
+  }
+
+  /** Ends the connections that keep others from getting a socket or memory. */
+  void tick() {
+    closeIdle();
+    boolean isShort = capacity.budget().usage() > SHORTAGE;
+    long now = nanoTime.getAsLong();
+    for (ClientConnection connection : all) {
+      if (isShort && connection.hasStalledFor(GRACE)) {
+        connection.aborted.complete(Done.getInstance());
+      } else if (connection.responded.isDone()) {
+        if (all.size() > capacity.connections()) {
+          connection.dismissed.complete(Done.getInstance());
+        }
+      } else if (!open.contains(connection) && connection.idleNanos(now) >= GRACE.toNanos()) {
+        connection.closing.complete(Done.getInstance());
       }
     }
+  }
 
-    private int countUnlimited(InetAddress proxy) {
-      counts.add(proxy);
-      return 0;
+  /** Answers the requests of a connection that has just been accepted. */
+  Flow<HttpRequest, HttpResponse, NotUsed> serve(
+      ClientConnection connection, Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
+    var requests =
+        new Requests(
+            connection, handler, !open.contains(connection), open.size() > capacity.connections());
+    return Flow.of(HttpRequest.class).mapAsync(1, requests::answer);
+  }
+
+  /** The requests of one connection. */
+  private final class Requests {
+    private final ClientConnection connection;
+    private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
+    private final boolean isOverAddressLimit;
+    private final boolean isSpare;
+
+    Requests(
+        ClientConnection connection,
+        Function<HttpRequest, CompletionStage<HttpResponse>> handler,
+        boolean isOverAddressLimit,
+        boolean isSpare) {
+      this.connection = connection;
+      this.handler = handler;
+      this.isOverAddressLimit = isOverAddressLimit;
+      this.isSpare = isSpare;
     }
 
-    @Override
-    public void onTimer(Object silent) {
-      completeStage();
+    CompletionStage<HttpResponse> answer(HttpRequest request) {
+      return connection
+          .nextExchange()
+          .thenCompose(exchange -> answer(request, exchange))
+          .whenComplete(
+              (response, failure) ->
+                  connection.answered(failure == null && !response.entity().isStrict()));
     }
 
-    @Override
-    public void postStop() {
-      open.decrementAndGet();
-      address.ifPresent(counts::remove);
+    private CompletionStage<HttpResponse> answer(HttpRequest request, Exchange exchange) {
+      if (connection.hasDroppedHead) {
+        return CompletableFuture.completedFuture(exchange.refusal().response().addHeader(CLOSE));
+      }
+      HttpRequest marked = isOverAddressLimit ? request.addAttribute(OVER_LIMIT, true) : request;
+      return handler
+          .apply(marked.addAttribute(Exchange.KEY, exchange))
+          .thenApply(response -> isLast(exchange) ? response.addHeader(CLOSE) : response)
+          .thenApply(response -> watched(connection, response));
     }
+
+    /** Behind a shared address, only a new connection reaches another node. */
+    private boolean isLast(Exchange exchange) {
+      return isOverAddressLimit
+          || exchange.lacksConnection()
+          || isSpare && open.size() > capacity.connections();
+    }
+  }
+
+  /** Returns the response with a body that reports its end. */
+  private static HttpResponse watched(ClientConnection connection, HttpResponse response) {
+    ResponseEntity entity = response.entity();
+    if (entity.isStrict()) {
+      return response;
+    }
+    Source<ByteString, ?> bytes =
+        entity
+            .getDataBytes()
+            .watchTermination((_, end) -> end.whenComplete((_, _) -> connection.bodyEnded()));
+    OptionalLong length = entity.getContentLengthOption();
+    return response.withEntity(
+        length.isPresent()
+            ? HttpEntities.create(entity.getContentType(), length.getAsLong(), bytes)
+            : HttpEntities.create(entity.getContentType(), bytes));
+  }
+
+  /** Returns why a request is refused if its address has too many connections. */
+  static Optional<Problem> refusal(HttpRequest request) {
+    return request.getAttribute(OVER_LIMIT).isPresent() && !Sites.isProbe(request)
+        ? Optional.of(AddressCounts.tooMany("connections"))
+        : Optional.empty();
   }
 }

@@ -1,7 +1,6 @@
 package dchat.http;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
@@ -34,6 +33,9 @@ final class OrderlyClose
   /** A socket takes this many bytes even if the client doesn't read. */
   private static final int SEND_BUFFER = 16 * 1024;
 
+  /** The socket pulls before it has finished a write, so a larger one is followed by its end. */
+  private static final int MAX_UNCONFIRMED_BYTES = 32 * 1024;
+
   /** Not a 400, which would keep clients from trying their other nodes. */
   private static final ByteString NEEDS_HTTPS =
       ByteString.fromString(
@@ -64,24 +66,14 @@ final class OrderlyClose
   private final boolean encrypted;
   private final Duration idleTimeout;
   private final LongSupplier nanoTime;
-  private final CompletableFuture<Done> closing;
-  private final CompletableFuture<Done> responded;
+  private final ClientConnection connection;
 
-  /**
-   * @param closing is completed by this stage when the connection is idle
-   * @param responded completes when HTTP has written its last response
-   */
   OrderlyClose(
-      boolean encrypted,
-      Duration idleTimeout,
-      LongSupplier nanoTime,
-      CompletableFuture<Done> closing,
-      CompletableFuture<Done> responded) {
+      boolean encrypted, Duration idleTimeout, LongSupplier nanoTime, ClientConnection connection) {
     this.encrypted = encrypted;
     this.idleTimeout = idleTimeout;
     this.nanoTime = nanoTime;
-    this.closing = closing;
-    this.responded = responded;
+    this.connection = connection;
   }
 
   @Override
@@ -97,6 +89,7 @@ final class OrderlyClose
   private final class Logic extends TimerGraphStageLogic {
     private long activeNanos = nanoTime.getAsLong();
     private long sentBytes;
+    private ByteString lastByte = ByteString.emptyByteString();
     private boolean awaitsHandshake = encrypted;
 
     Logic() {
@@ -114,6 +107,10 @@ final class OrderlyClose
               ByteString bytes = grab(fromServer);
               activeNanos = nanoTime.getAsLong();
               sentBytes += bytes.size();
+              if (bytes.size() > MAX_UNCONFIRMED_BYTES) {
+                lastByte = ByteString.fromInts(bytes.last());
+                bytes = bytes.dropRight(1);
+              }
               push(toClient, bytes);
             }
 
@@ -136,7 +133,14 @@ final class OrderlyClose
           new AbstractOutHandler() {
             @Override
             public void onPull() {
-              pull(fromServer);
+              if (lastByte.nonEmpty()) {
+                push(toClient, lastByte);
+                lastByte = ByteString.emptyByteString();
+              } else if (isClosed(fromServer)) {
+                finish();
+              } else {
+                pull(fromServer);
+              }
             }
           });
     }
@@ -155,6 +159,7 @@ final class OrderlyClose
               } else {
                 awaitsHandshake = false;
                 activeNanos = nanoTime.getAsLong();
+                connection.received(bytes.size());
                 push(toServer, bytes);
               }
             }
@@ -188,6 +193,13 @@ final class OrderlyClose
     @Override
     public void preStart() {
       scheduleOnce(Timer.IDLE, idleTimeout);
+      connection.dismissed.thenAccept(this.<Done>createAsyncCallback(_ -> hurry())::invoke);
+      connection.aborted.thenAccept(this.<Done>createAsyncCallback(_ -> reset())::invoke);
+    }
+
+    @Override
+    public void postStop() {
+      connection.end();
     }
 
     @Override
@@ -195,7 +207,7 @@ final class OrderlyClose
       switch ((Timer) timer) {
         case IDLE -> closeIfIdle();
         case LAST_RECORD -> {
-          if (responded.isDone() && isAvailable(toClient)) {
+          if (connection.responded.isDone() && isAvailable(toClient)) {
             finish();
           } else {
             reset();
@@ -210,8 +222,14 @@ final class OrderlyClose
       if (left.isPositive()) {
         scheduleOnce(Timer.IDLE, left);
       } else {
-        closing.complete(Done.getInstance());
+        connection.closing.complete(Done.getInstance());
         scheduleOnce(Timer.LAST_RECORD, LAST_RECORD);
+      }
+    }
+
+    private void hurry() {
+      if (isClosed(toClient)) {
+        endAfterLingering();
       }
     }
 
@@ -230,7 +248,10 @@ final class OrderlyClose
       cancelTimer(Timer.IDLE);
       cancelTimer(Timer.LAST_RECORD);
       cancel(fromServer);
-      complete(toClient);
+      if (isAvailable(toClient)) {
+        complete(toClient);
+        connection.written();
+      }
       complete(toServer);
       discard();
       activeNanos = nanoTime.getAsLong();
@@ -246,13 +267,16 @@ final class OrderlyClose
       return time.minusNanos(nanoTime.getAsLong() - activeNanos);
     }
 
-    /** Pekko closes a socket only after its last write, for which it would wait for ever. */
+    /**
+     * Pekko closes a socket only after its last write, for which it would wait for ever. A full
+     * node takes that risk, because a reset would cut what the kernel is still sending.
+     */
     private boolean mayBeStuck() {
-      return sentBytes > SEND_BUFFER;
+      return !isClosed(toClient) || sentBytes > SEND_BUFFER && !connection.dismissed.isDone();
     }
 
     private void reset() {
-      failStage(new TimeoutException("the connection made no progress for " + idleTimeout));
+      failStage(new TimeoutException("the connection made no progress"));
     }
   }
 }

@@ -50,6 +50,7 @@ final class RequestFramer {
     CHUNK_SIZE,
     CHUNK,
     TRAILER,
+    DROPPED,
     REFUSED
   }
 
@@ -69,10 +70,7 @@ final class RequestFramer {
     nameTooLong = "x".repeat(settings.getMaxHeaderNameLength() + 2);
   }
 
-  /**
-   * Leaves room for a URL or a header of the configured length. With twice the default, the
-   * connections of one address could fill the chart's default heap.
-   */
+  /** Leaves room for a URL or a header of the configured length. */
   static int maxHeadBytes(ParserSettings settings) {
     int longest = Math.max(settings.getMaxUriLength(), settings.getMaxHeaderValueLength());
     return Math.clamp(longest + (8L << 10), 32 << 10, Integer.MAX_VALUE);
@@ -80,11 +78,23 @@ final class RequestFramer {
 
   /** Returns the pieces that these bytes complete. Each is only cut when it is asked for. */
   Stream<ByteString> add(ByteString bytes) {
-    if (part != Part.REFUSED) {
+    if (part != Part.DROPPED && part != Part.REFUSED) {
       // Without compacting, a sender of single bytes would cost an object for each.
       pending = pending.isEmpty() ? bytes : pending.concat(bytes).compact();
     }
     return Stream.generate(this::next).takeWhile(ByteString::nonEmpty);
+  }
+
+  /**
+   * Forgets the head that is arriving, and all that follows. The next piece is a small request
+   * instead, so that Pekko sends its refusal in turn. Returns false within a body.
+   */
+  boolean dropHead() {
+    if (part == Part.HEAD) {
+      pending = bytes("GET / HTTP/1.1\r\nHost: dropped\r\n\r\n");
+      part = Part.DROPPED;
+    }
+    return part == Part.DROPPED;
   }
 
   /** Returns nothing if the next piece needs more bytes. */
@@ -95,6 +105,7 @@ final class RequestFramer {
           case HEAD -> head();
           case BODY -> body();
           case CHUNK_SIZE, CHUNK, TRAILER -> chunks();
+          case DROPPED -> take(pending.size());
           case REFUSED -> ByteString.emptyByteString();
         };
   }

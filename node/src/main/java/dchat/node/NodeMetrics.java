@@ -208,9 +208,19 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
   private void bindLoad() {
     gauge(
         "dchat.overloaded",
-        "1 if the node can't keep up with its clients",
+        "1 if the node can't keep up with its clients, or refuses them",
         Tags.empty(),
         now -> now.load().isOverloaded() ? 1 : 0);
+    gauge(
+        "dchat.http.event.streams.max",
+        "How many event streams the node accepts",
+        Tags.empty(),
+        now -> now.load().streams().max());
+    gauge(
+        "dchat.http.memory.budget.usage",
+        "The part of the memory for requests that is in use",
+        Tags.empty(),
+        now -> now.load().budgetUsage());
     gauge(
         "dchat.http.queue.delay.seconds",
         "How long a recent task waited for HTTP's threads",

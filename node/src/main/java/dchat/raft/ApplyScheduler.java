@@ -139,6 +139,7 @@ final class ApplyScheduler {
 
   /** Before the log may be compacted, the state has to be durable. */
   private void compactIfDue(Role role) {
+    replica.reportLogSize();
     boolean due =
         compaction.isDue(replica.log())
             && !(role instanceof Recovering)
@@ -161,6 +162,7 @@ final class ApplyScheduler {
       compaction
           .upTo(replica.log(), held, role.compactionLimit())
           .ifPresent(replica.persistent()::compactTo);
+      replica.reportLogSize();
     }
   }
 

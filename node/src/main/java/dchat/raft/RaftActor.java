@@ -283,7 +283,8 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
       AgreedClock clock,
       RandomGenerator random,
       Consumer<RaftStatus> onStatus,
-      RaftMeter meter) {}
+      RaftMeter meter,
+      LogSpace logSpace) {}
 
   public static Behavior<Command> create(Setup setup) {
     return Behaviors.setup(

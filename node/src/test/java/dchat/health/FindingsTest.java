@@ -17,6 +17,7 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.NodeName;
+import dchat.service.Overload;
 import dchat.service.PushOutcomes;
 import dchat.service.SingleSignOn;
 import java.time.Duration;
@@ -47,6 +48,7 @@ class FindingsTest {
   private final Map<String, NodeName> names = new HashMap<>();
   private final Map<String, Map<String, String>> settings = new HashMap<>();
   private final Map<String, PushOutcomes.Report> pushes = new HashMap<>();
+  private final Map<String, Overload.Streams> streams = new HashMap<>();
   private final List<String> issuers = new ArrayList<>();
   private final Map<String, String> troubles = new HashMap<>();
   private final Map<String, NodeReport.Files> files = new HashMap<>();
@@ -129,7 +131,8 @@ class FindingsTest {
         files.getOrDefault(id, new NodeReport.Files(false, false)),
         warnings.getOrDefault(id, Map.of()),
         settings.getOrDefault(id, Map.of()),
-        pushes.getOrDefault(id, PushOutcomes.Report.NONE));
+        pushes.getOrDefault(id, PushOutcomes.Report.NONE),
+        streams.getOrDefault(id, Overload.Streams.UNKNOWN));
   }
 
   private void pass(int seconds) {
@@ -190,6 +193,42 @@ class FindingsTest {
     pushes.put("c", new PushOutcomes.Report(true, service, service, Map.of()));
     pass(8);
     assertThat(commands).endsWith("-push/push.example.org/8443");
+  }
+
+  private void openStreams(int a, int b, int c) {
+    streams.put("a", new Overload.Streams(a, 500));
+    streams.put("b", new Overload.Streams(b, 500));
+    streams.put("c", new Overload.Streams(c, 900));
+  }
+
+  @Test
+  void a_peak_that_the_survivors_could_not_hold_is_reported_for_a_day() {
+    openStreams(300, 300, 400);
+    pass(600);
+    openStreams(500, 500, 400);
+    pass(12);
+    openStreams(500, 500, 0);
+    pass(600);
+    assertThat(commands).as("clients that move count once").isEmpty();
+
+    openStreams(300, 300, 401);
+    pass(240);
+    assertThat(commands).containsExactly("+capacity");
+    assertThat(open.getFirst().matter().text()).contains("1001 chats", "hold 1000");
+
+    openStreams(0, 0, 0);
+    pass(23 * 3600);
+    assertThat(commands).hasSize(1);
+    pass(3 * 3600);
+    assertThat(commands).containsExactly("+capacity", "-capacity");
+  }
+
+  @Test
+  void no_peak_is_reported_while_a_node_of_the_previous_release_names_no_limit() {
+    openStreams(500, 500, 500);
+    streams.remove("c");
+    pass(600);
+    assertThat(commands).isEmpty();
   }
 
   @Test

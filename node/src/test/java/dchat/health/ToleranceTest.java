@@ -10,6 +10,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.service.Overload;
 import dchat.service.PushOutcomes;
 import dchat.service.SingleSignOn;
 import java.time.Duration;
@@ -179,7 +180,8 @@ class ToleranceTest {
         new NodeReport.Files(false, false),
         Map.of(),
         Map.of(),
-        PushOutcomes.Report.NONE);
+        PushOutcomes.Report.NONE,
+        Overload.Streams.UNKNOWN);
   }
 
   private static RaftStatus status(World world, int node) {

@@ -84,7 +84,7 @@ class ConnectionLimitsTest extends HttpTest {
     for (int i = 0; i < 4; i++) {
       ask(node, "127.0.0." + (i + 10), "/v1/events");
     }
-    assertThat(ask(node, ANOTHER, "/messages")).contains(" 429 ");
+    assertThat(ask(node, ANOTHER, "/messages")).contains(" 503 ");
     assertThat(ask(node, ANOTHER, "/live")).contains(" 200 ");
   }
 

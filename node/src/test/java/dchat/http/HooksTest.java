@@ -248,8 +248,8 @@ class HooksTest extends HttpTest {
                 } while (senders.size() < 32);
                 return Optional.of(post(path, large)).filter(reply -> reply.status() != 400);
               });
-      assertProblem(refused, 503, "not-ready");
-      assertThat(refused.header("Retry-After")).hasValue("1");
+      assertProblem(refused, 503, "overloaded");
+      assertThat(refused.header("Retry-After")).hasValue("2");
       assertThat(post(path, "small").body()).isEqualTo("ok");
     } finally {
       for (Socket sender : senders) {

@@ -35,6 +35,8 @@ import dchat.service.AccountSettings;
 import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
+import dchat.service.HeapBudget;
+import dchat.service.HeapPlan;
 import dchat.service.Jobs;
 import dchat.service.MailOutcomes;
 import dchat.service.MailSettings;
@@ -159,6 +161,10 @@ public final class HttpFixture implements AutoCloseable {
   final RecordingMeter meter = new RecordingMeter();
   public final HttpServer server;
 
+  /** As with the smallest heap. */
+  public final HeapBudget budget =
+      new HeapBudget(HeapPlan.of(ConfigFactory.load(), 128 << 20).budget());
+
   /** The configured admin token, or one that was created in the data folder. */
   public final Optional<AdminToken> adminToken;
 
@@ -270,6 +276,7 @@ public final class HttpFixture implements AutoCloseable {
         new HttpServer.Setup(
             settings,
             services,
+            budget,
             feed,
             meter,
             adminToken,

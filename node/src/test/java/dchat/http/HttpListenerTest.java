@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.service.HeapBudget;
 import dchat.tls.Authority;
 import dchat.tls.Credentials;
 import java.io.IOException;
@@ -31,7 +32,6 @@ import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
-import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
@@ -70,10 +70,16 @@ class HttpListenerTest extends HttpTest {
             usual.withTimeouts(usual.getTimeouts().withIdleTimeout(idle)),
             clock,
             tls,
-            Flow.of(HttpRequest.class).mapAsync(1, this::answer));
+            wideGate(),
+            this::answer);
     binding = listener.bind("127.0.0.1", 0).toCompletableFuture().get(30, TimeUnit.SECONDS);
     socket = new Socket(InetAddress.getByName("127.0.0.1"), binding.localAddress().getPort());
     socket.setSoTimeout((int) LONG.toMillis());
+  }
+
+  static ConnectionGate wideGate() {
+    var budget = new HeapBudget(new HeapBudget.Size(64 << 20, 0, 0));
+    return new ConnectionGate(1024, 1024, _ -> false, budget, () -> {}, System::nanoTime);
   }
 
   private CompletionStage<HttpResponse> answer(HttpRequest request) {

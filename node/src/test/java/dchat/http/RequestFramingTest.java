@@ -17,7 +17,6 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
-import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
@@ -38,9 +37,14 @@ class RequestFramingTest extends HttpTest {
 
   @BeforeEach
   void listen() throws Exception {
-    var handler = Flow.of(HttpRequest.class).mapAsync(1, RequestFramingTest::echo);
     binding =
-        new HttpListener(KIT.system(), settings, System::nanoTime, Optional.empty(), handler)
+        new HttpListener(
+                KIT.system(),
+                settings,
+                System::nanoTime,
+                Optional.empty(),
+                HttpListenerTest.wideGate(),
+                RequestFramingTest::echo)
             .bind("127.0.0.1", 0)
             .toCompletableFuture()
             .get(30, TimeUnit.SECONDS);

@@ -200,7 +200,8 @@ class TlsStageTest {
     open(TLS_12);
     tls.engine.setEnabledCipherSuites(new String[] {"TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"});
     tls.handshake();
-    assertThat(tls.client.failure()).hasMessageContaining("Received fatal alert: handshake_failure");
+    assertThat(tls.client.failure())
+        .hasMessageContaining("Received fatal alert: handshake_failure");
   }
 
   @Tag("gate")

@@ -141,7 +141,8 @@ class BusyClientThreadsTest {
                     new AgreedClock(InstantSource.system(), System::nanoTime),
                     new Random(),
                     status::set,
-                    RaftMeter.NONE)),
+                    RaftMeter.NONE,
+                    LogSpace.UNSHARED)),
             RemoteTransport.ACTOR_NAME,
             DispatcherSelector.fromConfig("dchat.raft.dispatcher"));
     Await.until("status", TIMEOUT, () -> status.get() != null);

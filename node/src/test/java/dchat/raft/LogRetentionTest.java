@@ -57,6 +57,20 @@ class LogRetentionTest extends ReplicaTest {
   }
 
   @Test
+  void the_log_keeps_less_for_peers_while_its_memory_is_lent() {
+    var replica = replicaWith(SETTINGS, 3);
+    long term = replica.becomeLeaderWithCommit();
+    long snapshot = beginSnapshot(replica, term);
+    commitUntilCompacted(replica, term, 1);
+    replica.logLimit = 500;
+
+    commitUntilCompacted(replica, term, 2);
+    assertThat(compactions.getLast()).isGreaterThan(snapshot);
+    assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
+    assertThat(replica.reportedLogBytes).isPositive();
+  }
+
+  @Test
   void entries_after_a_snapshot_are_compacted_as_usual_once_the_peer_has_it() {
     var replica = replicaWith(SETTINGS, 3);
     long term = replica.becomeLeaderWithCommit();

@@ -102,7 +102,8 @@ final class PartitionedCluster {
                     new AgreedClock(() -> Instant.ofEpochMilli(1_000), clock),
                     new Random(id.hashCode() + node.starts),
                     status -> statuses.put(id, status),
-                    RaftMeter.NONE)));
+                    RaftMeter.NONE,
+                    LogSpace.UNSHARED)));
   }
 
   void kill(NodeId id) {

@@ -71,6 +71,8 @@ public final class ReplicaFixture {
   final Map<NodeId, PeerMessage.PreVoteRequest> pings = new ConcurrentHashMap<>();
   final RecordingStateMachine stateMachine = new RecordingStateMachine();
   final RecordingMeter meter = new RecordingMeter();
+  volatile long logLimit = Long.MAX_VALUE;
+  volatile long reportedLogBytes;
   private final AtomicReference<Gate> busy = new AtomicReference<>();
   final Failpoints failpoints;
   final Membership membership;
@@ -209,7 +211,18 @@ public final class ReplicaFixture {
         new AgreedClock(() -> Instant.ofEpochMilli(1_000), clock),
         new Random(runs.incrementAndGet()),
         status::set,
-        meter);
+        meter,
+        new LogSpace() {
+          @Override
+          public void use(long bytes) {
+            reportedLogBytes = bytes;
+          }
+
+          @Override
+          public long limit() {
+            return logLimit;
+          }
+        });
   }
 
   private void onSend(Member to, PeerMessage message) {

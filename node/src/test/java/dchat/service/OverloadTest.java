@@ -28,6 +28,25 @@ class OverloadTest {
     }
   }
 
+  private boolean warnsAfterRefusals(int count, int samplesBetween) {
+    boolean warns = false;
+    for (int i = 0; i < count; i++) {
+      overload.refused();
+      warns = warnsAfter(samplesBetween, ZERO, ZERO);
+    }
+    return warns;
+  }
+
+  @Test
+  void a_minute_of_refusals_raises_a_warning_that_clears_by_itself() {
+    assertThat(warnsAfterRefusals(50, 1)).isFalse();
+    assertThat(warnsAfter(31, ZERO, ZERO)).isFalse();
+    assertThat(warnsAfterRefusals(10, 40)).isFalse();
+    assertThat(warnsAfterRefusals(8, 10)).isTrue();
+    assertThat(overload.warning(new NodeId("node1")).orElseThrow()).contains("node1 is full");
+    assertThat(warnsAfter(30, ZERO, ZERO)).isFalse();
+  }
+
   @Test
   void either_delay_raises_a_warning_that_outlasts_a_short_calm() {
     assertThat(warnsAfter(1000, LATE, ZERO)).isTrue();

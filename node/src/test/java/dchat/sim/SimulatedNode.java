@@ -2,6 +2,7 @@ package dchat.sim;
 
 import dchat.raft.AgreedClock;
 import dchat.raft.ContradictionException;
+import dchat.raft.LogSpace;
 import dchat.raft.PeerMessage;
 import dchat.raft.PeerTransport;
 import dchat.raft.RaftActor;
@@ -253,7 +254,8 @@ final class SimulatedNode {
         new AgreedClock(clock, clock),
         cluster.simulation().varyingRandom(id + " start " + starts),
         now -> onStatus(incarnation, now),
-        RaftMeter.NONE);
+        RaftMeter.NONE,
+        LogSpace.UNSHARED);
   }
 
   /** Kills the process; with {@code powerCut} the machine. */

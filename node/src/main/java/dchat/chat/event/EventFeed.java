@@ -153,6 +153,13 @@ public final class EventFeed<F> implements ChatListener {
     }
   }
 
+  /** Returns whether a batch that ends at this position shares no frames with other readers. */
+  public boolean isFromTables(long cursor, StreamScope scope) {
+    synchronized (lock) {
+      return cursor <= Math.max(ring.floor(), scope.staleAtOpening(ring::last, ring.last()));
+    }
+  }
+
   private CompletableFuture<Batch<F>> request(Waiter<F> waiter) {
     waiter.answer.whenComplete((batch, failure) -> forget(waiter));
     waiter.scope.askedAfter(waiter.after);

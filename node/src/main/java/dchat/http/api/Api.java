@@ -23,6 +23,7 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.RequestBody;
 import dchat.service.Authenticator;
 import dchat.service.Caller;
+import dchat.service.HeapBudget.Use;
 import dchat.service.Refusal;
 import dchat.service.Services;
 import java.util.HashMap;
@@ -247,11 +248,12 @@ public final class Api {
     return http -> {
       long begun = System.nanoTime();
       Optional<Problem> refusal = limits.apply(http);
+      var request = new Request(http, bodies, addresses);
       return answer(
-              new Request(http, bodies, addresses),
+              request,
               refusal.isPresent()
-                  ? request -> CompletableFuture.completedFuture(refusal.get().response())
-                  : endpoint)
+                  ? _ -> CompletableFuture.completedFuture(refusal.get().response())
+                  : ifThereIsRoom(endpoint))
           .thenApply(response -> headers.addTo(measured(response, route, begun)));
     };
   }
@@ -260,6 +262,27 @@ public final class Api {
 
   /** For everyone. */
   public Route anyone(Function<Request, CompletionStage<HttpResponse>> endpoint) {
+    return answering(ifThereIsRoom(endpoint));
+  }
+
+  /** Runs the endpoint if the node has a connection and memory for it. Probes need neither. */
+  private static Function<Request, CompletionStage<HttpResponse>> ifThereIsRoom(
+      Function<Request, CompletionStage<HttpResponse>> endpoint) {
+    return request -> {
+      Exchange exchange = request.exchange();
+      if (!request.http().method().equals(HttpMethods.GET)) {
+        return exchange.admit(Use.MESSAGE, 0).thenCompose(_ -> endpoint.apply(request));
+      }
+      return Sites.isProbe(request.http())
+          ? endpoint.apply(request)
+          : exchange
+              .admit(Use.QUERY, Exchange.PAGE_BYTES)
+              .thenCompose(_ -> endpoint.apply(request))
+              .thenApply(exchange::keep);
+    };
+  }
+
+  private Route answering(Function<Request, CompletionStage<HttpResponse>> endpoint) {
     return handle(
         http -> {
           var request = new Request(http, bodies, addresses);
@@ -366,7 +389,7 @@ public final class Api {
 
   /** Refuses the request. */
   public Route refuse(Problem problem) {
-    return anyone(request -> CompletableFuture.completedFuture(problem.response()));
+    return answering(_ -> CompletableFuture.completedFuture(problem.response()));
   }
 
   private CompletionStage<HttpResponse> answer(

@@ -11,7 +11,6 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntPredicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -71,22 +70,31 @@ public final class Request {
     return QueryParameters.of(http, known);
   }
 
+  /** Returns what the request takes from the node. */
+  public Exchange exchange() {
+    return http.getAttribute(Exchange.KEY).orElseThrow();
+  }
+
   /** Reads the body. Call it once. */
   public CompletionStage<byte[]> body() {
-    bodyRead = true;
-    return bodies.read(http);
+    return body(bodies.maxBytes());
   }
 
   /** Reads a body that may be larger than a command; see {@link RequestBody}. Call it once. */
-  public CompletionStage<byte[]> body(int maxBytes, IntPredicate hasRoom) {
+  public CompletionStage<byte[]> body(int maxBytes) {
     bodyRead = true;
-    return bodies.read(http, maxBytes, hasRoom);
+    return bodies.read(http, maxBytes, exchange()::borrowForBody);
   }
 
   /** Returns the body as it arrives, whatever its length. Call it once. */
   public Source<ByteString, ?> stream() {
     bodyRead = true;
-    return http.entity().withoutSizeLimit().getDataBytes();
+    // A connection that breaks is an everyday event on a phone, and no error of this node.
+    return http.entity()
+        .withoutSizeLimit()
+        .getDataBytes()
+        .mapError(
+            Throwable.class, _ -> ProblemType.BAD_REQUEST.exception("The body can't be read."));
   }
 
   /** Returns the length of the body, if the client has announced it. */

@@ -3,7 +3,9 @@ package dchat.http.events;
 import dchat.chat.event.EventFeed;
 import dchat.chat.event.EventFeed.Batch;
 import dchat.chat.event.StreamScope;
+import dchat.http.api.Exchange;
 import dchat.http.message.Problem;
+import dchat.service.HeapBudget;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The body of an {@code /v1/events} stream. It fetches events only after the reader has accepted
  * the previous ones, so a slow reader costs at most one batch of memory. A reader that accepts no
- * data for too long is disconnected and can resume later.
+ * data for too long is disconnected and can resume later. So is a reader for whose batch from the
+ * tables there is no memory.
  */
 final class EventStream extends GraphStage<SourceShape<ByteString>> {
   private static final Logger LOG = LoggerFactory.getLogger(EventStream.class);
@@ -53,6 +56,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
   private final TypingEvents typingEvents;
   private final Supplier<CompletionStage<SnapshotFrame>> snapshots;
   private final long stallNanos;
+  private final HeapBudget.Loan loan;
   private final Reader reader;
 
   /**
@@ -80,6 +84,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
 
   /**
    * @param snapshots creates a snapshot
+   * @param loan covers a snapshot or a batch from the tables until the connection sends it
    */
   EventStream(
       Range range,
@@ -88,7 +93,9 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
       TypingEvents typingEvents,
       Supplier<CompletionStage<SnapshotFrame>> snapshots,
       Duration stallTimeout,
+      HeapBudget.Loan loan,
       Reader reader) {
+    this.loan = loan;
     this.reader = reader;
     this.range = range;
     this.feed = feed;
@@ -146,6 +153,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     private Runnable withdraw = () -> {};
     private boolean asked;
     private boolean ending;
+    private volatile boolean borrows = true;
     private Runnable leave = () -> {};
     private long takenAtNanos = System.nanoTime();
 
@@ -157,6 +165,10 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
             @Override
             public void onPull() {
               takenAtNanos = System.nanoTime();
+              if (borrows && cursor.isPresent() && frames.isEmpty() && !asked) {
+                borrows = false;
+                loan.release();
+              }
               goOn();
             }
           });
@@ -309,7 +321,10 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
         cursor = OptionalLong.empty();
       }
       if (cursor.isEmpty()) {
-        receive(snapshots.get().thenApply(SnapshotTaken::new));
+        receive(
+            snapshots
+                .get()
+                .thenApply(taken -> kept(taken.frame().size(), new SnapshotTaken(taken))));
         return;
       }
       int max = reader.scope().isSelective() ? SELECTED_BATCH_EVENTS : BATCH_EVENTS;
@@ -318,7 +333,23 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
               ? feed.poll(cursor.getAsLong(), max, reader.scope())
               : feed.after(cursor.getAsLong(), max, reader.scope());
       withdraw = () -> answer.cancel(false);
-      receive(answer.thenApply(Answer::new));
+      receive(answer.thenApply(batch -> kept(ownBytes(batch), new Answer(batch))));
+    }
+
+    private long ownBytes(Batch<ByteString> batch) {
+      long bytes = batch.frames().stream().mapToLong(ByteString::size).sum();
+      return bytes > Exchange.SMALL_BYTES && feed.isFromTables(batch.cursor(), reader.scope())
+          ? bytes
+          : 0;
+    }
+
+    /** Runs on the thread that has read the bytes, so that they can't pile up in a queue. */
+    private Message kept(long bytes, Message message) {
+      if (bytes <= Exchange.SMALL_BYTES) {
+        return message;
+      }
+      borrows = true;
+      return loan.tryKeep(bytes) ? message : new Closed();
     }
 
     private void receive(CompletionStage<? extends Message> message) {

@@ -16,6 +16,7 @@ import dchat.http.api.AddressBans;
 import dchat.http.api.AddressCounts;
 import dchat.http.api.Api;
 import dchat.http.api.Context;
+import dchat.http.api.Exchange;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -26,6 +27,8 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
+import dchat.service.HeapBudget;
+import dchat.service.HeapBudget.Use;
 import dchat.service.Services;
 import java.net.InetAddress;
 import java.util.List;
@@ -120,15 +123,26 @@ public final class EventsEndpoint {
     }
     EventStream.Range range = range(request, parameters, Caller.idOf(reader).orElse(0));
     StreamScope scope = scope(parameters, reader, range);
-    HttpResponse response = response(stream(range, scope, reader, address, ban));
+    Exchange exchange = request.exchange();
+    // Events in memory are shared. A snapshot, or a page from the tables, is this reader's own.
+    boolean isBehind = scope.isSelective() || range.after().stream().noneMatch(feed::hasAllAfter);
+    return exchange
+        .admit(Use.ANSWER, isBehind ? Exchange.PAGE_BYTES : 0)
+        .thenApply(_ -> response(stream(range, scope, reader, address, ban, exchange.content())))
+        .thenApply(response -> withReplayHeader(response, range, scope));
+  }
+
+  private HttpResponse withReplayHeader(
+      HttpResponse response, EventStream.Range range, StreamScope scope) {
     // A node that catches up may install a snapshot, which skips the events that aren't stored.
     boolean isComplete =
         !services.consensus().status().progress().isCatchingUp()
             && !scope.isSelective()
             && range.after().stream().anyMatch(feed::hasAllAfter)
             && range.after().getAsLong() >= range.limitChanged().getAsLong();
-    return CompletableFuture.completedFuture(
-        isComplete ? response.addHeader(RawHeader.create("X-DChat-Replay", "complete")) : response);
+    return isComplete
+        ? response.addHeader(RawHeader.create("X-DChat-Replay", "complete"))
+        : response;
   }
 
   private EventStream stream(
@@ -136,7 +150,8 @@ public final class EventsEndpoint {
       StreamScope scope,
       Optional<Caller> caller,
       Optional<InetAddress> address,
-      Supplier<Optional<Problem>> ban) {
+      Supplier<Optional<Problem>> ban,
+      HeapBudget.Loan loan) {
     return new EventStream(
         range,
         feed,
@@ -144,6 +159,7 @@ public final class EventsEndpoint {
         typingEvents,
         () -> snapshot(scope),
         settings.stallTimeout(),
+        loan,
         caller
             .map(
                 member ->

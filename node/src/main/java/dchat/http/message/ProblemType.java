@@ -105,7 +105,7 @@ public enum ProblemType {
   SSO_MISCONFIGURED(502, "sso-misconfigured", "Single sign-on is misconfigured"),
   SSO_UNAVAILABLE(503, "sso-unavailable", "The provider doesn't answer"),
   NOT_READY(503, "not-ready", "The node isn't ready"),
-  OVERLOADED(503, "overloaded", "Too many commands are in flight"),
+  OVERLOADED(503, "overloaded", "The node has too much to do"),
   NO_QUORUM(503, "no-quorum", "No majority can confirm the request"),
   BEHIND(503, "behind", "The node hasn't reached that index yet"),
   UPGRADE_UNDER_WAY(503, "upgrade-under-way", "Not all nodes have been upgraded"),

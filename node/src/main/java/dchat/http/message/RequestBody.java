@@ -1,11 +1,13 @@
 package dchat.http.message;
 
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
-import java.util.function.IntPredicate;
+import java.util.function.IntFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -32,61 +34,82 @@ public final class RequestBody {
     this.timeout = timeout;
   }
 
-  /** Fails with a {@link ProblemException} if the body is too large or too slow. */
-  public CompletionStage<byte[]> read(HttpRequest request) {
-    return read(request, maxBytes, size -> true);
+  /** Returns the limit for a command. */
+  public int maxBytes() {
+    return maxBytes;
   }
 
   /**
-   * The same with another limit.
+   * Fails with a {@link ProblemException} if the body is too large or too slow, or is refused.
    *
-   * @param hasRoom is asked for each size that a streamed body reaches
+   * @param refusal is asked for each size that the body reaches
    */
-  public CompletionStage<byte[]> read(HttpRequest request, int maxBytes, IntPredicate hasRoom) {
+  public CompletionStage<byte[]> read(
+      HttpRequest request, int limit, IntFunction<Optional<Problem>> refusal) {
+    var received = new Received(limit, refusal);
     if (request.entity() instanceof HttpEntity.Strict strict) {
-      return strict.getData().size() <= maxBytes
+      return received.admits(strict.getData())
           ? CompletableFuture.completedFuture(strict.getData().toArrayUnsafe())
-          : CompletableFuture.failedFuture(tooLarge(maxBytes));
+          : CompletableFuture.failedFuture(received.failure());
     }
     return request
         .entity()
         .withoutSizeLimit()
         .getDataBytes()
         .completionTimeout(timeout)
-        .limitWeighted(Math.max(maxBytes, MAX_DRAINED_BYTES), part -> (long) part.size())
-        .runFold(
-            Received.NOTHING, (received, part) -> received.and(part, maxBytes, hasRoom), system)
-        .thenApply(
-            received -> {
-              if (received.bytes() > maxBytes) {
-                throw tooLarge(maxBytes);
-              }
-              if (received.kept().size() < received.bytes()) {
-                // Alertmanager retries after 503, but not after 429.
-                throw Problem.of(ProblemType.NOT_READY, "Too many large bodies at once. Try again.")
-                    .with("Retry-After", "1")
-                    .asException();
-              }
-              return received.kept().toArrayUnsafe();
-            })
+        .limitWeighted(Math.max(limit, MAX_DRAINED_BYTES), part -> (long) part.size())
+        .runForeach(received::add, system)
+        .thenApply(_ -> received.whole())
         .exceptionally(
             failure -> {
-              throw problem(failure, maxBytes);
+              throw problem(failure, limit);
             });
   }
 
   /**
-   * The received part of a body. An oversized body is read to the end and dropped, up to a limit:
+   * The received part of a body. A refused body is read to the end and dropped, up to a limit:
    * responding while the client is still sending would close the connection, and the client might
    * never see the response.
    */
-  private record Received(ByteString kept, long bytes) {
-    static final Received NOTHING = new Received(ByteString.emptyByteString(), 0);
+  private static final class Received {
+    private final int limit;
+    private final IntFunction<Optional<Problem>> refusal;
+    private Optional<Problem> refused = Optional.empty();
+    private long bytes;
 
-    Received and(ByteString part, int max, IntPredicate hasRoom) {
-      long all = bytes + part.size();
-      boolean keeps = kept.size() == bytes && all <= max && hasRoom.test((int) all);
-      return new Received(keeps ? kept.concat(part) : ByteString.emptyByteString(), all);
+    /** A rope would cost an object for each read, and a read can be a single byte. */
+    private ByteArrayOutputStream kept = new ByteArrayOutputStream(0);
+
+    Received(int limit, IntFunction<Optional<Problem>> refusal) {
+      this.limit = limit;
+      this.refusal = refusal;
+    }
+
+    boolean admits(ByteString part) {
+      bytes += part.size();
+      if (bytes <= limit && refused.isEmpty()) {
+        refused = refusal.apply((int) bytes);
+      }
+      return bytes <= limit && refused.isEmpty();
+    }
+
+    void add(ByteString part) {
+      if (admits(part)) {
+        kept.writeBytes(part.toArrayUnsafe());
+      } else {
+        kept = new ByteArrayOutputStream(0);
+      }
+    }
+
+    byte[] whole() {
+      if (kept.size() < bytes) {
+        throw failure();
+      }
+      return kept.toByteArray();
+    }
+
+    ProblemException failure() {
+      return bytes > limit ? tooLarge(limit) : refused.orElseThrow().asException();
     }
   }
 

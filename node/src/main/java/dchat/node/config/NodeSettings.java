@@ -9,6 +9,7 @@ import dchat.raft.RaftSettings;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.service.AccountSettings;
+import dchat.service.HeapPlan;
 import dchat.service.MailSettings;
 import dchat.service.OutboundProxy;
 import dchat.storage.DataPlace;
@@ -44,6 +45,8 @@ import java.util.regex.Pattern;
  *     in DNS are enough
  * @param presence where peers reach this node's member of Pekko Cluster
  * @param presenceBind where to listen for Pekko Cluster
+ * @param heap how the heap is divided. The next three contain its values, and {@code config}
+ *     doesn't
  * @param consensus timing and limits of Raft
  * @param clients rules and limits of the HTTP interface
  * @param accounts rules of accounts and sessions
@@ -75,6 +78,7 @@ public record NodeSettings(
     Optional<InetAddress> announced,
     HostPort presence,
     HostPort presenceBind,
+    HeapPlan heap,
     RaftSettings consensus,
     HttpSettings clients,
     AccountSettings accounts,
@@ -120,7 +124,9 @@ public record NodeSettings(
         throw new BadSettings(
             "an observer joins a running cluster: --observer needs --join, or dchat.node.join");
       }
-      HttpSettings clients = checked(() -> HttpSettings.from(http(config, observer)));
+      HeapPlan heap = HeapPlan.of(config, Runtime.getRuntime().maxMemory());
+      Config fitted = heap.settings().withFallback(config);
+      HttpSettings clients = checked(() -> HttpSettings.from(http(fitted, observer)));
       return new NodeSettings(
           id,
           clusterName(config),
@@ -137,12 +143,13 @@ public record NodeSettings(
           AddressSettings.announced(config),
           presence,
           presenceBind,
-          checked(() -> RaftSettings.from(config.getConfig("dchat.raft"))),
+          heap,
+          checked(() -> RaftSettings.from(fitted.getConfig("dchat.raft"))),
           clients,
           checked(
               () ->
                   AccountSettings.from(
-                      config.getConfig("dchat.accounts"),
+                      fitted.getConfig("dchat.accounts"),
                       OutboundProxy.from(config.getConfig("dchat.http")))),
           checked(() -> MailSettings.from(config.getConfig("dchat.mail"), clients.publicUrl())),
           peerTls,

@@ -17,6 +17,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.service.HeapBudget;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
 import java.nio.file.Path;
@@ -195,6 +196,7 @@ class EventStreamTest {
         new TypingEvents(presence, () -> chat),
         () -> CompletableFuture.failedFuture(new AssertionError("no snapshot was requested")),
         Duration.ofHours(1),
+        new HeapBudget(new HeapBudget.Size(1 << 20, 0, 0)).loan(),
         new EventStream.Reader(
             StreamScope.all(OptionalLong.empty()),
             () -> Optional.ofNullable(end.getNow(null)),

@@ -27,6 +27,7 @@ import dchat.chat.conversation.Room;
 import dchat.chat.moderation.ModerationHistory.AuditEntry;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
+import dchat.http.api.Exchange;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.endpoint.moderation.AuditEndpoint;
@@ -36,6 +37,7 @@ import dchat.http.message.LongAnswer;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
+import dchat.service.HeapBudget.Use;
 import dchat.service.Tokens;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,6 +130,9 @@ public final class PersonEndpoints extends Endpoint {
     boolean own = by.member().isPresent() && by.id() == person.account();
     if (!own) {
       require(Role.OWNER, by);
+    }
+    await(request.exchange().admit(Use.TRANSFER, Exchange.STREAMED_BYTES));
+    if (!own) {
       String target = person.account() == 0 ? name : Note.targetOf(person.account());
       HttpResponse audited =
           proposals.submit(request, new Note(by.origin(), "export", target), name, Responses::ok);

@@ -48,7 +48,7 @@ public final class BackupEndpoint extends Endpoint {
   }
 
   private HttpResponse incremental(Request request) {
-    byte[] held = await(request.body(HeldFiles.MAX_BYTES, size -> true));
+    byte[] held = await(request.body(HeldFiles.MAX_BYTES));
     if (held.length % HeldFiles.BYTES_PER_FILE != 0) {
       throw ProblemType.BAD_REQUEST.exception("The body must have 16 bytes for each file.");
     }
@@ -68,12 +68,16 @@ public final class BackupEndpoint extends Endpoint {
     if (problem.isPresent()) {
       return problem.get().response();
     }
+    request.exchange().admitBackup();
+    HttpResponse response =
+        stream.response(
+            onVirtualThread(() -> refusal(await(verdict), local)).toCompletableFuture(),
+            held,
+            request.exchange().ended());
     proposals.note(request, "backup", consensus.status().self().value());
     String verified =
         known.map(found -> Boolean.toString(found == Verdict.VERIFIED)).orElse("pending");
-    return stream
-        .response(onVirtualThread(() -> refusal(await(verdict), local)).toCompletableFuture(), held)
-        .addHeader(RawHeader.create(VERIFIED, verified));
+    return response.addHeader(RawHeader.create(VERIFIED, verified));
   }
 
   /** While the nodes differ, an administrator needs a local backup of each before repairing any. */

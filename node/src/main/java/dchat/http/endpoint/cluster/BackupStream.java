@@ -7,7 +7,9 @@ import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
@@ -34,32 +36,42 @@ final class BackupStream {
   /**
    * @param refusal no row is sent before it completes; a problem breaks the connection
    * @param files those to leave out, for an incremental backup
+   * @param ended completes at the end of the request, even if its response is never sent
    */
-  HttpResponse response(CompletableFuture<Optional<Problem>> refusal, Optional<HeldFiles> files) {
-    if (underWay.get()) {
+  HttpResponse response(
+      CompletableFuture<Optional<Problem>> refusal,
+      Optional<HeldFiles> files,
+      CompletionStage<?> ended) {
+    if (!underWay.compareAndSet(false, true)) {
       throw another();
     }
+    // Whichever comes first, the stream or the request's end, is responsible for the next turn.
+    var isTaken = new AtomicBoolean();
+    ended.thenRun(
+        () -> {
+          if (!isTaken.getAndSet(true)) {
+            underWay.set(false);
+          }
+        });
     Source<ByteString, NotUsed> bytes =
         Source.unfoldResource(
-            () -> new HeldBackup(open(files), refusal, KEEP_ALIVE),
+            () -> {
+              if (isTaken.getAndSet(true)) {
+                throw new CancellationException("the request has ended");
+              }
+              return open(refusal, files);
+            },
             HeldBackup::next,
             held -> close(held.backup()));
     return HttpResponse.create()
         .withEntity(HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, bytes));
   }
 
-  /**
-   * Marks the backup as in progress only when its first bytes are read, because a response may
-   * never be sent. If two requests arrive together, the connection of the second one is closed.
-   */
-  private Backup open(Optional<HeldFiles> files) {
-    if (!underWay.compareAndSet(false, true)) {
-      throw another();
-    }
+  private HeldBackup open(CompletableFuture<Optional<Problem>> refusal, Optional<HeldFiles> files) {
     try {
       Backup opened = backup.get();
       files.ifPresent(opened::leaveOut);
-      return opened;
+      return new HeldBackup(opened, refusal, KEEP_ALIVE);
     } catch (RuntimeException e) {
       underWay.set(false);
       throw e;

@@ -24,6 +24,7 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
+import dchat.service.HeapBudget.Use;
 import dchat.service.Pacer;
 import java.util.Locale;
 import java.util.Optional;
@@ -232,9 +233,10 @@ public final class FileEndpoints extends Endpoint {
 
   private CompletionStage<HttpResponse> store(
       Request request, Upload upload, Flow<ByteString, Found, NotUsed> parts) {
-    return request.stream()
-        .via(parts)
-        .runWith(Sink.lastOption(), system)
+    return request
+        .exchange()
+        .admit(Use.TRANSFER, Pieces.TRANSFER_BYTES)
+        .thenCompose(_ -> request.stream().via(parts).runWith(Sink.lastOption(), system))
         .thenApply(
             stored ->
                 stored.orElseThrow(() -> ProblemType.EMPTY_FILE.exception("The body is empty.")))
@@ -254,7 +256,7 @@ public final class FileEndpoints extends Endpoint {
   private HttpResponse addPreview(Request request, Caller member, String given) {
     request.parameters();
     String id = Valid.id("id", given);
-    byte[] jpeg = await(request.body(AddPreview.MAX_BYTES, size -> true));
+    byte[] jpeg = await(request.body(AddPreview.MAX_BYTES));
     requireSpace(jpeg.length);
     Supplier<Optional<Found>> complete =
         () -> history.findUnsent(id, member.id()).filter(Found::isComplete);

@@ -18,10 +18,9 @@ import dchat.service.Caller;
 import dchat.service.Consensus;
 import dchat.service.Outcome;
 import dchat.service.Pacer;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -183,7 +182,7 @@ final class Upload {
         .mapAsync(
             1,
             part -> {
-              byte[] bytes = part.first().toArrayUnsafe();
+              byte[] bytes = part.first();
               long index = (long) part.second();
               if (index == 0) {
                 announced = announce.apply(bytes);
@@ -199,26 +198,38 @@ final class Upload {
   }
 
   /** Cuts a stream into parts of equal size. Only the last one may be smaller. */
-  private static Flow<ByteString, ByteString, NotUsed> parts() {
+  private static Flow<ByteString, byte[], NotUsed> parts() {
     return Flow.of(ByteString.class)
+        .mapConcat(Pieces::new)
         .statefulMap(
-            ByteString::emptyByteString,
-            (rest, next) -> {
-              ByteString all = rest.concat(next);
-              int whole = all.size() - all.size() % SharedFile.PART_BYTES;
-              return Pair.create(all.drop(whole), all.take(whole));
-            },
-            Optional::of)
-        .filter(bytes -> !bytes.isEmpty())
-        .mapConcat(Upload::cut);
+            Upload::emptyPart,
+            Upload::fill,
+            last -> Optional.of(Optional.of(Arrays.copyOf(last.array(), last.position()))))
+        .filter(part -> part.filter(bytes -> bytes.length > 0).isPresent())
+        .map(Optional::orElseThrow);
   }
 
-  private static List<ByteString> cut(ByteString bytes) {
-    List<ByteString> parts = new ArrayList<>();
-    for (ByteString rest = bytes; !rest.isEmpty(); rest = rest.drop(SharedFile.PART_BYTES)) {
-      parts.add(rest.take(SharedFile.PART_BYTES));
+  private static ByteBuffer emptyPart() {
+    return ByteBuffer.allocate(0);
+  }
+
+  /** Returns the unfinished part, and the one that this piece has completed, if any. */
+  private static Pair<ByteBuffer, Optional<byte[]>> fill(ByteBuffer begun, ByteString piece) {
+    ByteBuffer part = withRoom(begun, piece.size());
+    ByteString rest = piece.drop(piece.copyToBuffer(part));
+    if (part.position() < SharedFile.PART_BYTES) {
+      return Pair.create(part, Optional.empty());
     }
-    return parts;
+    return Pair.create(fill(emptyPart(), rest).first(), Optional.of(part.array()));
+  }
+
+  /** The next part begins small, because the last one may still be waiting for its turn. */
+  private static ByteBuffer withRoom(ByteBuffer begun, int bytes) {
+    if (begun.remaining() >= bytes || begun.capacity() == SharedFile.PART_BYTES) {
+      return begun;
+    }
+    return ByteBuffer.allocate(begun.position() == 0 ? bytes : SharedFile.PART_BYTES)
+        .put(begun.flip());
   }
 
   /** Completes when the part is in flight, so that an upload reads no further ahead than that. */

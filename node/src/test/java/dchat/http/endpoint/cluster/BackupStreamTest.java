@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -45,15 +46,28 @@ class BackupStreamTest {
               proceed.join();
               return emptyBackup();
             });
-    HttpResponse first = backups.response(verified, Optional.empty());
-    HttpResponse second = backups.response(verified, Optional.empty());
+    var firstEnded = new CompletableFuture<Void>();
+    Supplier<HttpResponse> another =
+        () -> backups.response(verified, Optional.empty(), new CompletableFuture<>());
+    HttpResponse first = backups.response(verified, Optional.empty(), firstEnded);
+    assertThatThrownBy(another::get).isInstanceOf(ProblemException.class);
 
     CompletableFuture<Done> made = read(first);
     started.join();
-    assertThat(read(second)).failsWithin(TIMEOUT);
+    firstEnded.complete(null);
+    assertThatThrownBy(another::get).isInstanceOf(ProblemException.class);
     proceed.complete(null);
     assertThat(made).succeedsWithin(TIMEOUT);
-    assertThat(read(backups.response(verified, Optional.empty()))).succeedsWithin(TIMEOUT);
+    assertThat(read(another.get())).succeedsWithin(TIMEOUT);
+  }
+
+  @Test
+  void a_backup_that_is_never_sent_blocks_no_other() {
+    var verified = CompletableFuture.completedFuture(Optional.<Problem>empty());
+    var backups = new BackupStream(BackupStreamTest::emptyBackup);
+    backups.response(verified, Optional.empty(), CompletableFuture.completedFuture(null));
+    assertThat(read(backups.response(verified, Optional.empty(), new CompletableFuture<>())))
+        .succeedsWithin(TIMEOUT);
   }
 
   @Test

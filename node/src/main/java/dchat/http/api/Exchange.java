@@ -1,0 +1,184 @@
+package dchat.http.api;
+
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.service.HeapBudget;
+import dchat.service.HeapBudget.Use;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.Done;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+
+/**
+ * What one request takes from the node until its response has been sent: a connection, and memory
+ * from the {@link HeapBudget}. A request that doesn't get them is refused as overloaded.
+ * Thread-safe.
+ */
+public final class Exchange {
+  public static final AttributeKey<Exchange> KEY =
+      AttributeKey.create("dchat-exchange", Exchange.class);
+
+  /** A head or an answer of up to this size counts as part of its connection. */
+  public static final int SMALL_BYTES = 8 << 10;
+
+  /** The estimate for an answer that hasn't been read yet: one page of long messages. */
+  public static final int PAGE_BYTES = 256 << 10;
+
+  private static final Problem REFUSAL =
+      Problem.of(ProblemType.OVERLOADED, "This node is full. Try another one, or try again later.")
+          .with("Retry-After", "2");
+
+  /** A streamed answer holds its first page, the one that is being sent, and the next. */
+  public static final int STREAMED_BYTES = 3 * PAGE_BYTES;
+
+  /** A body is held as bytes, as text and as a command. */
+  private static final int BODY_COPIES = 3;
+
+  private static final Duration TRANSFER_WAIT = Duration.ofSeconds(10);
+  private static final Duration OTHER_WAIT = Duration.ofSeconds(3);
+
+  /**
+   * What all requests of a port share.
+   *
+   * @param busy the number of requests in progress
+   * @param onRefusal is run for each refusal, except for those of transfers
+   */
+  public record Capacity(
+      int connections, AtomicInteger busy, HeapBudget budget, Runnable onRefusal) {
+
+    /**
+     * Returns how many requests may be in progress when one of this kind begins. Each kind leaves 5
+     * % to the next, so that the people who have a stream can still read and write.
+     */
+    public int connectionsFor(Use use) {
+      return connections - connections / 20 * (Use.MESSAGE.ordinal() - use.ordinal());
+    }
+  }
+
+  private final Capacity capacity;
+  private final int headBytes;
+  private final HeapBudget.Loan head;
+  private final HeapBudget.Loan content;
+  private final CompletableFuture<Done> ended = new CompletableFuture<>();
+  private volatile Use use = Use.MESSAGE;
+  private volatile boolean coversAnswer;
+  private volatile boolean isStreamed;
+  private volatile boolean lacksConnection;
+
+  public Exchange(Capacity capacity, int headBytes) {
+    this.capacity = capacity;
+    this.headBytes = headBytes > SMALL_BYTES ? headBytes : 0;
+    capacity.busy().incrementAndGet();
+    content = capacity.budget().loan();
+    head = capacity.budget().loan();
+    head.hold(Use.MESSAGE, this.headBytes);
+  }
+
+  /**
+   * Admits the request as one of this kind, and replaces what it has borrowed so far. That takes up
+   * to ten seconds for a transfer, and three for the others.
+   *
+   * @return fails with a {@code ProblemException} if it doesn't fit
+   */
+  public CompletionStage<Done> admit(Use wanted, long bytes) {
+    use = wanted;
+    content.release();
+    if (capacity.busy().get() > capacity.connectionsFor(wanted)) {
+      lacksConnection = true;
+      return CompletableFuture.failedFuture(refusal().asException());
+    }
+    Duration wait = wanted == Use.TRANSFER ? TRANSFER_WAIT : OTHER_WAIT;
+    // Pekko keeps the head for as long as the response lasts.
+    return head.borrow(wanted, headBytes, wait)
+        .thenCombine(
+            content.borrow(wanted, bytes, wait),
+            (hasHead, hasContent) -> {
+              if (!hasHead || !hasContent) {
+                throw refusal().asException();
+              }
+              coversAnswer = wanted == Use.TRANSFER;
+              return Done.getInstance();
+            });
+  }
+
+  /** Makes this a transfer that borrows nothing, because the heap's plan has a share for it. */
+  public void admitBackup() {
+    use = Use.TRANSFER;
+    coversAnswer = true;
+    content.release();
+  }
+
+  /** Borrows for a body that has reached this size. A refused one is dropped, so others finish. */
+  Optional<Problem> borrowForBody(int bytes) {
+    if (bytes <= SMALL_BYTES / 2 || content.tryBorrow(Use.MESSAGE, (long) BODY_COPIES * bytes)) {
+      return Optional.empty();
+    }
+    content.release();
+    return Optional.of(refusal());
+  }
+
+  /** Returns the loan for the answer, which a stream of events manages itself. */
+  public HeapBudget.Loan content() {
+    return content;
+  }
+
+  /** Returns a query's answer, or a refusal if it would wait in memory that others need. */
+  HttpResponse keep(HttpResponse answer) {
+    isStreamed = !answer.entity().isStrict();
+    long bytes =
+        isStreamed ? STREAMED_BYTES : answer.entity().getContentLengthOption().orElseThrow();
+    if (use != Use.QUERY) {
+      return answer;
+    }
+    if (bytes <= SMALL_BYTES) {
+      content.release();
+      return answer;
+    }
+    coversAnswer = content.tryKeep(bytes);
+    return coversAnswer ? answer : refusal().response();
+  }
+
+  /** Notes bytes that are being sent. Returns whether the request has borrowed them already. */
+  public boolean covers(int sentBytes) {
+    // A page is limited in characters, which take up to six bytes in JSON.
+    if (coversAnswer && isStreamed && sentBytes > PAGE_BYTES) {
+      content.hold(use == Use.TRANSFER ? use : Use.ANSWER, 3L * sentBytes);
+    }
+    return coversAnswer;
+  }
+
+  /** Returns whether this is a transfer, or another response that must not be cut. */
+  public boolean isProtected() {
+    return coversAnswer;
+  }
+
+  /** Returns whether the request was refused because too many connections are busy. */
+  public boolean lacksConnection() {
+    return lacksConnection;
+  }
+
+  /** Counts a refusal, and returns its problem. */
+  public Problem refusal() {
+    if (use != Use.TRANSFER) {
+      capacity.onRefusal().run();
+    }
+    return REFUSAL;
+  }
+
+  /** Completes when the response has been sent, or the connection has ended. */
+  public CompletionStage<Done> ended() {
+    return ended;
+  }
+
+  /** Gives everything back. Call it once. */
+  public void end() {
+    head.close();
+    content.close();
+    capacity.busy().decrementAndGet();
+    ended.complete(Done.getInstance());
+  }
+}
