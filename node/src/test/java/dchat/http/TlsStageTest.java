@@ -9,7 +9,7 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
-import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.apache.pekko.util.ByteString;
@@ -119,17 +119,11 @@ class TlsStageTest {
   }
 
   @Test
-  void an_oversized_record_is_refused_without_the_help_of_the_engine() throws Exception {
-    var stage = new TlsStage(TlsStageTest::unlimitedEngine);
-    tls = new TlsConversation(stage, keys.ca().clientContext(), TLS_13, () -> 8192);
-    tls.clientWrites(ByteString.fromInts(22, 3, 3, 0x70, 0).concat(LARGE.take(0x7000)));
+  void a_large_record_in_a_handshake_is_refused_before_it_is_complete() throws Exception {
+    open(TLS_13);
+    tls.clientWrites(ByteString.fromInts(22, 3, 3, 0x70, 0).concat(LARGE.take(9000)));
+    tls.clientSendsFin();
     assertRefused("can't read a record");
-  }
-
-  private static SSLEngine unlimitedEngine() {
-    SSLEngine engine = keys.node().clientContext().createSSLEngine();
-    engine.setUseClientMode(false);
-    return engine;
   }
 
   @Test
@@ -193,6 +187,21 @@ class TlsStageTest {
     tls.handshake();
     tls.clientSendsFin();
     assertRefused("without application data");
+  }
+
+  @Test
+  void a_hello_with_a_long_list_is_refused_although_it_is_split_into_records() throws Exception {
+    open(TLS_13);
+    SSLParameters parameters = tls.engine.getSSLParameters();
+    parameters.setServerNames(
+        IntStream.range(1, 200)
+            .<SNIServerName>mapToObj(type -> new SNIServerName(type, new byte[1]) {})
+            .toList());
+    parameters.setMaximumPacketSize(200);
+    tls.engine.setSSLParameters(parameters);
+    tls.handshake();
+    tls.clientSendsFin();
+    assertRefused("too long");
   }
 
   @Test
