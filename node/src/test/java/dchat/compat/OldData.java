@@ -27,7 +27,7 @@ public final class OldData {
   public static final List<String> VERSIONS =
       List.of(
           "592d0f0", "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4",
-          "83c4353", "ed19a31", "1baaeef");
+          "83c4353", "ed19a31", "1baaeef", "d384a2b");
 
   /** The commits whose data also has a webhook and refused requests. */
   public static final List<String> SINCE_0_3_0 = VERSIONS.subList(2, VERSIONS.size());
@@ -78,6 +78,7 @@ public final class OldData {
           case "83c4353" -> "2027-01-03T05:53:00Z";
           case "ed19a31" -> "2027-01-04T13:48:00Z";
           case "1baaeef" -> "2027-01-05T10:41:00Z";
+          case "d384a2b" -> "2027-01-09T02:44:00Z";
           case SSO_AND_ALERTS -> "2026-12-27T19:12:00Z";
           default -> throw new IllegalArgumentException("no data of " + version);
         });
@@ -106,7 +107,9 @@ public final class OldData {
             "ed19a31",
             "log_index = 383, applied_at = 1799070452965",
             "1baaeef",
-            "log_index = 388, term = 2, applied_at = 1799145633414");
+            "log_index = 388, term = 2, applied_at = 1799145633414",
+            "d384a2b",
+            "log_index = 393, applied_at = 1799462598548");
     Map<String, String> countedTimes =
         Map.of(
             "ed19a31", "clock_at = 1799070408319, counted_at = 1799070406793",

@@ -320,7 +320,7 @@ class ExportCommandTest {
   @ValueSource(
       strings = {
         "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4", "83c4353",
-        "ed19a31", "1baaeef"
+        "ed19a31", "1baaeef", "d384a2b"
       })
   void the_backups_of_earlier_releases_are_exported_like_their_restored_chats(String version)
       throws IOException {

@@ -35,7 +35,7 @@ class OlderSnapshotTest {
   @ValueSource(
       strings = {
         "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4", "83c4353",
-        "ed19a31", "1baaeef"
+        "ed19a31", "1baaeef", "d384a2b"
       })
   void it_replaces_the_present_state_on_both_databases(String version) throws Exception {
     OldData.unpack(version, folder);

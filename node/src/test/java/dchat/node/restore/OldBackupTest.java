@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Restores the backups that versions 0.2.0 to 0.11.0 have made of their {@link OldData}. */
+/** Restores the backups that versions 0.2.0 to 0.12.0 have made of their {@link OldData}. */
 @Tag("gate")
 class OldBackupTest {
   /** A restore empties or changes these. */
@@ -38,7 +38,7 @@ class OldBackupTest {
   @ValueSource(
       strings = {
         "4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65", "44c0db0", "10201d4", "83c4353",
-        "ed19a31", "1baaeef"
+        "ed19a31", "1baaeef", "d384a2b"
       })
   void an_old_backup_becomes_the_same_chat_as_an_upgraded_folder(String version) throws Exception {
     List<OldData.Seen> seen = OldData.unpack(version, folder);
