@@ -8,6 +8,7 @@ import dchat.chat.ChatStorageException;
 import dchat.chat.file.PartKey;
 import dchat.chat.file.StoredPart;
 import dchat.chat.snapshot.OlderBackup;
+import dchat.chat.snapshot.RowInserts;
 import dchat.chat.snapshot.SnapshotRows;
 import dchat.storage.Statements;
 import java.io.IOException;
@@ -17,10 +18,7 @@ import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -63,7 +61,6 @@ final class BackupTables implements AutoCloseable {
   private final Path file;
   private final BackupHeader header;
   private final Statements sql;
-  private final Map<String, PreparedStatement> inserts = new HashMap<>();
 
   /** The parts of many small files may be in one chunk of rows. */
   private List<SnapshotRows.Row> lastChunk = List.of();
@@ -164,7 +161,7 @@ final class BackupTables implements AutoCloseable {
   }
 
   private void store(byte[] chunk, String source, long position) {
-    try {
+    try (var inserts = new RowInserts(sql.connection())) {
       for (SnapshotRows.Row row : decode(chunk)) {
         List<Object> cells = row.cells();
         if (row.table().equals(PARTS)) {
@@ -173,7 +170,7 @@ final class BackupTables implements AutoCloseable {
           }
           byte[] bytes = (byte[]) cells.get(2);
           long checksum = StoredPart.checksumOf(bytes);
-          insert(
+          inserts.add(
               "export_part",
               List.of(
                   cells.get(0),
@@ -184,9 +181,10 @@ final class BackupTables implements AutoCloseable {
                   position,
                   chunk.length));
         } else if (!SKIPPED.contains(row.table())) {
-          insert(row.table(), cells);
+          inserts.add(row.table(), cells);
         }
       }
+      inserts.flush();
     } catch (SQLException e) {
       throw new ChatStorageException("the backup's rows couldn't be stored", e);
     }
@@ -198,20 +196,6 @@ final class BackupTables implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw new UnusableBackup("can't read " + file + ": " + e.getMessage());
     }
-  }
-
-  private void insert(String table, List<Object> cells) throws SQLException {
-    PreparedStatement insert = inserts.get(table);
-    if (insert == null) {
-      String places = String.join(", ", Collections.nCopies(cells.size(), "?"));
-      insert =
-          sql.connection().prepareStatement("INSERT INTO " + table + " VALUES (" + places + ")");
-      inserts.put(table, insert);
-    }
-    for (int i = 0; i < cells.size(); i++) {
-      insert.setObject(i + 1, cells.get(i));
-    }
-    insert.executeUpdate();
   }
 
   BackupHeader header() {

@@ -51,7 +51,7 @@ public final class NodeJar {
     return command;
   }
 
-  private static Path path() {
+  static Path path() {
     if (!Files.exists(JAR)) {
       throw new AssertionError(
           JAR + " is missing: run mvn verify, which packages the node before these tests");

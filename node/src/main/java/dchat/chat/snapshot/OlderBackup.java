@@ -8,7 +8,6 @@ import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import javax.sql.DataSource;
@@ -60,13 +59,12 @@ public final class OlderBackup {
     @Override
     public void write(byte[] chunk) {
       List<SnapshotRows.Row> rows = SnapshotRows.decode(chunk);
-      try {
+      try (var inserts = new RowInserts(sql.connection())) {
         sql.begin();
         for (SnapshotRows.Row row : rows) {
-          String places = String.join(", ", Collections.nCopies(row.cells().size(), "?"));
-          sql.update(
-              "INSERT INTO " + row.table() + " VALUES (" + places + ")", row.cells().toArray());
+          inserts.add(row.table(), row.cells());
         }
+        inserts.flush();
         sql.commit();
       } catch (SQLException e) {
         throw new ChatStorageException(

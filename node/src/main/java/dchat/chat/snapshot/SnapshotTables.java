@@ -6,14 +6,10 @@ import dchat.chat.file.FileTables;
 import dchat.chat.file.PartKey;
 import dchat.storage.Statements;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -44,7 +40,10 @@ public final class SnapshotTables {
     parts = new IncomingParts(sql);
   }
 
-  /** Creates empty tables with the same columns, and drops those of an earlier snapshot. */
+  /**
+   * Creates empty tables with the same columns and defaults, and drops those of an earlier
+   * snapshot.
+   */
   public void prepare() throws SQLException {
     drop();
     OlderSnapshot.prepare(sql);
@@ -53,7 +52,7 @@ public final class SnapshotTables {
       if (dialect == SqlDialect.SQLITE || STAGED_WITH_KEY.contains(table)) {
         dialect.createLike(sql, table, "staged_" + table);
       } else {
-        sql.execute("CREATE TABLE staged_" + table + " AS SELECT * FROM " + table + " LIMIT 0");
+        sql.execute("CREATE TABLE staged_" + table + " (LIKE " + table + " INCLUDING DEFAULTS)");
       }
     }
   }
@@ -103,45 +102,22 @@ public final class SnapshotTables {
 
   public void insert(List<SnapshotRows.Row> rows) throws SQLException {
     connection.setAutoCommit(false);
-    Map<String, PreparedStatement> inserts = new HashMap<>();
-    try {
+    try (var inserts = new RowInserts(connection)) {
       for (SnapshotRows.Row row : rows) {
         if (row.table().equals(SnapshotParts.TABLE)) {
           List<Object> cells = row.cells();
           parts.store(new PartKey((Long) cells.get(0), (Long) cells.get(1)), (byte[]) cells.get(2));
-          continue;
+        } else {
+          inserts.add(
+              (row.isOlder() ? OlderSnapshot.PREFIX : "staged_") + row.table(), row.cells());
         }
-        PreparedStatement insert = inserts.get(row.table());
-        if (insert == null) {
-          insert = connection.prepareStatement(insertInto(row));
-          inserts.put(row.table(), insert);
-        }
-        for (int i = 0; i < row.cells().size(); i++) {
-          insert.setObject(i + 1, row.cells().get(i));
-        }
-        insert.addBatch();
       }
-      for (PreparedStatement insert : inserts.values()) {
-        insert.executeBatch();
-      }
+      inserts.flush();
       connection.commit();
     } finally {
-      for (PreparedStatement insert : inserts.values()) {
-        insert.close();
-      }
       connection.rollback();
       connection.setAutoCommit(true);
     }
-  }
-
-  private static String insertInto(SnapshotRows.Row row) {
-    String places = String.join(", ", Collections.nCopies(row.cells().size(), "?"));
-    return "INSERT INTO "
-        + (row.isOlder() ? OlderSnapshot.PREFIX : "staged_")
-        + row.table()
-        + " VALUES ("
-        + places
-        + ")";
   }
 
   /**
