@@ -27,6 +27,13 @@ final class EventTable implements AutoCloseable {
           + " event_payload, event_ser_id, event_ser_manifest FROM event_journal"
           + " WHERE sequence_number BETWEEN ? AND ? ORDER BY sequence_number LIMIT ?";
 
+  private static final String SIZES =
+      "SELECT length(event_payload) FROM event_journal"
+          + " WHERE sequence_number BETWEEN ? AND ? ORDER BY sequence_number LIMIT ?";
+
+  /** A page ends with the event that reaches this size. */
+  static final int PAGE_BYTES = 1 << 20;
+
   /** Uses two queries, because SQLite would read all events to find both values in one. */
   private static final String BOUNDS =
       "SELECT (SELECT min(sequence_number) FROM event_journal),"
@@ -124,13 +131,18 @@ final class EventTable implements AutoCloseable {
     }
   }
 
-  /** Returns the events with these numbers in their order, or the first {@code atMost} of them. */
+  /**
+   * Returns the first page of the events with these numbers, in their order. It is empty only if
+   * there are none.
+   *
+   * @param atMost limits the number of events, as {@link #PAGE_BYTES} limits their size
+   */
   synchronized List<Row> read(long from, long to, int atMost) throws SQLException {
     List<Row> rows = new ArrayList<>();
     try (PreparedStatement select = opened().connection().prepareStatement(SELECT)) {
       select.setLong(1, from);
       select.setLong(2, to);
-      select.setInt(3, atMost);
+      select.setInt(3, eventsInPage(from, to, atMost));
       try (ResultSet row = select.executeQuery()) {
         while (row.next()) {
           rows.add(
@@ -150,6 +162,25 @@ final class EventTable implements AutoCloseable {
       throw e;
     }
     return rows;
+  }
+
+  /**
+   * Reads only lengths. Stopping early among the events themselves wouldn't save memory, because
+   * PostgreSQL's driver loads a whole result.
+   */
+  private int eventsInPage(long from, long to, int atMost) throws SQLException {
+    try (PreparedStatement sizes = opened().connection().prepareStatement(SIZES)) {
+      sizes.setLong(1, from);
+      sizes.setLong(2, to);
+      sizes.setInt(3, atMost);
+      int events = 0;
+      try (ResultSet row = sizes.executeQuery()) {
+        for (long bytes = 0; bytes < PAGE_BYTES && row.next(); events++) {
+          bytes += row.getLong(1);
+        }
+      }
+      return events;
+    }
   }
 
   private Open opened() throws SQLException {

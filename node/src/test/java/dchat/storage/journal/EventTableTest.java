@@ -117,6 +117,32 @@ class EventTableTest {
     }
   }
 
+  @Test
+  void a_page_ends_with_the_event_that_fills_it() throws Exception {
+    int half = EventTable.PAGE_BYTES / 2;
+    int[] sizes = {3 * half, half, half, half, 1, 1};
+    for (int i = 0; i < sizes.length; i++) {
+      table.insert(
+          List.of(new EventTable.Row("raft-a", i + 1, "writer", 0, "", new byte[sizes[i]], 1, "")));
+    }
+
+    assertThat(page(1, 6)).containsExactly(1L);
+    assertThat(page(2, 6)).containsExactly(2L, 3L);
+    assertThat(page(4, 6)).containsExactly(4L, 5L, 6L);
+    assertThat(page(4, 5)).containsExactly(4L, 5L);
+    assertThat(page(7, 9)).isEmpty();
+  }
+
+  @Test
+  void a_page_of_small_events_has_as_many_as_are_asked_for() throws Exception {
+    table.insert(events(LongStream.rangeClosed(1, 1_001).toArray()));
+    assertThat(page(1, Long.MAX_VALUE)).hasSize(1_000);
+  }
+
+  private List<Long> page(long from, long to) throws SQLException {
+    return table.read(from, to, 1_000).stream().map(EventTable.Row::sequenceNumber).toList();
+  }
+
   private static List<EventTable.Row> events(long... sequenceNumbers) {
     return LongStream.of(sequenceNumbers)
         .mapToObj(
