@@ -6,7 +6,7 @@
 
   <groupId>dchat</groupId>
   <artifactId>dchat-parent</artifactId>
-  <version>0.12.0</version>
+  <version>0.13.0</version>
   <packaging>pom</packaging>
   <name>DChat</name>
   <description>A team chat that keeps working when machines fail.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dchat</groupId>
     <artifactId>dchat-parent</artifactId>
-    <version>0.12.0</version>
+    <version>0.13.0</version>
   </parent>
   <artifactId>dchat-tui-client</artifactId>
   <name>DChat terminal client</name>

@@ -8,7 +8,7 @@
 name: dchat
 
 x-node: &node
-  image: dchat:0.12.0
+  image: dchat:0.13.0
   build:
     context: ../..
     dockerfile: conf/container/Dockerfile

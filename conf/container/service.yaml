@@ -1,7 +1,7 @@
 # What compose.yaml and compose.proxy.yaml have in common. Paths are relative to this file.
 services:
   dchat:
-    image: ${DCHAT_IMAGE:-dchat:0.12.0}
+    image: ${DCHAT_IMAGE:-dchat:0.13.0}
     build:
       context: ../..
       dockerfile: conf/container/Dockerfile

@@ -12,7 +12,7 @@ resources:
 images:
   - name: dchat-node
     newName: registry.example.com/dchat-node
-    newTag: 0.12.0
+    newTag: 0.13.0
 
 patches:
   - path: one-per-machine.yaml

@@ -59,7 +59,6 @@ function pageWith(context, model, node) {
   }
   async function ask(method, path) {
     page.paths.push(path);
-    if (node.refuses?.test(path)) return { status: 400, data: {} };
     const data = answer(path);
     return node.isDown
       ? { status: 0, data: null }
@@ -143,7 +142,7 @@ test('after missed events, only what a node refuses is dropped', async (context)
 });
 
 const FIRST_CALL = line(1, { page: { id: 1, state: 'unanswered' } });
-const pageAbout = (message) => ({ id: 1, state: 'unanswered', mine: true, message });
+const pageAbout = (message) => ({ id: 1, state: 'unanswered', mine: true, called: true, message });
 const pagedBy = (message) => ({
   ...opened({ me: MEMBER }),
   data: { [api.pages().path]: { pages: [pageAbout(message)] } },
@@ -157,9 +156,8 @@ test('a page is still shown when only its newest message is deleted', async (con
   assert.deepEqual(ownPages(page.model), [pageAbout(FIRST_CALL)]);
 });
 
-// COMPAT(0.11.0): its nodes refuse the filter.
-test('a page is still shown after missed events, if the node cannot filter its list', async (context) => {
-  const node = { messages: [line(1), line(2)], pages: [pageAbout(FIRST_CALL)], refuses: /called=/ };
+test('a page is still shown after missed events', async (context) => {
+  const node = { messages: [line(1), line(2)], pages: [pageAbout(FIRST_CALL)] };
   const page = pageWith(context, pagedBy(FIRST_CALL), node);
   page.receive('missed', { index: null });
   await page.pass(30);

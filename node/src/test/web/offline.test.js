@@ -224,7 +224,7 @@ test('a room that was lost leaves the copy and the screen', async () => {
   assert.deepEqual([page.model.fallback, onScreen(page, '#ops')], [null, []]);
 });
 
-test('erased messages, which no event reports, leave after a long interruption and after some hours', async () => {
+test('messages that were erased during a long interruption leave the copy', async () => {
   const { device, page } = await visited();
   device.lines = [line(2), line(3, { room: 'ops' })];
   await page.tell({ type: 'cut' });
@@ -233,12 +233,6 @@ test('erased messages, which no event reports, leave after a long interruption a
   await page.receive();
   await device.pass(1000, 15);
   assert.deepEqual(device.stored(), ['line 2', 'line 3']);
-
-  device.lines = [line(2)];
-  device.now += 6 * HOUR;
-  await page.receive();
-  await device.pass(1000, 15);
-  assert.deepEqual(device.stored(), ['line 2']);
 });
 
 test('a failover causes no reads, and after a long outage they are slow', async () => {

@@ -35,7 +35,7 @@ function reply(index, state, more) {
   return ['chat', line(index, { user: 'dchat', member: true, text: 'No answer.', thread: 'm5', root, ...more })];
 }
 const listing = (model, pages, applied = 9) => after(model, loaded(PAGES, { pages, more: false }, applied));
-const entry = (id, room, mine) => ({ id, state: 'waiting', mine, message: paging(id, { room }) });
+const entry = (id, room, mine) => ({ id, state: 'waiting', mine, called: mine, message: paging(id, { room }) });
 const done = (what, model, ...events) => receive(model, ...events)[1].filter((command) => command.do === what);
 
 const SILENCED = {
@@ -142,12 +142,12 @@ test('the list is requested for news, and never in a chat without paging', () =>
   assert.deepEqual(update(known, loaded(GROUPS, { groups: [{ ...ONCALL, members: [] }] }))[1], [{ do: 'pages' }]);
 });
 
-test('a page that doesn’t call the reader is looked up only for a second group, or for the open panel', () => {
+test('a page that doesn’t call the reader is looked up only for the open panel', () => {
   const others = { ...ONCALL, members: ['bob'] };
   const reads = (model) => done('pages', model, ['chat', paging(5)]).length;
   assert.equal(reads(member([others])), 0);
   assert.equal(reads({ ...member([others]), panel: 'pages' }), 1);
-  assert.equal(reads(member([others, { name: 'backup', members: ['ann'] }])), 1);
+  assert.equal(reads(member([others, { name: 'backup', members: ['ann'] }])), 0);
 });
 
 test('a storm of 2,000 pages in 100 seconds causes few requests', async ({ mock }) => {
@@ -165,7 +165,7 @@ test('a storm of 2,000 pages in 100 seconds causes few requests', async ({ mock 
       mock.timers.tick(50);
       await new Promise(setImmediate);
     }
-    assert.ok(sent > 0 && sent <= 50, `${sent} requests`);
+    assert.ok(mine ? sent > 0 && sent <= 50 : sent === 0, `${sent} requests`);
   }
 });
 
@@ -176,13 +176,12 @@ test('the bar shows only the pages of the reader’s groups', () => {
   assert.match(bar(entry(5, 'ops', true), entry(6, 'ops', true)), /2 pages/);
 });
 
-/** Lists these pages as a node does. Older nodes know neither the filter nor the history. */
-function answer(pages, path, isOld) {
+/** Lists these pages as a node does. */
+function answer(pages, path) {
   const { pathname, searchParams: asked } = new URL(path, 'http://node');
   const isHistory = pathname.endsWith('history');
-  if (isOld && (isHistory || asked.has('called'))) return { status: isHistory ? 404 : 400, data: { detail: 'No.' } };
   const found = pages
-    .filter(({ state, mine, called = mine }) => (isHistory || state === 'waiting') && (called || !asked.has('called')))
+    .filter(({ state, called }) => (isHistory || state === 'waiting') && (called || !asked.has('called')))
     .filter(({ id }) => id < (asked.get('before') ?? Infinity))
     .sort((a, b) => b.id - a.id);
   const limit = Number(asked.get('limit') ?? 100);
@@ -190,10 +189,10 @@ function answer(pages, path, isOld) {
 }
 
 /** Types a command in #general. Returns the ids that it takes, the paths that it reads, and the model afterwards. */
-async function typing(typed, pages, { model = member(), isOld = false, onTake = () => {} } = {}) {
+async function typing(typed, pages, { model = member(), onTake = () => {} } = {}) {
   const [taken, reads] = [[], []];
   async function ask(method, path, { body }) {
-    if (method === 'GET') return reads.push(path) && answer(pages, path, isOld);
+    if (method === 'GET') return reads.push(path) && answer(pages, path);
     assert.ok(body.pages.length <= 500);
     taken.push(...body.pages);
     const refusal = onTake();
@@ -305,13 +304,6 @@ test('in a storm, the bar doesn’t understate it, and the panel stays short', a
   const { model } = await typing('/take', many(2000, 10, true));
   assert.match(wordsIn(PageBar({ model, actions: {} })), /^500\+ pages/);
   assert.equal(wordsIn(PagesPanel({ model, actions: {} })).match(/on it/g).length, 50);
-});
-
-test('a node that can’t filter still lists the reader’s pages', async () => {
-  const pages = [entry(5, 'general', false), entry(6, 'ops', true)];
-  for (const typed of ['/take', '/take all'])
-    assert.deepEqual((await typing(typed, pages, { isOld: true })).taken, [6]);
-  assert.equal((await typing('/take', [], { isOld: true })).said, 'No page is calling you.');
 });
 
 test('a refusal to take shows the node’s reason', async () => {

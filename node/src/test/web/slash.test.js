@@ -77,7 +77,7 @@ test('/mute and /unmute set a state, however often they are typed', () => {
 test('a ban, kick or mute is confirmed with its duration and place', () => {
   for (const [text, words, reason] of [
     ['/ban carl', 'banned everywhere, permanently', ''],
-    ['/ban carl 1w spam', 'banned everywhere, for 7 days', 'spam'],
+    ['/ban carl 1w spam', 'banned everywhere, for 1 week', 'spam'],
     ['/ban carl 1d12h spam', 'banned everywhere, for 1 day 12 hours', 'spam'],
     ['/mute @carl 1h here', 'muted in #ops, for 1 hour', ''],
     ['/mute carl Here 30m posted 3 ads here', 'muted in #ops, for 30 minutes', 'posted 3 ads here'],

@@ -67,8 +67,7 @@ public final class PushEndpoint extends Endpoint {
   }
 
   private HttpResponse begin(Request request, Caller member) {
-    // COMPAT(0.11.0): its open tabs still send "muted", which is ignored.
-    JsonFields fields = await(request.fields("address", "key", "secret", "muted"));
+    JsonFields fields = await(request.fields("address", "key", "secret"));
     // Checking the browser's key takes a key agreement.
     return proposals.prepareAndSubmit(
         request,

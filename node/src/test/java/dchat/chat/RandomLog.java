@@ -40,7 +40,7 @@ final class RandomLog {
 
   /** The highest formats of the releases. */
   private static final List<Integer> FORMATS =
-      List.of(3, 5, 7, 8, 9, 10, 11, 12, 13, 14, LogCommand.LATEST_FORMAT);
+      List.of(3, 5, 7, 8, 9, 10, 11, 12, 13, 14, 15, LogCommand.LATEST_FORMAT);
 
   final List<LogEntry> entries = new ArrayList<>();
   final List<byte[]> results = new ArrayList<>();

@@ -13,7 +13,7 @@ public final class OldJar {
   /** The last release. */
   public static final Path PREVIOUS = Path.of(System.getProperty("dchat.previous.jar", ""));
 
-  /** Version 0.10.0, which is too old to share a cluster with this one. */
+  /** Version 0.11.0, which is too old to share a cluster with this one. */
   public static final Path REFUSED = Path.of(System.getProperty("dchat.refused.jar", ""));
 
   private OldJar() {}

@@ -320,7 +320,7 @@ class ImportedHistoryTest extends HttpTest {
     String people = "[{'id':'slack.U1','account':'bob'},{'id':'slack.U2'}]";
     ok(owner, "POST", "/v1/imports/slack/people", "{'people':" + people + "}");
     assertThat(ok(owner, "GET", "/v1/imports/slack/people", "").replace('"', '\''))
-        .isEqualTo("{'upgraded':true,'people':" + people + ",'newAccounts':[],'first':false}");
+        .isEqualTo("{'people':" + people + ",'newAccounts':[],'first':false}");
     assertThat(ok(owner, "GET", "/v1/imports/mattermost/people", ""))
         .contains("\"people\":[]", "\"first\":true");
 

@@ -124,14 +124,10 @@ class PushTest extends HttpTest {
     assertThat(mention.path("user").asText()).isEqualTo("ann");
   }
 
-  // COMPAT(0.11.0): goes with the field.
   @Test
-  void a_mute_that_an_open_tab_of_the_previous_release_sends_is_ignored() throws Exception {
+  void a_device_cannot_have_its_own_mutes() throws Exception {
     String body = service.subscribe("phone").replace("}", ",\"muted\":[\"@ann\"]}");
-    assertThat(chat.ask("bob", "PUT", "/v1/session/push", body).status()).isEqualTo(200);
-    write("ann", "bob", "news");
-
-    assertThat(textsUpTo("phone", "news")).containsExactly("news");
+    assertThat(chat.ask("bob", "PUT", "/v1/session/push", body).status()).isEqualTo(400);
   }
 
   @Test

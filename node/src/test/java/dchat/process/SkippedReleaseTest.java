@@ -36,7 +36,7 @@ class SkippedReleaseTest {
   @BeforeAll
   static void requireOldReleases() {
     OldJar.assumePresent(SkippedReleaseTest.class);
-    assumeTrue(Files.isRegularFile(OldJar.REFUSED), "no version 0.10.0: -Ddchat.refused.jar=FILE");
+    assumeTrue(Files.isRegularFile(OldJar.REFUSED), "no version 0.11.0: -Ddchat.refused.jar=FILE");
   }
 
   static Stream<Path> oldReleases() {

@@ -49,11 +49,6 @@ public record NamedThread(
     }
   }
 
-  NamedThread withFewAlerts() {
-    return new NamedThread(
-        key, message, state, alerts.stream().limit(MAX_ALERTS_BEFORE).toList(), alsoInRoom);
-  }
-
   /** Returns this thread with the state {@code firing}, if it has none. */
   public NamedThread firingUnlessStated() {
     return new NamedThread(

@@ -260,22 +260,6 @@ public sealed interface WebhookCommand extends LogCommand {
       return new PostByHook(tokenHash, id, user, text, delivery, arrival, stored, thread, beyond);
     }
 
-    /**
-     * Returns what 0.11.0 can read of this command. COMPAT(0.11.0): webhooks post during an
-     * upgrade.
-     */
-    public PostByHook forPreviousRelease() {
-      return new PostByHook(
-          tokenHash,
-          id,
-          user,
-          text,
-          delivery,
-          arrival,
-          file,
-          thread.map(NamedThread::withFewAlerts));
-    }
-
     boolean needsRulesOf0120() {
       return beyond.isPresent()
           || thread

@@ -169,13 +169,6 @@ public final class Proposals {
         hasKey ? consensus::submitUntilApplied : consensus::submitUntilKnown;
     return submit
         .apply(command)
-        // COMPAT(0.11.0): alerts must arrive during an upgrade, even if they page as before.
-        .thenCompose(
-            outcome ->
-                outcome instanceof Outcome.UpgradeUnderWay
-                        && command instanceof WebhookCommand.PostByHook post
-                    ? submit.apply(post.forPreviousRelease())
-                    : CompletableFuture.completedFuture(outcome))
         .thenApply(
             outcome ->
                 outcome instanceof Outcome.NotLeader

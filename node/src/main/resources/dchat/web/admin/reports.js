@@ -24,7 +24,7 @@ function entry(props, { id, at, by, room, message, author, authorKind, text, rea
   const { model } = props;
   const isAccount = authorKind && hasAccount(authorKind);
   const name = nameTag(model, author, authorKind);
-  // COMPAT(0.11.0): its nodes don't state the kind, so the moderator has to say whom to ban.
+  // A report names no author if the moderator may not read its message.
   const who = authorKind && (isAccount ? author : `~${author}`);
   const question = {
     title: 'Delete this message?',

@@ -63,8 +63,6 @@ export class Connection {
     /** The rooms that the stream includes although they aren't joined. @type {string[]} */
     this.also = [];
     this.guest = '';
-    /** COMPAT(0.11.0): the nodes that refuse a guest's name. @type {Set<string>} */
-    this.older = new Set();
     nodes.onLeave = () => {
       this.leftAt = Date.now();
       this.stream.abort(LEFT);
@@ -194,8 +192,7 @@ export class Connection {
     const isStandby = standby.isAt(node);
     if (isStandby) standby.reset();
     this.guest = guestOf(this.model());
-    const guest = this.older.has(node) ? '' : this.guest;
-    const response = await fetch(node + streamPath(this.model(), guest), {
+    const response = await fetch(node + streamPath(this.model(), this.guest), {
       headers: { ...(token && { Authorization: `Bearer ${token}` }), ...(cursor && { 'Last-Event-ID': String(cursor) }) },
       signal,
       // With no-store, Chromium ignores the cached preflight. Without it, several tabs may wait for one cache entry.
@@ -205,10 +202,6 @@ export class Connection {
     if (isProxyLogin(response)) {
       this.dispatch({ type: 'set', change: { proxyLogin: true } });
       return 0;
-    }
-    if (response.status === 400 && guest) {
-      this.older.add(node);
-      return null;
     }
     if (!response.ok) {
       const problem = await response.json().catch(() => null);

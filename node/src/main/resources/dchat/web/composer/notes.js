@@ -157,7 +157,6 @@ export function Externals({ model, chat }) {
 /** @extends {Component<{chat: Key, actions: Actions}, {away?: string[]}>} */
 class AwayLine extends Component {
   async componentDidMount() {
-    // COMPAT(0.11.0): its nodes refuse an empty text, which shows nothing.
     const { data } = await this.props.actions.ask(api.audience(this.props.chat, ''), { patience: LOOKUP_TIMEOUT });
     this.setState({ away: data?.away });
   }

@@ -17,16 +17,13 @@ import { isName } from '../accounts/directory.js';
 export const ADDRESS = /^\d+(\.\d+){3}(\/|$)|^[\da-f]*:.*:/i;
 
 /** @type {Record<string, string>} */
-const UNITS = { s: 'second', m: 'minute', h: 'hour', d: 'day' };
+const UNITS = { s: 'second', m: 'minute', h: 'hour', d: 'day', w: 'week' };
 
 /** @type {Record<string, string>} */
 const PARTICIPLES = { ban: 'banned', kick: 'kicked out', mute: 'muted' };
 
-/** Returns a duration as nodes accept it, or nothing. COMPAT(0.11.0): its nodes know no weeks. @param {string} word */
-function durationOf(word) {
-  const days = word.replace(/([1-9]\d*)w/, (_, weeks) => `${weeks * 7}d`);
-  return /^([1-9]\d{0,5}[smhd])+$/.test(days) ? days : '';
-}
+/** Nodes accept less than a million days. */
+const DURATION = /^([1-9]\d{0,5}[smhd]|[1-9]\d{0,4}w)+$/;
 
 /**
  * Reads a name, then a duration and "here" in any order, then the reason.
@@ -47,7 +44,7 @@ export function parseRestriction(kind, typed, chat) {
       if (chat.kind !== 'room') return '“here” works only in a room.';
       restriction.room = chat.name;
     } else if (restriction.duration) return `Give one duration, and begin the reason with a word instead of ${word}.`;
-    else if (durationOf(word)) restriction.duration = durationOf(word);
+    else if (DURATION.test(word)) restriction.duration = word;
     else return `${word} isn’t a duration. Write one such as 30m, 2h, 3d or 1w.`;
   }
   const reason = words.join(' ');

@@ -31,10 +31,7 @@ const REST = 5000;
 /** A tab that has received nothing for so long would replace the newer copy of another one. */
 const ASLEEP = 30_000;
 
-/** COMPAT(0.11.0): such a node doesn't report that a message has expired or was erased. */
-const READ_AGAIN = 6 * 3_600_000;
-
-/** After so long without events, everything is read again, too. A failover or a restart is shorter. */
+/** After so long without events, everything is read again. A failover or a restart is shorter. */
 const LONG_ABSENCE = 10 * 60_000;
 
 export class Copier {
@@ -142,7 +139,7 @@ export class Copier {
       chat.lastIndex > (this.parts.get(chat.key)?.lines.at(-1)?.index ?? 0);
     const urgency = (/** @type {Chat} */ chat) => (isOpen(model, chat.key) ? 2 : Number(isBehind(chat)));
     const [next] = copied(model)
-      .filter((chat) => !isCurrent(chat) || readAt(chat) <= Math.max(this.backAt, now - READ_AGAIN))
+      .filter((chat) => !isCurrent(chat) || readAt(chat) <= this.backAt)
       .sort((a, b) => urgency(b) - urgency(a) || readAt(a) - readAt(b));
     if (!next) return;
     this.isReading = true;

@@ -3,7 +3,7 @@
  * Which groups page, and which pages wait for somebody to take them. Pure.
  *
  * @typedef {{id: number, state: 'waiting' | 'taken' | 'unanswered', takenBy?: string}} Page
- * @typedef {Page & {mine: boolean, called?: boolean, message: Line}} Listed   mine: it is for one of the reader's groups; called: it is their turn
+ * @typedef {Page & {mine: boolean, called: boolean, message: Line}} Listed   mine: it is for one of the reader's groups; called: it is their turn
  * @typedef {{name: string, members: string[], paging?: {every: number, then?: string}}} Group
  * @import { Line, Model } from '../state/model.js'
  * @import { Command } from '../app/update.js'
@@ -56,8 +56,8 @@ function isStillOpen(model, { id, message }) {
 /** Returns a node's list without the pages that have ended since. @param {Model} model */
 export const openPages = (model, path = PAGES) => listed(model, path).filter((entry) => isStillOpen(model, entry));
 
-/** COMPAT(0.11.0): its nodes can't filter, and don't say whether a second group was called. @param {Listed} page */
-export const isCalling = ({ called, mine }) => called ?? mine;
+/** @param {Listed} page */
+export const isCalling = ({ called }) => called;
 
 /** @param {Model} model */
 export const ownPages = (model) => openPages(model).filter(isCalling);
@@ -98,9 +98,7 @@ export function pagesAfter(model, line) {
   const isNews = known?.state !== page?.state;
   // A call that isn't a round becomes the page's text.
   if (line.paged && (isNews || !line.round)) return [{ do: 'pages', own: true }];
-  // COMPAT(0.11.0): its nodes list a page for its second group before it calls them.
-  const isWanted = model.panel === 'pages' || (!line.round && callingGroups(model).length > 0);
-  return isNews && isWanted ? [{ do: 'pages', calm: true }] : [];
+  return isNews && model.panel === 'pages' ? [{ do: 'pages', calm: true }] : [];
 }
 
 /** Returns what a notification shows for a message that calls the reader, or null. @param {Model} model @param {Line} line */

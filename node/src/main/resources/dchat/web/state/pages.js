@@ -1,7 +1,6 @@
 // @ts-check
 /** Reads pages of messages, and other responses that the stream keeps up to date afterwards. */
 
-import { api } from '../api/calls.js';
 import { OBSOLETE, sessionClient } from '../api/client.js';
 import { asLine } from './lines.js';
 
@@ -13,18 +12,13 @@ const MAX_BEHIND = 3000;
 /** Each outcome has `since`, the index from which journal.js replays events. @param {Parameters<typeof sessionClient>[0]} world */
 export function pageReader(world) {
   const ask = sessionClient(world);
-  /** COMPAT(0.11.0): its nodes refuse the filter of the list of pages. @type {typeof ask} */
-  async function get(call, options) {
-    const answer = await ask(call, options);
-    return answer.status === 400 && call.path === api.pages().path ? ask(api.allPages(), options) : answer;
-  }
   return async (/** @type {import('../api/calls.js').Call} */ call, before = 0) => {
     const { cursor, journal } = world.model();
     // The stream doesn't repeat what a node lacks that is behind. Loaded messages may be ahead of the stream.
     const after = Math.max(cursor, before - 1);
-    const recent = await get(call, { after, patience: MAX_BEHIND });
+    const recent = await ask(call, { after, patience: MAX_BEHIND });
     // Without a majority, some messages may be on dead nodes only.
-    const answer = recent.passing && recent.status !== 429 ? await get(call) : recent;
+    const answer = recent.passing && recent.status !== 429 ? await ask(call) : recent;
     const since = Math.max(journal.from, Math.min(cursor, answer.applied || cursor));
     return answer === OBSOLETE ? null : { ...answer, since, isBehind: (answer.applied || after) < after };
   };

@@ -106,7 +106,7 @@ class BrowserPeopleIT {
       ann.keyboard().press("Escape");
 
       DemoInBrowser.say(ann, "/mute bob 1w here");
-      assertThat(ann.locator("dialog")).containsText("bob will be muted in #general, for 7 days.");
+      assertThat(ann.locator("dialog")).containsText("bob will be muted in #general, for 1 week.");
       DemoInBrowser.press(ann, "Mute");
       assertThat(ann.locator(".trouble")).containsText("bob is muted in #general");
       DemoInBrowser.say(ann, "/unmute bob");

@@ -50,8 +50,7 @@ public final class ImportPeopleEndpoints extends ImportingEndpoint {
   }
 
   private ObjectNode known(String chat) {
-    // COMPAT(0.11.0): without this field, its importer skips direct messages and flattens threads.
-    ObjectNode body = Json.object().put("upgraded", true);
+    ObjectNode body = Json.object();
     ArrayNode list = body.putArray("people");
     for (Map.Entry<String, Long> chosen : people.chosen(chat)) {
       ObjectNode person = list.addObject().put("id", chosen.getKey());

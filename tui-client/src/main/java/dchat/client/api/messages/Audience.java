@@ -1,7 +1,6 @@
 package dchat.client.api.messages;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Whom a text would reach.
@@ -12,7 +11,7 @@ import java.util.Optional;
  * @param misnamed display names after an {@code @}, which are no mentions
  * @param mentions the names in it that exist
  * @param pages the groups that it would page as a new message
- * @param called the accounts that the page would call at once. COMPAT(0.11.0): its nodes omit them
+ * @param called the accounts that the page would call at once
  */
 public record Audience(
     int notified,
@@ -21,10 +20,10 @@ public record Audience(
     List<Misnamed> misnamed,
     List<String> mentions,
     List<String> pages,
-    Optional<List<String>> called) {
+    List<String> called) {
   /** Lets a message go without a question. */
   public static final Audience NOBODY =
-      new Audience(0, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
+      new Audience(0, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
   public Audience {
     unreachable = List.copyOf(unreachable);

@@ -83,10 +83,7 @@ public record Restriction(
 
   /** Returns the word as a duration for the API, if it is one. */
   private static Optional<String> duration(String word) {
-    return Durations.parse(word, ChronoUnit.SECONDS)
-        .filter(Duration::isPositive)
-        // COMPAT(0.11.0): its nodes know no weeks.
-        .map(length -> word.matches("\\d+w") ? length.toDays() + "d" : word);
+    return Durations.parse(word, ChronoUnit.SECONDS).filter(Duration::isPositive).map(_ -> word);
   }
 
   /**

@@ -16,8 +16,7 @@ public final class PageCalls {
   public record Open(List<Item> pages, boolean more) {
     /** Returns those for which it is the reader's turn. */
     public List<Item> calling() {
-      // COMPAT(0.11.0): its nodes don't say whether a second group was called.
-      return pages.stream().filter(page -> page.called.orElse(page.mine)).toList();
+      return pages.stream().filter(Item::called).toList();
     }
   }
 
@@ -26,7 +25,7 @@ public final class PageCalls {
       long id,
       @JsonSetter(nulls = Nulls.FAIL) PageState state,
       boolean mine,
-      Optional<Boolean> called,
+      boolean called,
       @JsonSetter(nulls = Nulls.FAIL) Message message) {}
 
   /** Pages in any state, newest first. */

@@ -20,11 +20,7 @@ public record PageLists(Function<Call<Reply>, Outcome<Reply>> send) {
 
   /** Reads the pages that are calling the reader, as a {@link PageCalls.Open}. */
   public Outcome<Reply> mine() {
-    Outcome<Reply> own = get("/v1/pages?called=true&limit=" + MAX);
-    // COMPAT(0.11.0): its nodes can't filter.
-    return own.isRejected("invalid-parameter")
-        ? newest().map(all -> list(pages(all, true), hasMore(all)))
-        : own;
+    return get("/v1/pages?called=true&limit=" + MAX);
   }
 
   /** Reads the reader's open pages and then the newest others, as a {@link PageCalls.Open}. */

@@ -119,10 +119,9 @@ final class Audiences {
 
   /** The node answers as for a new message, but an edit never pages. */
   private static Optional<String> paging(
-      Command command, List<String> groups, Optional<List<String>> called) {
-    String effect = called.map(Audiences::calls).orElse(" until somebody takes it");
+      Command command, List<String> groups, List<String> called) {
     return command instanceof Command.Say && !groups.isEmpty()
-        ? Optional.of("This pages @" + String.join(" and @", groups) + effect)
+        ? Optional.of("This pages @" + String.join(" and @", groups) + calls(called))
         : Optional.empty();
   }
 

@@ -42,7 +42,6 @@ final class AwayNotes {
       return Step.of(model);
     }
     ConversationId open = model.chat().current();
-    // COMPAT(0.11.0): its nodes refuse an empty text, which shows nothing.
     return Step.of(
         model,
         Cmd.Query.of(

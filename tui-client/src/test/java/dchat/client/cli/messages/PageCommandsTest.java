@@ -2,15 +2,10 @@ package dchat.client.cli.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.api.common.Outcome;
-import dchat.client.api.common.Reply;
-import dchat.client.api.threads.PageLists;
 import dchat.client.cli.Main;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +44,7 @@ class PageCommandsTest {
 
   private static String page(int id, String state, boolean mine) {
     return """
-    {"id":%d,"state":"%s","mine":%b,"message":\
+    {"id":%d,"state":"%s","mine":%b,"called":%3$b,"message":\
     {"index":%1$d,"type":"chat","room":"ops","user":"bob","text":"disk\\nfull"}}\
     """
         .formatted(id, state, mine);
@@ -152,21 +147,6 @@ class PageCommandsTest {
     assertThat(node.requests().getLast().body()).isEqualTo("{\"pages\":[2]}");
   }
 
-  /** COMPAT(0.11.0): its nodes refuse the filter. */
-  @Test
-  void own_pages_are_found_on_a_node_without_the_filter() throws IOException {
-    String all = list(false, page(9, "waiting", false), page(8, "waiting", true));
-    Reply reply = new Reply(new ObjectMapper().readTree(all), false);
-    var lists =
-        new PageLists(
-            call ->
-                call.path().contains("called")
-                    ? new Outcome.Rejected<>("invalid-parameter", "")
-                    : new Outcome.Done<>(reply));
-    assertThat(lists.mine().answer().orElseThrow().body())
-        .hasToString(list(false, page(8, "waiting", true)));
-  }
-
   @Test
   void past_pages_show_who_answered_and_how_fast() {
     String past =
@@ -256,7 +236,7 @@ class PageCommandsTest {
   void taking_all_leaves_the_pages_of_other_groups_and_those_that_have_not_called_yet() {
     serve(
         page(7, "waiting", false),
-        page(6, "waiting", true).replaceFirst("\\{", "{\"called\":false,"));
+        page(6, "waiting", true).replace("\"called\":true", "\"called\":false"));
     assertThat(dchat("page take --all")).isEqualTo(ExitCode.REJECTED);
     assertThat(err.toString()).contains("no page is calling you");
     assertThat(node.requests()).noneMatch(request -> "POST".equals(request.method()));

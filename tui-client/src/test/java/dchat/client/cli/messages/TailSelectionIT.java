@@ -35,14 +35,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares {@code dchat tail} on a node that selects a conversation's events with one that sends
- * all, as 0.11.0 does. {@code -Ddchat.tail.seeds=N} runs more seeds.
+ * all. {@code -Ddchat.tail.seeds=N} runs more seeds.
  */
 @Tag("extended")
 @Tag("operations")
 class TailSelectionIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
-  private final AtomicBoolean isOld = new AtomicBoolean();
+  private final AtomicBoolean sendsAll = new AtomicBoolean();
   private final AtomicLong eventBytes = new AtomicLong();
   private final AtomicLong liveStreams = new AtomicLong();
   @TempDir private Path folder;
@@ -111,7 +111,7 @@ class TailSelectionIT {
           .forEach(thread -> commands.add("tail --no-follow --all -o json --room " + thread));
 
       List<String> selected = output(history, commands);
-      isOld.set(true);
+      sendsAll.set(true);
       assertThat(selected).containsExactlyElementsOf(output(history, commands));
       assertThat(String.join("", selected))
           .contains("message_edit", "message_delete", "reaction_add", "\"dm\"", "\"thread\"");
@@ -208,12 +208,12 @@ class TailSelectionIT {
     }
   }
 
-  /** An old node refuses the parameters that it doesn't know. */
+  /** Without a selection, the node sends all events, and the client has to select. */
   private void forward(HttpExchange exchange) throws IOException {
     String asked = exchange.getRequestURI().toString();
     boolean isEvents = asked.startsWith("/v1/events");
     String target =
-        isEvents && isOld.get() ? asked.replaceAll("&(room|dm|thread)=", "&unknown=") : asked;
+        isEvents && sendsAll.get() ? asked.replaceAll("&(room|dm|thread)=[^&]*", "") : asked;
     var upstream = (HttpURLConnection) node.resolve(target).toURL().openConnection();
     for (String header : List.of("Authorization", "Last-Event-ID")) {
       Optional.ofNullable(exchange.getRequestHeaders().getFirst(header))

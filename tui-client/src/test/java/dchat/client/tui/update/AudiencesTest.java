@@ -12,12 +12,11 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Request;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AudiencesTest {
   private static final Audience MANY =
-      new Audience(34, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
+      new Audience(34, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
 
   private final TestClient c =
       TestClient.live(100, 24).signedIn(new Session("ann", "token")).connect();
@@ -32,7 +31,7 @@ class AudiencesTest {
     assertThat(
             reaches(
                     new Audience(
-                        1, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty()))
+                        1, List.of(), List.of(), List.of(), List.of(), List.of(), List.of()))
                 .sent())
         .containsExactly("id-1");
   }
@@ -54,13 +53,7 @@ class AudiencesTest {
     assertThat(
             reaches(
                     new Audience(
-                        0,
-                        List.of(),
-                        List.of(),
-                        List.of(dana),
-                        List.of(),
-                        List.of(),
-                        Optional.empty()))
+                        0, List.of(), List.of(), List.of(dana), List.of(), List.of(), List.of()))
                 .screen())
         .contains("to notify Dana, write @dlevi or @dm");
     assertThat(c.sent()).containsExactly("id-1");
@@ -71,7 +64,7 @@ class AudiencesTest {
     c.enter("can you ask @dana for the key?").enter("it is urgent");
     reaches(
             new Audience(
-                20, List.of("dana"), List.of(), List.of(), List.of(), List.of(), Optional.empty()))
+                20, List.of("dana"), List.of(), List.of(), List.of(), List.of(), List.of()))
         .answered("id-1", Examples.committed(9, false));
     assertThat(c.sent()).containsExactly("id-1", "id-2");
     assertThat(c.screen()).contains("dana can't read #general and won't be notified");
@@ -83,13 +76,7 @@ class AudiencesTest {
     assertThat(
             reaches(
                     new Audience(
-                        21,
-                        List.of("bob"),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        Optional.empty()))
+                        21, List.of("bob"), List.of(), List.of(), List.of(), List.of(), List.of()))
                 .screen())
         .contains("bob can't read #general", "notifies 21 people in #general. Send? y/n");
     assertThat(c.press(Key.Name.ESCAPE).pass(Duration.ofMinutes(1)).sent()).isEmpty();

@@ -101,7 +101,7 @@ class LongTextsTest {
   private static TestClient lookUp(TestClient c) {
     List<String> names = notified(c.requests(Request.Reach.class).getLast().text());
     Audience audience =
-        new Audience(0, List.of(), List.of(), List.of(), names, List.of(), Optional.empty());
+        new Audience(0, List.of(), List.of(), List.of(), names, List.of(), List.of());
     return c.answerLast(Request.Reach.class, new Outcome.Done<>(audience));
   }
 

@@ -90,7 +90,7 @@ class ModerationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "/ban carl 1w spam | carl is banned for 7d, everywhere | 7d | | spam",
+        "/ban carl 1w spam | carl is banned for 1w, everywhere | 1w | | spam",
         "/ban carl 1d12h spam | carl is banned for 1d12h, everywhere | 1d12h | | spam",
         "/mute bob 1h here | bob is muted for 1h, in #general | 1h | general |",
         "/mute bob Here 1h loud | bob is muted for 1h, in #general | 1h | general | loud",

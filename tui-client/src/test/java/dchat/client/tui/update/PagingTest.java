@@ -46,7 +46,7 @@ class PagingTest {
           List.of("bob"));
   private static final Audience PAGES =
       new Audience(
-          1, List.of(), List.of(), List.of(), List.of(), List.of("oncall"), Optional.empty());
+          1, List.of(), List.of(), List.of(), List.of(), List.of("oncall"), List.of("bob"));
 
   private static final Request<PageCalls.Open> LIST = new Request.OpenPages();
   private static final Request<PageCalls.Open> OWN = new Request.OwnPages();
@@ -100,6 +100,7 @@ class PagingTest {
         .put("id", id)
         .put("state", "waiting")
         .put("mine", mine)
+        .put("called", mine)
         .set("message", root(id, room, "waiting"));
   }
 
@@ -443,7 +444,7 @@ class PagingTest {
   @Test
   void a_message_that_pages_waits_for_a_yes() {
     c.enter("@oncall help").answerLast(Request.Reach.class, new Outcome.Done<>(PAGES));
-    assertThat(c.screen()).contains("This pages @oncall until somebody takes it. Send? y/n");
+    assertThat(c.screen()).contains("This pages @oncall and calls bob. Send? y/n");
     assertThat(c.pass(Duration.ofMinutes(1)).sent()).isEmpty();
     assertThat(c.enter("y").sent()).hasSize(1);
   }

@@ -232,8 +232,7 @@ final class ThreadNode {
 
   private static Audience audienceOf(String text) {
     int notified = text.contains("@channel") ? 34 : 1;
-    return new Audience(
-        notified, List.of(), List.of(), List.of(), List.of(), List.of(), Optional.empty());
+    return new Audience(notified, List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
   }
 
   private Outcome<?> answer(Call<?> call) {
