@@ -17,7 +17,7 @@ services:
       - ALL
     security_opt:
       - no-new-privileges:true
-    mem_limit: ${DCHAT_MEMORY:-512m}
+    mem_limit: ${DCHAT_MEMORY:-1g}
     logging:
       driver: local
 

@@ -77,7 +77,7 @@ invite_and_post() {
   check_chat 1
   on 1 "$EXEC help setup"
   check_advice
-  inspect 1 '{{.HostConfig.ReadonlyRootfs}} {{.HostConfig.Memory}}' "true $((512 << 20))"
+  inspect 1 '{{.HostConfig.ReadonlyRootfs}} {{.HostConfig.Memory}}' "true $((1 << 30))"
   on 1 'docker compose exec dchat grep -E "^(Uid|CapEff)" /proc/1/status'
   printed $'Uid:\t10001'
   printed $'CapEff:\t0000000000000000'

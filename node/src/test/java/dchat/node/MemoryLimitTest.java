@@ -39,6 +39,16 @@ class MemoryLimitTest {
   }
 
   @Test
+  void the_container_has_the_documented_default_and_minimum() throws IOException {
+    assertThat(Path.of("../conf/container/service.yaml")).content().contains("DCHAT_MEMORY:-1g}");
+    assertThat(Path.of("../.env.example")).content().contains("#DCHAT_MEMORY=1g\n");
+    assertMinimum(shareIn("../conf/container/bin/serve"), 448);
+    assertThat(Path.of("docs/install/requirements.md"))
+        .content()
+        .contains("40% of `DCHAT_MEMORY`, which is 1 GiB | 448 MiB");
+  }
+
+  @Test
   void the_limit_of_the_packaged_service_is_enough() throws IOException {
     assertThat(Path.of("../conf/package/debian/dchat.service")).content().contains("MemoryMax=2G");
     assertThatCode(new MemoryLimit(2048, shareIn("../conf/package/debian/default"))::check)
