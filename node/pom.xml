@@ -409,9 +409,12 @@
               <jvmFlag>-XX:+AlwaysActAsServerClassMachine</jvmFlag>
               <jvmFlag>-XX:MaxGCPauseMillis=50</jvmFlag>
               <jvmFlag>-XX:GCTimeRatio=2</jvmFlag>
-              <jvmFlag>-XX:MinHeapFreeRatio=5</jvmFlag>
-              <jvmFlag>-XX:MaxHeapFreeRatio=60</jvmFlag>
-              <jvmFlag>-XX:G1PeriodicGCInterval=30000</jvmFlag>
+              <jvmFlag>-XX:InitialRAMPercentage=0</jvmFlag>
+              <jvmFlag>-XX:MaxHeapFreeRatio=50</jvmFlag>
+              <jvmFlag>-XX:InitiatingHeapOccupancyPercent=60</jvmFlag>
+              <jvmFlag>-XX:+UnlockExperimentalVMOptions</jvmFlag>
+              <jvmFlag>-XX:G1MaxNewSizePercent=35</jvmFlag>
+              <jvmFlag>-XX:-ClassUnloadingWithConcurrentMark</jvmFlag>
               <jvmFlag>-XX:+UseTransparentHugePages</jvmFlag>
               <jvmFlag>-XX:InlineSmallCode=1000</jvmFlag>
               <jvmFlag>-Xss16m</jvmFlag>

@@ -186,6 +186,7 @@ final class Main implements Callable<Integer> {
     AtomicBoolean stopping = new AtomicBoolean();
     CompletableFuture<Integer> code = new CompletableFuture<>();
     stopOnSignal(settings, running, stopping, code);
+    HeapTrimmer.start();
     try {
       code.complete(run(settings, running, stopping));
     } catch (Exception e) {
