@@ -410,6 +410,7 @@
               <jvmFlag>-XX:MaxGCPauseMillis=50</jvmFlag>
               <jvmFlag>-XX:GCTimeRatio=2</jvmFlag>
               <jvmFlag>-XX:InitialRAMPercentage=0</jvmFlag>
+              <jvmFlag>-XX:MinHeapSize=32m</jvmFlag>
               <jvmFlag>-XX:MaxHeapFreeRatio=50</jvmFlag>
               <jvmFlag>-XX:InitiatingHeapOccupancyPercent=60</jvmFlag>
               <jvmFlag>-XX:+UnlockExperimentalVMOptions</jvmFlag>

@@ -92,12 +92,12 @@ record MemoryLimit(long limitMib, Heap heap) {
     try {
       var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
       long max = Long.parseLong(jvm.getVMOption("MaxHeapSize").getValue());
-      long min = Long.parseLong(jvm.getVMOption("MinHeapSize").getValue());
+      long initial = Long.parseLong(jvm.getVMOption("InitialHeapSize").getValue());
       // The option's origin can't tell: a size that the JVM has rounded up counts as its own
       // choice.
       // A large -Xms raises the maximum, too.
       boolean fixed =
-          min >= max || options.stream().anyMatch(o -> o.matches("(-Xmx|-XX:MaxHeapSize=).*"));
+          initial >= max || options.stream().anyMatch(o -> o.matches("(-Xmx|-XX:MaxHeapSize=).*"));
       return Optional.of(
           fixed
               ? new Heap.Fixed(max / MIB)
