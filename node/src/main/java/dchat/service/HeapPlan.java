@@ -17,7 +17,7 @@ import java.util.Optional;
  * a snapshot or backup             4      4      8     16
  * recent events                    3      4      8     20
  * the log                         20     64     64     64
- * connections                     19     50    126    126
+ * connections                     20     50    126    126
  * the {@link HeapBudget}          12      4     81    622
  * </pre>
  *

@@ -117,7 +117,9 @@ public final class Api {
 
   private HttpResponse timedOut() {
     return headers.addTo(
-        Problem.of(ProblemType.UNAVAILABLE, "The node didn't answer in time.").response());
+        Problem.of(ProblemType.UNAVAILABLE, "The node didn't answer in time.")
+            .with("Retry-After", "1")
+            .response());
   }
 
   // --- which path
