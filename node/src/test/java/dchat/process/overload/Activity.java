@@ -41,7 +41,9 @@ enum Activity {
     this.max = max;
   }
 
-  /** Estimates how many clients fit, without asking the node: they may fill a quarter of its heap. */
+  /**
+   * Estimates how many clients fit, without asking the node: they may fill a quarter of its heap.
+   */
   int fitting(int heapMib) {
     return Math.min(max, heapMib * 1024 / 4 / kib);
   }
@@ -87,7 +89,9 @@ enum Activity {
               .withBody(content.alert());
       case UPLOAD ->
           // The interim response shows that the node has admitted the transfer.
-          Request.of(owner, "PUT /v1/files/" + id + "?name=a.bin").withHeader("Expect", "100-continue").withBody(content.slides());
+          Request.of(owner, "PUT /v1/files/" + id + "?name=a.bin")
+              .withHeader("Expect", "100-continue")
+              .withBody(content.slides());
     };
   }
 }

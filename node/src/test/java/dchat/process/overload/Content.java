@@ -26,7 +26,8 @@ record Content(
     String writer = register(chat, node, "wanda");
     register(chat, node, "sam");
     chat.ask(node, Request.of(owner, "PUT /v1/rooms/long"));
-    chat.ask(node, Request.of(owner, "PATCH /v1/policy").withJson("{\"files.mib-per-day\":100000}"));
+    chat.ask(
+        node, Request.of(owner, "PATCH /v1/policy").withJson("{\"files.mib-per-day\":100000}"));
     String text = "{\"text\":\"%s\"}".formatted("needle and späte Grüße — ".repeat(640));
     for (int i = 0; i < LONG_MESSAGES; i++) {
       chat.ask(node, Request.of(owner, "PUT /v1/rooms/long/messages/long" + i).withJson(text));
@@ -42,7 +43,8 @@ record Content(
     Request hook =
         Request.of(owner, "POST /v1/hooks")
             .withHeader("Idempotency-Key", "hook")
-            .withJson("{\"name\":\"ci\",\"room\":\"long\",\"token\":\"%s\"}".formatted("t".repeat(32)));
+            .withJson(
+                "{\"name\":\"ci\",\"room\":\"long\",\"token\":\"%s\"}".formatted("t".repeat(32)));
     String alert = "{\"text\":\"failed\",\"log\":\"%s\"}".formatted("x".repeat(1_000_000));
     return new Content(
         owner,

@@ -21,12 +21,16 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs the clients of a wave against one node, each on a virtual thread, and judges the answers. */
+/**
+ * Runs the clients of a wave against one node, each on a virtual thread, and judges the answers.
+ */
 final class Load implements AutoCloseable {
   /** More would only wait in the kernel, until the node takes them for silent. */
   private static final int HANDSHAKES_AT_ONCE = 48;
 
-  /** A node may close a new connection as idle before it reads the request, but not again and again. */
+  /**
+   * A node may close a new connection as idle before it reads the request, but not again and again.
+   */
   private static final int MAX_SILENT_CLOSES = 3;
 
   private static final Duration BETWEEN_PIECES = Duration.ofSeconds(4);
@@ -193,7 +197,7 @@ final class Load implements AutoCloseable {
         settle();
         try {
           connection.waitWithoutLimit();
- response = connection.readHead();
+          response = connection.readHead();
         } catch (IOException e) {
           report("began with 100 and was cut: " + e);
           return true;

@@ -73,7 +73,8 @@ class OverloadTest {
           """
           %s
           The nodes' logs are in %s. To repeat this run:
-          mvn verify -pl node -Dtest=OverloadTest -Ddchat.overload.first=%d -Ddchat.overload.heaps=%d"""
+          mvn verify -pl node -Dtest=OverloadTest -Ddchat.overload.first=%d -Ddchat.overload.heaps=%d\
+          """
               .formatted(e.getMessage(), folder, seed, heapMib),
           e);
     }
