@@ -2,7 +2,7 @@
 /** Reads the bytes of a file. If a node fails, the next one continues where it stopped. */
 
 import { isPassing } from './nodes.js';
-import { Retry, retryAfter } from './retry.js';
+import { Retry, isFull, retryAfter } from './retry.js';
 
 /** How long a download may receive nothing. Probes can't detect that behind a load balancer, where another node answers them. */
 const STALL_TIMEOUT = 30_000;
@@ -19,12 +19,13 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
   /** @type {BlobPart[]} */ let chunks = [];
   let received = 0;
   let furthest = 0;
-  // A load balancer needs seconds to notice that a node has died.
-  const maxFailures = () => 3 * nodes.all.length + (received ? 15 : 0);
+  let wasFull = false;
+  // A load balancer needs seconds to notice that a node has died, and a full node is no outage.
+  const maxFailures = () => 3 * nodes.all.length + (received || wasFull ? 15 : 0);
   const retry = new Retry(nodes);
   for (let tries = 0; retry.failures < maxFailures() && !cancelled.aborted; tries++) {
     const node = retry.node();
-    let wait = 0;
+    let [wait, data] = [0, null];
     const from = nodes.current;
     const free = await nodes.queueOf(node).reserve('download');
     if (node === from && node !== nodes.current) {
@@ -55,6 +56,8 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
       // After a failover, the next node may not have the file yet.
       if (!isPassing(response) && !(tries && response.status === 404)) return null;
       wait = retryAfter(response);
+      data = await response.json();
+      wasFull ||= isFull({ data });
     } catch {
       if (cancelled.aborted) return null;
       if (received > furthest) [furthest, retry.failures] = [received, 0];
@@ -63,7 +66,7 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
       end();
       free();
     }
-    await retry.wait(retry.failed({ status: 0, data: null, wait, node }));
+    await retry.wait(retry.failed({ status: 0, data, wait, node }));
   }
   return undefined;
 }

@@ -4,9 +4,9 @@
 import { Hedge } from './hedge.js';
 import { Probes } from './probes.js';
 import { Queue } from './queue.js';
-import { Retry, pause, retryAfter, timeoutAfter } from './retry.js';
+import { Retry, isFull, pause, retryAfter, timeoutAfter } from './retry.js';
 import { Standby } from './standby.js';
-import { CHANGE_TIMEOUT, FAILING, PATIENCE, READY_TIMEOUT, REQUEST_TIMEOUT } from './timings.js';
+import { CHANGE_TIMEOUT, FAILING, LONGEST_TIMEOUT, PATIENCE, READY_TIMEOUT, REQUEST_TIMEOUT } from './timings.js';
 
 export { pause };
 
@@ -232,7 +232,8 @@ export class Nodes {
         const isObsolete = !isNeeded() || Date.now() - began > longest || (node === from && node !== this.current);
         if (isObsolete) return { status: 0, data: null, wait: 0, node };
         const answer = await this.request(method, path, { ...options, ...more, node }, node === first);
-        return more.signal?.aborted ? answer : this.noted(answer);
+        // A node without room for transfers may have plenty for messages, and the next one may have none for the stream.
+        return more.signal?.aborted || (options.longest && isFull(answer)) ? answer : this.noted(answer);
       });
     // A page that is closing can't wait.
     if (lasting && globalThis.document?.hidden) return this.request(method, path, options);
@@ -304,16 +305,19 @@ export class Nodes {
    * @param {Options & {patience?: number}} [options]
    * @returns {Promise<Answer>} the last answer if patience runs out
    */
-  async ask(method, path, { patience = PATIENCE, ...options } = {}) {
+  async ask(method, path, { patience, ...options } = {}) {
     const began = Date.now();
+    let usual = PATIENCE;
     const retry = new Retry(this, this.failures);
     for (let isFirst = true; ; isFirst = false) {
       const answer = await this.attempt(method, path, { ...options, node: retry.node() });
       if (!isPassing(answer)) return answer;
       const wait = retry.failed(answer);
+      // Each full node may let a transfer wait for ten seconds. Other reads are many, and would add to its load.
+      if (isFull(answer) && (options.longest || options.key)) usual = LONGEST_TIMEOUT;
       // A busy node may need longer than one timeout to hash a password. The next timeout is longer.
       const isWorthRepeating = options.key && !answer.status && isFirst;
-      if (!isWorthRepeating && Date.now() - began + Math.max(wait, retry.blockedFor()) > patience) {
+      if (!isWorthRepeating && Date.now() - began + Math.max(wait, retry.blockedFor()) > (patience ?? usual)) {
         this.failures = retry.failures;
         return answer;
       }

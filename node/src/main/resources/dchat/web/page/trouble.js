@@ -48,6 +48,9 @@ const reminderNote = ({ index, message, words }, all, actions) =>
 /** @param {() => void} act */
 const dismiss = (act) => h('button', { class: 'quiet', 'aria-label': 'Dismiss', onClick: act }, '×');
 
+/** Longer than the page waits before it asks a full node again. */
+const FULL_FOR = 45_000;
+
 /** @param {string[]} urls */
 const links = (urls) => urls.map((url, at) => [at > 0 && ', ', h('a', { href: url }, new URL(url).host)]);
 
@@ -68,9 +71,10 @@ function Outage({ model }) {
     const cause = showsCluster(model) ? 'There is no leader, probably because too few nodes are running.' : 'Too few of the chat’s servers are running.';
     return h('p', { class: 'trouble' }, brief, h('span', { class: 'full' }, `${cause} You can read. ${kept}`));
   }
+  const cause = model.now - model.fullAt < FULL_FOR ? 'The chat is full at the moment.' : 'No server answers.';
   const others = urls.filter((url) => url !== location.origin && urls.includes(location.origin));
   const text = waiting.map((line) => line.text).join('\n');
   return h('p', { class: 'trouble' }, brief,
-    h('span', { class: 'full' }, `No server answers. ${kept}`, others.length > 0 && [' If this lasts, try the chat’s other addresses: ', links(others), '.']),
+    h('span', { class: 'full' }, `${cause} ${kept}`, others.length > 0 && [' If this lasts, try the chat’s other addresses: ', links(others), '.']),
     text && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy unsent'));
 }
