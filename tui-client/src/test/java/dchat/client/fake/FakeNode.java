@@ -101,6 +101,7 @@ public final class FakeNode implements AutoCloseable {
   private volatile Optional<String> refusedToken = Optional.empty();
   private final List<String> streamTokens = new CopyOnWriteArrayList<>();
   private final AtomicInteger refusalsLeft = new AtomicInteger();
+  private final AtomicInteger fullFor = new AtomicInteger();
   private volatile String nameInSessions = "ann";
   private volatile Optional<Path> adminTokenFile = Optional.empty();
   private volatile Optional<ClosedPort> closedPort = Optional.empty();
@@ -114,16 +115,16 @@ public final class FakeNode implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     server.setExecutor(threads);
-    server.createContext("/chat", this::chat);
+    server.createContext("/chat", ifRoom(this::chat));
     server.createContext("/v1/cluster", this::status);
-    server.createContext("/v1/events", this::events);
-    server.createContext("/v1/session", this::signIn);
+    server.createContext("/v1/events", ifRoom(this::events));
+    server.createContext("/v1/session", ifRoom(this::signIn));
     server.createContext("/messages", this::messages);
-    server.createContext("/v1/search", this::search);
+    server.createContext("/v1/search", ifRoom(this::search));
     server.createContext("/v1/files", e -> problem(e, 404, "not-found", "No usage is known."));
-    server.createContext("/v1/files/", this::file);
+    server.createContext("/v1/files/", ifRoom(this::file));
     server.createContext("/v1/rooms", this::room);
-    server.createContext("/v1/cluster/backup", onceCaughtUp(this::backup));
+    server.createContext("/v1/cluster/backup", ifRoom(onceCaughtUp(this::backup)));
     server.createContext("/v1/cluster/backup/stored", e -> answer(e, 200, "{\"index\":1}"));
     server.createContext("/v1/cluster/members", this::change);
     server.createContext("/ready", onceCaughtUp(e -> answer(e, 200, "OK")));
@@ -151,6 +152,24 @@ public final class FakeNode implements AutoCloseable {
     return exchange -> {
       if (refusalsLeft.getAndDecrement() > 0) {
         problem(exchange, 503, "not-ready", "The node is catching up.");
+      } else {
+        handler.handle(exchange);
+      }
+    };
+  }
+
+  /** Answers this many messages, streams, sign-ins, searches and transfers as a full node does. */
+  public void becomeFull(int requests) {
+    fullFor.set(requests);
+  }
+
+  private HttpHandler ifRoom(HttpHandler handler) {
+    return exchange -> {
+      if (fullFor.getAndDecrement() > 0) {
+        exchange.getRequestBody().readAllBytes();
+        exchange.getResponseHeaders().add("Retry-After", "1");
+        exchange.getResponseHeaders().add("Connection", "close");
+        problem(exchange, 503, "overloaded", "This node is full.");
       } else {
         handler.handle(exchange);
       }

@@ -44,8 +44,10 @@ final class FileDownload {
 
   Outcome<Long> run() throws IOException, InterruptedException {
     while (true) {
+      long before = out.size();
       Outcome<Long> result = downloads.fromFirst(this::attempt);
-      if (!(result instanceof Outcome.Unavailable) || ++rounds >= MOST_ROUNDS) {
+      boolean hasWaitedInVain = downloads.foundNoRoom() && out.size() == before;
+      if (!(result instanceof Outcome.Unavailable) || hasWaitedInVain || ++rounds >= MOST_ROUNDS) {
         return result;
       }
       Thread.sleep(BETWEEN_ROUNDS);

@@ -12,17 +12,24 @@ import java.util.Deque;
 public final class AnyNode {
   private AnyNode() {}
 
-  /** Asks each node once, until one has a definite answer. Never pauses. */
+  /** Asks each node once, until one has a definite answer. Starts over only if a node was full. */
   public static Outcome<Reply> ask(Transport transport, Request request) {
     try {
-      return askEach(transport, request);
+      var full =
+          new FullNodes(
+              request.is(Request.Trait.OPTIONAL) ? Duration.ZERO : Timings.REQUEST_TIMEOUT);
+      Outcome<Reply> outcome;
+      do {
+        outcome = askEach(transport, request, full);
+      } while (outcome instanceof Outcome.Unavailable && full.awaitRoom());
+      return outcome;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Outcome.Unavailable<>("interrupted");
     }
   }
 
-  private static Outcome<Reply> askEach(Transport transport, Request request)
+  private static Outcome<Reply> askEach(Transport transport, Request request, FullNodes full)
       throws InterruptedException {
     var sender = new Sender(transport, request, request.chat());
     Routing routing = Routing.of(transport, request, sender);
@@ -42,7 +49,12 @@ public final class AnyNode {
         case Answer.Busy busy when busy.status() < 500 -> {
           return new Outcome.Rejected<>("http-" + busy.status(), busy.detail());
         }
-        case Answer.Busy busy -> reason = busy.detail();
+        case Answer.Busy busy -> {
+          reason = busy.detail();
+          if (busy.isFull()) {
+            full.add(node, busy.pause());
+          }
+        }
         case Answer.Redirect redirect -> reason = Failures.show(node) + " redirects";
         case Answer.Electing() -> reason = Setbacks.NO_LEADER;
         case Answer.NotThere(String why) -> reason = Failures.show(node) + " " + why;

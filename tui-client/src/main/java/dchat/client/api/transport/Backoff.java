@@ -2,6 +2,7 @@ package dchat.client.api.transport;
 
 import dchat.client.api.common.Pauses;
 import dchat.client.api.common.Timings;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
@@ -70,7 +71,11 @@ public final class Backoff {
 
   /** Returns the pause that a response asks for, or zero. */
   public static Duration retryAfter(HttpResponse<?> response) {
-    String seconds = response.headers().firstValue("Retry-After").orElse("");
+    return retryAfter(response.headers());
+  }
+
+  static Duration retryAfter(HttpHeaders headers) {
+    String seconds = headers.firstValue("Retry-After").orElse("");
     if (!seconds.matches("\\d{1,6}")) {
       return Duration.ZERO;
     }

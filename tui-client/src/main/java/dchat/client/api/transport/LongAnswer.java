@@ -81,6 +81,10 @@ public final class LongAnswer extends InputStream {
     return headers.firstValue(name);
   }
 
+  public Duration retryAfter() {
+    return Backoff.retryAfter(headers);
+  }
+
   @Override
   public int read() throws IOException {
     byte[] one = new byte[1];

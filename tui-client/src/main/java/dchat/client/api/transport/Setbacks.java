@@ -34,6 +34,18 @@ final class Setbacks {
     return last;
   }
 
+  /**
+   * Notes that a node has no room. The outcome names that beside the nodes that weren't reached.
+   */
+  void full(URI node, String detail) {
+    unreached.put(node, "is busy: " + detail);
+    last = detail;
+  }
+
+  String last() {
+    return last;
+  }
+
   void retrying(String reason) {
     last = reason;
   }
