@@ -60,7 +60,7 @@ public final class NodeJar {
   }
 
   /** Returns the options that use the cache, or none if there is no cache for this jar. */
-  private static List<String> aotCache() {
+  public static List<String> aotCache() {
     boolean fits = Files.exists(CACHE) && timeOf(CACHE).compareTo(timeOf(path())) >= 0;
     return fits ? List.of("-XX:AOTCache=" + CACHE, "-Xlog:aot*=off,cds*=off") : List.of();
   }

@@ -12,20 +12,21 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 
-/** Three nodes. Each wait fails as soon as a node exits or a client reports a broken promise. */
+/** Three nodes. Each wait fails as soon as a node exits. */
 final class Chat implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(4);
 
+  private static final int MAX_VIOLATIONS = 30;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final List<SmallNode> nodes = new ArrayList<>();
-  private final Queue<String> violations = new ConcurrentLinkedQueue<>();
+  private final Set<String> violations = ConcurrentHashMap.newKeySet();
   private final SSLContext tls12;
   private final SSLContext tls13;
 
@@ -68,9 +69,13 @@ final class Chat implements AutoCloseable {
         tls13 ? this.tls13 : tls12, node.address(), from, tls13 ? "TLSv1.3" : "TLSv1.2");
   }
 
-  /** Records a broken promise. Any thread may call this. */
+  /** Records a broken promise. The run goes on, to find further ones. Any thread may call this. */
   void report(String violation) {
-    violations.add(violation);
+    // Many clients get the same answer, with their own ids.
+    String general = violation.replaceAll("\\p{XDigit}{8}(-\\p{XDigit}+){4}", "ID");
+    if (violations.size() < MAX_VIOLATIONS && violations.add(general)) {
+      System.out.println("Violation: " + general);
+    }
   }
 
   /** Returns whether a client should repeat the request, and reports a refusal that is unclear. */
@@ -82,15 +87,12 @@ final class Chat implements AutoCloseable {
     return answer.head().isRefusal() || answer.head().status() == 504;
   }
 
-  void assertPromisesKept() {
+  void assertNoExit() {
     nodes.forEach(SmallNode::assertNoExit);
-    if (!violations.isEmpty()) {
-      // A node that is exiting breaks other promises first.
-      LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-      nodes.forEach(SmallNode::assertNoExit);
-      throw new AssertionError(
-          String.join("\n", violations.stream().distinct().limit(10).toList()));
-    }
+  }
+
+  List<String> violations() {
+    return List.copyOf(violations);
   }
 
   void await(String what, BooleanSupplier condition) {
@@ -98,7 +100,7 @@ final class Chat implements AutoCloseable {
         what,
         TIMEOUT,
         () -> {
-          assertPromisesKept();
+          assertNoExit();
           return condition.getAsBoolean();
         });
   }
@@ -107,7 +109,7 @@ final class Chat implements AutoCloseable {
   Answer ask(SmallNode node, Request request) {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
-      assertPromisesKept();
+      assertNoExit();
       Duration pause = Duration.ofMillis(250);
       Object failure;
       try (var connection = new Connection()) {

@@ -55,7 +55,7 @@ final class ConnectedWriter implements AutoCloseable {
   void awaitNewMessage() {
     int wanted = delivered.size() + 2;
     try {
-      chat.await("the connected writer gets through", () -> delivered.size() >= wanted);
+      chat.await("the connected writer gets through", () -> delivered.size() >= wanted || closed);
     } catch (AssertionError e) {
       throw new AssertionError(e.getMessage() + "\nThe writer's last failure: " + lastFailure, e);
     }
@@ -77,6 +77,7 @@ final class ConnectedWriter implements AutoCloseable {
     } catch (IOException e) {
       if (!closed) {
         chat.report("the connected writer lost the event stream: " + e);
+        stop();
       }
     }
   }

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -20,6 +21,13 @@ import javax.net.ssl.SSLSocket;
 final class Connection implements AutoCloseable {
   /** Far longer than a node may let a request wait. */
   static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  /** Without the optimizing compiler, these are five times as fast as AES. */
+  static final List<String> CHACHA =
+      List.of(
+          "TLS_CHACHA20_POLY1305_SHA256",
+          "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+          "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
   private static final int PIECE = 16 << 10;
 
@@ -59,6 +67,7 @@ final class Connection implements AutoCloseable {
     var secure =
         (SSLSocket) tls.getSocketFactory().createSocket(socket, "127.0.0.1", node.getPort(), true);
     secure.setEnabledProtocols(new String[] {protocol});
+    secure.setEnabledCipherSuites(CHACHA.toArray(String[]::new));
     secure.startHandshake();
     in = new BufferedInputStream(secure.getInputStream(), 512);
     out = secure.getOutputStream();

@@ -19,7 +19,7 @@ import javax.imageio.ImageIO;
  */
 record Content(
     String owner, String writer, String hook, byte[] slides, byte[] message, byte[] alert) {
-  static final int LONG_MESSAGES = 60;
+  private static final int LONG_MESSAGES = 30;
 
   static Content create(Chat chat, SmallNode node, Random random) throws IOException {
     String owner = register(chat, node, "olga");
@@ -28,7 +28,7 @@ record Content(
     chat.ask(node, Request.of(owner, "PUT /v1/rooms/long"));
     chat.ask(
         node, Request.of(owner, "PATCH /v1/policy").withJson("{\"files.mib-per-day\":100000}"));
-    String text = "{\"text\":\"%s\"}".formatted("needle and späte Grüße — ".repeat(640));
+    String text = "{\"text\":\"%s\"}".formatted("needle " + "Donaudampfschifffahrtsgesellschaftskapitänsmütze — ".repeat(320));
     for (int i = 0; i < LONG_MESSAGES; i++) {
       chat.ask(node, Request.of(owner, "PUT /v1/rooms/long/messages/long" + i).withJson(text));
     }

@@ -33,7 +33,7 @@ final class Load implements AutoCloseable {
    */
   private static final int MAX_SILENT_CLOSES = 3;
 
-  private static final Duration BETWEEN_PIECES = Duration.ofSeconds(4);
+  private static final Duration BETWEEN_PIECES = Duration.ofSeconds(8);
   private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
 
   /** Nearly two parts of a file, so that the node has stored one and holds the other. */

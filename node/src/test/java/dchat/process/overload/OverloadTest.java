@@ -106,8 +106,9 @@ class OverloadTest {
     }
     missing.start(chat.nodes());
     chat.nodes().forEach(this::assertEverythingWorks);
-    chat.assertPromisesKept();
+    chat.assertNoExit();
     print("everything works");
+    assertThat(chat.violations()).as("broken promises").isEmpty();
   }
 
   private List<SmallNode> leaderFirst() {
@@ -197,6 +198,9 @@ class OverloadTest {
   }
 
   private void print(String text) {
-    System.out.printf("%4d s  %s%n", Duration.ofNanos(System.nanoTime() - begun).toSeconds(), text);
+    long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
+    List<Long> nodes = chat.nodes().stream().map(node -> node.cpuTime().toSeconds()).toList();
+    long own = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toSeconds();
+    System.out.printf("%4d s, CPU of the nodes %s and the test %d: %s%n", seconds, nodes, own, text);
   }
 }

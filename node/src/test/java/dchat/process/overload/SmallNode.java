@@ -11,15 +11,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A node process with TLS, the launchers' JVM options and a given heap. */
 final class SmallNode {
   static final String ADMIN_TOKEN = "an-admin-token-for-all-nodes";
 
-  private static final Path JAR =
-      Path.of(System.getProperty("dchat.overload.jar", "target/dchat-node.jar"));
+  private static final Optional<String> OTHER_JAR = Optional.ofNullable(System.getProperty("dchat.overload.jar"));
+  private static final Path JAR = Path.of(OTHER_JAR.orElse("target/dchat-node.jar")).toAbsolutePath();
 
   /**
    * No limit differs from its default. The election timeouts keep a busy machine from causing
@@ -79,6 +81,8 @@ final class SmallNode {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("@jvm.options", "-Xmx" + heapMib + "m"));
     command.addAll(NodeJar.SHORT_LIVED);
+    command.addAll(OTHER_JAR.isEmpty() ? NodeJar.aotCache() : List.of());
+    command.add("-Djdk.tls.client.cipherSuites=" + String.join(",", Connection.CHACHA));
     command.addAll(List.of("-jar", JAR.toString(), "--config", config.toString()));
     command.addAll(List.of("--peers", String.join(",", peers)));
     process =
@@ -106,7 +110,12 @@ final class SmallNode {
     }
   }
 
-  List<String> log() {
+  /** Returns the CPU time since the last start. */
+  Duration cpuTime() {
+    return Optional.ofNullable(process).flatMap(one -> one.info().totalCpuDuration()).orElse(Duration.ZERO);
+  }
+
+  private List<String> log() {
     try {
       return Files.readAllLines(log, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {

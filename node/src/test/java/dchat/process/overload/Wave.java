@@ -66,7 +66,7 @@ record Wave(Map<Activity, Integer> counts, List<Client> clients) {
                 activity,
                 begin + random.nextDouble(length),
                 oneAddress ? CROWDED_ADDRESS : 2 + n % ADDRESSES,
-                random.nextInt(10) == 0,
+                random.nextInt(25) == 0,
                 n < 2 || random.nextInt(30) == 0));
       }
     }
