@@ -2,7 +2,7 @@
 /** Follows the chat: reads the event stream of one node after the other, as long as the page is open. */
 
 import { isProxyLogin, pause } from './nodes.js';
-import { Retry, backoff, isFull, retryAfter, timeoutAfter } from './retry.js';
+import { Retry, backoff, isFull, jittered, retryAfter, timeoutAfter } from './retry.js';
 import { SilenceLimit } from './silence.js';
 import { readEvents } from './stream.js';
 import { Tabs } from './tabs.js';
@@ -206,7 +206,10 @@ export class Connection {
     if (!response.ok) {
       const problem = await response.json().catch(() => null);
       if (problem?.code === 'not-ready' && !retryAfter(response)) return STOPPING;
-      if (isFull({ data: problem })) this.dispatch({ type: 'set', change: { fullAt: Date.now() } });
+      if (isFull({ data: problem })) {
+        this.dispatch({ type: 'set', change: { fullAt: Date.now() } });
+        return jittered(retryAfter(response));
+      }
       const banned = problem?.code === 'banned';
       if (response.status !== 401 && !banned) return retryAfter(response);
       if (token === this.model().me?.token) await this.refused(problem?.detail ?? '', banned, response.headers.get('X-DChat-Cluster'));

@@ -25,6 +25,9 @@ export const retryAfter = ({ headers }) => Number(headers.get('Retry-After')) * 
 /** Whether a node has no room at the moment. @param {{data?: any}} answer */
 export const isFull = ({ data }) => data?.code === 'overloaded';
 
+/** Otherwise the pages that were refused together would return together. @param {number} wait */
+export const jittered = (wait) => wait * (1 + Math.random() / 2);
+
 /** Chooses the node and the time for each attempt at one request. Make a new one after a success. */
 export class Retry {
   steps = 0;
@@ -58,8 +61,7 @@ export class Retry {
   /** Notes a failure, and returns the pause. @param {import('./nodes.js').Answer} answer */
   failed({ status, data, wait, node }) {
     const { all } = this.nodes;
-    // Otherwise the pages that were refused together would return together.
-    if (isFull({ data })) wait *= 1 + Math.random() / 2;
+    if (isFull({ data })) wait = jittered(wait);
     // An election is over sooner than the header can express. Rate limits hold on every node.
     if (wait > 1000 || data?.code !== 'no-quorum')
       for (const one of status === 429 ? all : [node])

@@ -91,9 +91,11 @@ public final class NodesOption {
     if (session.isPresent() && client.survey(LOOK).replies().isEmpty()) {
       // Nodes refuse expired sessions, even if guests or administrators may read.
       client.use(Optional.empty());
-      if (client.survey(LOOK).replies().isEmpty()) {
-        // That wasn't the reason. Perhaps the nodes are restarting.
-        client.use(session);
+      boolean answersWithout = !client.survey(LOOK).replies().isEmpty();
+      // The session may not be the reason. Perhaps the nodes were full, or are restarting.
+      client.use(session);
+      if (answersWithout && client.survey(LOOK).replies().isEmpty()) {
+        client.use(Optional.empty());
       }
     }
     return client;
