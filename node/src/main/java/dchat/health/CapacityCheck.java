@@ -43,7 +43,10 @@ final class CapacityCheck implements Check {
     int open = facts.seen().members().stream().mapToInt(node -> streams(node).open()).sum();
     fewestInPeriod = Math.min(fewestInPeriod, open);
     if (now - periodBegan >= periods.steady().toMillis()) {
-      peaks.merge(now / HOUR_MILLIS, fewestInPeriod, Math::max);
+      // The first period begins without any report.
+      if (periodBegan > 0) {
+        peaks.merge(now / HOUR_MILLIS, fewestInPeriod, Math::max);
+      }
       periodBegan = now;
       fewestInPeriod = open;
     }

@@ -98,7 +98,16 @@ final class ClientConnection {
     if (bytes > Exchange.SMALL_BYTES && exchange.filter(own -> own.covers(bytes)).isEmpty()) {
       borrowsForWrite = true;
       borrowingSinceNanos = nanoTime.getAsLong();
-      outgoing.hold(Use.ANSWER, bytes + TlsStage.MAX_RECORD_BYTES);
+      boolean isShared = exchange.filter(Exchange::sharesAnswer).isPresent();
+      // One record is being written, and the next one waits.
+      outgoing.hold(Use.ANSWER, (isShared ? 0 : bytes) + 2L * TlsStage.MAX_RECORD_BYTES);
+    }
+  }
+
+  /** Notes that the socket has taken a part of the write. */
+  synchronized void progressed() {
+    if (borrowsForWrite) {
+      borrowingSinceNanos = nanoTime.getAsLong();
     }
   }
 

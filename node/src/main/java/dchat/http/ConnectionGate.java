@@ -75,7 +75,8 @@ final class ConnectionGate {
       HeapBudget budget,
       Runnable onRefusal,
       LongSupplier nanoTime) {
-    capacity = new Exchange.Capacity(max, new AtomicInteger(), budget, onRefusal);
+    capacity =
+        new Exchange.Capacity(max, new AtomicInteger(), new AtomicInteger(), budget, onRefusal);
     this.maxPerAddress = maxPerAddress;
     this.isProxy = isProxy;
     this.nanoTime = nanoTime;

@@ -30,6 +30,11 @@ final class OrderlyClose
 
   private static final Duration LINGER = Duration.ofSeconds(2);
 
+  /**
+   * A sleeping client never closes its half, and its socket keeps a new one from being accepted.
+   */
+  private static final Duration SHORT_LINGER = Duration.ofMillis(300);
+
   /** A socket takes this many bytes even if the client doesn't read. */
   private static final int SEND_BUFFER = 16 * 1024;
 
@@ -107,6 +112,7 @@ final class OrderlyClose
               ByteString bytes = grab(fromServer);
               activeNanos = nanoTime.getAsLong();
               sentBytes += bytes.size();
+              connection.progressed();
               if (bytes.size() > MAX_UNCONFIRMED_BYTES) {
                 lastByte = ByteString.fromInts(bytes.last());
                 bytes = bytes.dropRight(1);
@@ -259,7 +265,8 @@ final class OrderlyClose
     }
 
     private Duration linger() {
-      return mayBeStuck() ? idleTimeout : LINGER;
+      Duration usual = connection.dismissed.isDone() ? SHORT_LINGER : LINGER;
+      return mayBeStuck() ? idleTimeout : usual;
     }
 
     /** Returns what is left of a time that began with the last activity. */

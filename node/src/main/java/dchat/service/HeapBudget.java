@@ -82,10 +82,22 @@ public final class HeapBudget implements LogSpace {
     grantWaiting();
   }
 
-  /** A transfer is never cut, so the log does without what it has lent until that comes back. */
+  /**
+   * A transfer is never cut, so the log does without what it has lent until that comes back. It
+   * also leaves the more urgent uses their shares.
+   */
   @Override
   public synchronized long limit() {
-    return size.log() - Math.clamp(borrowedUpTo(Use.MESSAGE) - size.own(), 0, size.lendable());
+    long needed = 0;
+    for (Use use : USES) {
+      needed = Math.max(needed, borrowedUpTo(use) * 8 / use.eighths);
+    }
+    return size.log() - Math.clamp(needed - size.own(), 0, size.lendable());
+  }
+
+  /** Returns whether more is waiting for this use than can be borrowed at once. */
+  public synchronized boolean hasLongQueue(Use use) {
+    return waiting.get(use.ordinal()).stream().mapToLong(Waiter::bytes).sum() > share(use);
   }
 
   /** Returns the part of the budget that is borrowed. It exceeds 1 after an overdraft. */

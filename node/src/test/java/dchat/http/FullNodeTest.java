@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +107,7 @@ class FullNodeTest extends HttpTest {
         .contains("Retry-After", "\"overloaded\"");
     assertThat(say("hi").status()).isEqualTo(200);
     assertThat(node.get(ROOM).body()).contains("\"hi\"");
+    assertThat(upload(Person.registered(node, "ann"), "f1", 200_000).status()).isEqualTo(200);
   }
 
   @Test
@@ -174,6 +176,7 @@ class FullNodeTest extends HttpTest {
     start();
     useUp(Use.MESSAGE);
     assertThat(node.get("/ready").status()).isEqualTo(200);
+    assertThat(node.get("/v1/cluster").status()).isEqualTo(200);
     assertThat(say("hi").status()).isEqualTo(200);
     assertProblem(say("x".repeat(5_000)), 503, "overloaded");
     assertThat(rest(send("GET /live HTTP/1.1\r\nCookie: " + "x".repeat(20_000))))
@@ -200,6 +203,19 @@ class FullNodeTest extends HttpTest {
     } catch (IOException e) {
       throw new AssertionError(e);
     }
+  }
+
+  @Test
+  void slow_readers_of_the_page_share_its_bytes() throws Exception {
+    start();
+    var script = Pattern.compile("/web/[^\"]*bundle\\.js").matcher(node.get("/").body());
+    assertThat(script.find()).isTrue();
+    for (int i = 0; i < 40; i++) {
+      assertThat(status(send(get(script.group()).repeat(20)))).isEqualTo("200");
+    }
+    Await.until("their writes wait", TIMEOUT, () -> node.budget.usage() > 0.05);
+    assertThat(node.budget.usage()).isLessThan(0.1);
+    assertThat(node.get(ROOM).status()).isEqualTo(200);
   }
 
   @Test

@@ -68,10 +68,13 @@ class HeapBudgetTest {
   void the_log_takes_back_what_it_has_lent_except_while_that_is_in_use() {
     assertThat(budget.limit()).isEqualTo(100);
     Loan answers = budget.loan();
-    assertThat(answers.tryBorrow(Use.ANSWER, 110)).isTrue();
-    assertThat(budget.limit()).isEqualTo(70);
-    budget.use(70);
-    assertThat(budget.loan().tryBorrow(Use.MESSAGE, 1)).isFalse();
+    assertThat(answers.tryBorrow(Use.TRANSFER, 60)).isTrue();
+    assertThat(budget.limit()).isEqualTo(60);
+    budget.use(60);
+    assertThat(budget.loan().tryBorrow(Use.TRANSFER, 1)).isFalse();
+    Loan message = budget.loan();
+    assertThat(message.tryBorrow(Use.MESSAGE, 60)).isTrue();
+    message.close();
     answers.close();
     assertThat(budget.limit()).isEqualTo(100);
     budget.use(100);

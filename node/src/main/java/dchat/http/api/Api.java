@@ -272,7 +272,9 @@ public final class Api {
       Function<Request, CompletionStage<HttpResponse>> endpoint) {
     return request -> {
       Exchange exchange = request.exchange();
-      if (!request.http().method().equals(HttpMethods.GET)) {
+      // Clients and administrators need the cluster's state most when a node is full.
+      if (!request.http().method().equals(HttpMethods.GET)
+          || request.http().getUri().getPathString().equals("/v1/cluster")) {
         return exchange.admit(Use.MESSAGE, 0).thenCompose(_ -> endpoint.apply(request));
       }
       return Sites.isProbe(request.http())

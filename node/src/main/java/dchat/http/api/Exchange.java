@@ -39,23 +39,32 @@ public final class Exchange {
   private static final int BODY_COPIES = 3;
 
   private static final Duration TRANSFER_WAIT = Duration.ofSeconds(10);
-  private static final Duration OTHER_WAIT = Duration.ofSeconds(3);
+
+  /** The terminal's commands wait two seconds for a node. */
+  private static final Duration OTHER_WAIT = Duration.ofMillis(1500);
 
   /**
    * What all requests of a port share.
    *
    * @param busy the number of requests in progress
-   * @param onRefusal is run for each refusal, except for those of transfers
+   * @param transfers how many of them are transfers, or wait to become one
+   * @param onRefusal is run for each refusal, except if a transfer finds no memory
    */
   public record Capacity(
-      int connections, AtomicInteger busy, HeapBudget budget, Runnable onRefusal) {
+      int connections,
+      AtomicInteger busy,
+      AtomicInteger transfers,
+      HeapBudget budget,
+      Runnable onRefusal) {
 
     /**
      * Returns how many requests may be in progress when one of this kind begins. Each kind leaves 5
-     * % to the next, so that the people who have a stream can still read and write.
+     * % to the next, so that the people who have a stream can still read and write. For the same
+     * reason, a few transfers count as reads.
      */
     public int connectionsFor(Use use) {
-      return connections - connections / 20 * (Use.MESSAGE.ordinal() - use.ordinal());
+      Use rank = use == Use.TRANSFER && transfers.get() <= connections / 40 ? Use.QUERY : use;
+      return connections - connections / 20 * (Use.MESSAGE.ordinal() - rank.ordinal());
     }
   }
 
@@ -66,6 +75,7 @@ public final class Exchange {
   private final CompletableFuture<Done> ended = new CompletableFuture<>();
   private volatile Use use = Use.MESSAGE;
   private volatile boolean coversAnswer;
+  private volatile boolean sharesAnswer;
   private volatile boolean isStreamed;
   private volatile boolean lacksConnection;
 
@@ -80,13 +90,12 @@ public final class Exchange {
 
   /**
    * Admits the request as one of this kind, and replaces what it has borrowed so far. That takes up
-   * to ten seconds for a transfer, and three for the others.
+   * to ten seconds for a transfer, and less than two for the others.
    *
    * @return fails with a {@code ProblemException} if it doesn't fit
    */
   public CompletionStage<Done> admit(Use wanted, long bytes) {
-    use = wanted;
-    content.release();
+    become(wanted);
     if (capacity.busy().get() > capacity.connectionsFor(wanted)) {
       lacksConnection = true;
       return CompletableFuture.failedFuture(refusal().asException());
@@ -105,11 +114,30 @@ public final class Exchange {
             });
   }
 
+  /** The same for an upload. Its first bytes are in memory already, so only a few may wait. */
+  public CompletionStage<Done> admitUpload(long bytes) {
+    return capacity.budget().hasLongQueue(Use.TRANSFER)
+        ? CompletableFuture.failedFuture(REFUSAL.asException())
+        : admit(Use.TRANSFER, bytes);
+  }
+
+  private void become(Use wanted) {
+    if (wanted == Use.TRANSFER) {
+      capacity.transfers().incrementAndGet();
+    }
+    use = wanted;
+    content.release();
+  }
+
+  /** Notes that all requests share the answer's bytes. */
+  public void shareAnswer() {
+    sharesAnswer = true;
+  }
+
   /** Makes this a transfer that borrows nothing, because the heap's plan has a share for it. */
   public void admitBackup() {
-    use = Use.TRANSFER;
+    become(Use.TRANSFER);
     coversAnswer = true;
-    content.release();
   }
 
   /** Borrows for a body that has reached this size. A refused one is dropped, so others finish. */
@@ -151,9 +179,13 @@ public final class Exchange {
     return coversAnswer;
   }
 
+  public boolean sharesAnswer() {
+    return sharesAnswer;
+  }
+
   /** Returns whether this is a transfer, or another response that must not be cut. */
   public boolean isProtected() {
-    return coversAnswer;
+    return coversAnswer || use == Use.TRANSFER;
   }
 
   /** Returns whether the request was refused because too many connections are busy. */
@@ -163,7 +195,7 @@ public final class Exchange {
 
   /** Counts a refusal, and returns its problem. */
   public Problem refusal() {
-    if (use != Use.TRANSFER) {
+    if (use != Use.TRANSFER || lacksConnection) {
       capacity.onRefusal().run();
     }
     return REFUSAL;
@@ -179,6 +211,9 @@ public final class Exchange {
     head.close();
     content.close();
     capacity.busy().decrementAndGet();
+    if (use == Use.TRANSFER) {
+      capacity.transfers().decrementAndGet();
+    }
     ended.complete(Done.getInstance());
   }
 }

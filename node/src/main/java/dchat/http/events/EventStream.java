@@ -165,7 +165,11 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
             @Override
             public void onPull() {
               takenAtNanos = System.nanoTime();
-              if (borrows && cursor.isPresent() && frames.isEmpty() && !asked) {
+              if (borrows
+                  && range.until().isEmpty()
+                  && cursor.isPresent()
+                  && frames.isEmpty()
+                  && !asked) {
                 borrows = false;
                 loan.release();
               }
@@ -346,6 +350,11 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     /** Runs on the thread that has read the bytes, so that they can't pile up in a queue. */
     private Message kept(long bytes, Message message) {
       if (bytes <= Exchange.SMALL_BYTES) {
+        return message;
+      }
+      if (range.until().isPresent()) {
+        // Its reader might take an early end for the last event, so it keeps its first loan.
+        loan.hold(HeapBudget.Use.ANSWER, Math.max(bytes, Exchange.PAGE_BYTES));
         return message;
       }
       borrows = true;

@@ -125,7 +125,8 @@ public final class EventsEndpoint {
     StreamScope scope = scope(parameters, reader, range);
     Exchange exchange = request.exchange();
     // Events in memory are shared. A snapshot, or a page from the tables, is this reader's own.
-    boolean isBehind = scope.isSelective() || range.after().stream().noneMatch(feed::hasAllAfter);
+    boolean isBehind =
+        range.until().isPresent() || range.after().stream().noneMatch(feed::hasAllAfter);
     return exchange
         .admit(Use.ANSWER, isBehind ? Exchange.PAGE_BYTES : 0)
         .thenApply(_ -> response(stream(range, scope, reader, address, ban, exchange.content())))

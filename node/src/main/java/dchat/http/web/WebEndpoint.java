@@ -1,6 +1,7 @@
 package dchat.http.web;
 
 import dchat.http.api.Context;
+import dchat.http.api.Exchange;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.Sites;
 import dchat.http.api.StrictTransport;
@@ -31,6 +32,7 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.scaladsl.model.IllegalUriException;
 import org.apache.pekko.japi.function.Function;
+import org.apache.pekko.util.ByteString;
 
 /**
  * Serves the browser client at {@code /}, and the manual at {@code /help/}. A page from one node
@@ -260,11 +262,13 @@ public final class WebEndpoint {
 
   private static HttpResponse withContent(
       HttpResponse response, HttpRequest request, WebFile file) {
+    // Pekko would copy an array for each request, and the bundle has half a megabyte.
+    request.getAttribute(Exchange.KEY).ifPresent(Exchange::shareAnswer);
     return has(request, "Accept-Encoding", "gzip")
         ? response
             .addHeader(RawHeader.create("Content-Encoding", "gzip"))
-            .withEntity(file.type(), file.compressed())
-        : response.withEntity(file.type(), file.plain());
+            .withEntity(file.type(), ByteString.fromArrayUnsafe(file.compressed()))
+        : response.withEntity(file.type(), ByteString.fromArrayUnsafe(file.plain()));
   }
 
   private static boolean has(HttpRequest request, String header, String value) {

@@ -24,7 +24,6 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.HeapBudget.Use;
 import dchat.service.Pacer;
 import java.util.Locale;
 import java.util.Optional;
@@ -235,7 +234,7 @@ public final class FileEndpoints extends Endpoint {
       Request request, Upload upload, Flow<ByteString, Found, NotUsed> parts) {
     return request
         .exchange()
-        .admit(Use.TRANSFER, Pieces.TRANSFER_BYTES)
+        .admitUpload(Pieces.TRANSFER_BYTES)
         .thenCompose(_ -> request.stream().via(parts).runWith(Sink.lastOption(), system))
         .thenApply(
             stored ->

@@ -204,9 +204,12 @@ final class Upload {
         .statefulMap(
             Upload::emptyPart,
             Upload::fill,
-            last -> Optional.of(Optional.of(Arrays.copyOf(last.array(), last.position()))))
-        .filter(part -> part.filter(bytes -> bytes.length > 0).isPresent())
-        .map(Optional::orElseThrow);
+            last ->
+                last.position() == 0
+                    ? Optional.empty()
+                    : Optional.of(Optional.of(Arrays.copyOf(last.array(), last.position()))))
+        // A filter would read the next part ahead.
+        .mapOption(part -> part);
   }
 
   private static ByteBuffer emptyPart() {
