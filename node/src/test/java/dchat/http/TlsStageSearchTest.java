@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("search")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TlsStageSearchTest {
-  /** Consecutive seeds take each ending with each protocol. */
+  /** Consecutive seeds take each ending with each protocol, with and without an unread response. */
   private enum Ending {
     SERVER_COMPLETES,
     SERVER_FAILS,
@@ -112,6 +112,7 @@ class TlsStageSearchTest {
     private final SplittableRandom reads;
     private final Ending ending;
     private final String protocol;
+    private final boolean isCaughtUp;
     private final int largestRead;
     private ByteString request = ByteString.emptyByteString();
     private ByteString response = ByteString.emptyByteString();
@@ -124,6 +125,7 @@ class TlsStageSearchTest {
       int endings = Ending.values().length;
       ending = Ending.values()[Math.floorMod(seed, endings)];
       protocol = PROTOCOLS.get(Math.floorMod(seed / endings, PROTOCOLS.size()));
+      isCaughtUp = seed / endings / PROTOCOLS.size() % 2 == 0;
       largestRead = LARGEST_READS.get(random.nextInt(LARGEST_READS.size()));
     }
 
@@ -153,6 +155,9 @@ class TlsStageSearchTest {
           end(stage instanceof TlsStage);
         }
         End requestEnd = tls.readToEnd(tls.server);
+        if (isCaughtUp && (ending == Ending.CLOSE_NOTIFY || ending == Ending.FIN_AT_ANY_BYTE)) {
+          respond(1 + size(140_000));
+        }
         // Like HTTP, the server completes at the latest after its input.
         tls.serverCompletes();
         End responseEnd = tls.readToEnd(tls.client);
@@ -196,8 +201,8 @@ class TlsStageSearchTest {
         serverReads(request.size());
       }
       respond(size(140_000));
-      if (!isOurs && ending != Ending.SERVER_COMPLETES) {
-        // If the client's input ends while Pekko's stage has bytes to send, it may never stop.
+      // If the client's input ends while Pekko's stage has bytes to send, it may never stop.
+      if (isCaughtUp || !isOurs && ending != Ending.SERVER_COMPLETES) {
         tls.read(tls.client, response.size());
       }
       switch (ending) {
