@@ -3,8 +3,12 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.AttentionCommand.FireReminder;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.RetentionCommand.EraseGuest;
 import dchat.compat.PromisedInterface;
 import dchat.http.web.OpenApiEndpoint;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -62,6 +66,8 @@ class PromisedApiTest extends HttpTest {
     Person owner = chat.person("olga");
     types.removeAll(sendEventsWithoutExamples(owner));
     types.remove(typeInThread(chat.person("bob"), owner));
+    types.remove(report(chat.person("bob"), owner));
+    types.remove(eraseGuest(chat));
     assertThat(types).allSatisfy(type -> assertThat(ExamplesTest.event(type)).exists());
   }
 
@@ -101,6 +107,33 @@ class PromisedApiTest extends HttpTest {
       assertThat(stream.nextChange().type()).isEqualTo("snapshot");
       assertThat(writer.put("/v1/rooms/general/typing", "{\"thread\":\"m\"}").status())
           .isEqualTo(204);
+      return stream.nextChange().type();
+    }
+  }
+
+  /** Returns the type of the event that tells a moderator of a new report. */
+  private String report(Person author, Person moderator) throws Exception {
+    assertThat(author.write("/v1/rooms/general", "spam", "buy now").status()).isEqualTo(201);
+    try (EventReader stream =
+        node.events("/v1/events", "Authorization", "Bearer " + moderator.token())) {
+      assertThat(stream.nextChange().type()).isEqualTo("snapshot");
+      String report = "{\"room\":\"general\",\"message\":\"spam\",\"reason\":\"Spam\"}";
+      assertThat(moderator.put("/v1/reports/of-spam", report).status()).isBetween(200, 201);
+      return stream.nextChange().type();
+    }
+  }
+
+  /** Returns the type of the event that tells readers of erased messages. */
+  private String eraseGuest(PopulatedChat chat) throws Exception {
+    try (EventReader stream = node.events("/v1/events")) {
+      assertThat(stream.nextChange().type()).isEqualTo("snapshot");
+      chat.apply(new EraseGuest(PopulatedChat.ADMINISTRATOR, "gus"));
+      long hour = Duration.ofHours(1).toMillis();
+      for (int i = 0; i < 6; i++) {
+        node.nowMillis += hour;
+        node.logMillis = node.nowMillis;
+        chat.apply(new CleanUp(LogCommand.LATEST_FORMAT, hour));
+      }
       return stream.nextChange().type();
     }
   }

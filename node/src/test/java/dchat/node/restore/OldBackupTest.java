@@ -30,7 +30,8 @@ class OldBackupTest {
   /** A restore empties or changes these. */
   private static final String CHANGED =
       "'chat_session', 'chat_invitation', 'chat_reset', 'chat_hook_call', 'chat_push',"
-          + " 'chat_account', 'chat_conversation', 'chat_two_factor', 'chat_page'";
+          + " 'chat_account', 'chat_conversation', 'chat_two_factor', 'chat_page',"
+          + " 'chat_hook_alarm'";
 
   @TempDir Path folder;
 
@@ -66,6 +67,7 @@ class OldBackupTest {
               + ", 'chat_file_part') UNION VALUES ('SELECT id, name FROM chat_account'),"
               + " ('SELECT * FROM chat_file_part ORDER BY file, number'),"
               + " ('SELECT * FROM chat_page WHERE state NOT IN (''waiting'', ''restored'')'),"
+              + " ('SELECT hook, pages, expect_ms, heard_at, silent FROM chat_hook_alarm'),"
               + " ('SELECT account, secret, used_step FROM chat_two_factor'),"
               + " ('SELECT id, kind, state, name, topic, owner FROM chat_conversation')";
       for (var table : expected.rows(tables)) {
@@ -81,6 +83,7 @@ class OldBackupTest {
                       + " WHERE role = 'bot')"))
           .isEmpty();
       assertThat(actual.rows("SELECT * FROM chat_two_factor WHERE recovery <> ''")).isEmpty();
+      assertThat(actual.rows("SELECT * FROM chat_hook_alarm WHERE since <> 0")).isEmpty();
     }
     try (var chat = new SingleNode(restored, Map.of("dchat.node.cluster-name", "new"))) {
       String token = chat.register("newcomer");
