@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator.BlockPool;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator.FixedBlockPool;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
@@ -23,6 +25,13 @@ record Argon2id(int memoryKib, int iterations, int lanes) {
       Pattern.compile(
           "\\$argon2id\\$v=19\\$m=([0-9]{1,7}),t=([0-9]{1,4}),p=([0-9]{1,3})"
               + "\\$([A-Za-z0-9+/]+)\\$([A-Za-z0-9+/]+)");
+
+  /**
+   * The blocks of 1 KiB that a thread's last hash has used. New ones would outlive the young
+   * generation, and a crowd's sign-ins would then force full collections. Idle threads end.
+   */
+  private static final ThreadLocal<BlockPool> BLOCKS =
+      ThreadLocal.withInitial(() -> new FixedBlockPool(20_000));
 
   /** Hashes a password to a PHC string. */
   String hash(byte[] password, byte[] salt) {
@@ -82,6 +91,7 @@ record Argon2id(int memoryKib, int iterations, int lanes) {
             .withMemoryAsKB(memoryKib)
             .withIterations(iterations)
             .withParallelism(lanes)
+            .withBlockPool(BLOCKS.get())
             .withSalt(salt)
             .withSecret(secret)
             .withAdditional(associated)
