@@ -133,7 +133,10 @@ final class ClientConnection {
 
   /** Returns whether the client has kept borrowed bytes waiting for this long. */
   synchronized boolean hasStalledFor(Duration time) {
-    return borrows() && nanoTime.getAsLong() - borrowingSinceNanos >= time.toNanos();
+    // While a handler works, it is the node that doesn't read.
+    boolean waitsForClient =
+        borrowsForWrite || borrowsForRead() && (exchange.isEmpty() || isAnswered);
+    return waitsForClient && nanoTime.getAsLong() - borrowingSinceNanos >= time.toNanos();
   }
 
   // --- requests

@@ -25,7 +25,7 @@ import org.apache.pekko.util.ByteString;
 final class OrderlyClose
     extends GraphStage<BidiShape<ByteString, ByteString, ByteString, ByteString>> {
 
-  /** For TLS to send its last record. After that it would wait for the client's for ever. */
+  /** For HTTP to end, and for TLS to send its last record. */
   private static final Duration LAST_RECORD = Duration.ofSeconds(1);
 
   private static final Duration LINGER = Duration.ofSeconds(2);

@@ -17,8 +17,8 @@ import java.util.Optional;
  * a snapshot or backup             4      4      8     16
  * recent events                    3      4      8     20
  * the log                         20     64     64     64
- * connections                     20     50    126    126
- * the {@link HeapBudget}          12      4     81    622
+ * connections                     20     50    134    134
+ * the {@link HeapBudget}          12      4     72    614
  * </pre>
  *
  * @param settings the values that replace those of the configuration
@@ -31,8 +31,8 @@ public record HeapPlan(Config settings, HeapBudget.Size budget, Optional<String>
   /** Classes' data, the configuration, accounts and the browser client. */
   private static final long IDLE_NODE = 34 * MIB;
 
-  /** The average of idle HTTPS connections and event streams. */
-  private static final long CONNECTION = 30 << 10;
+  /** An idle HTTPS connection takes 28 KiB, and an event stream 35. */
+  private static final long CONNECTION = 32 << 10;
 
   /** A recent event is kept as text and as a frame. */
   private static final int BYTES_PER_EVENT_CHARACTER = 4;
@@ -54,7 +54,7 @@ public record HeapPlan(Config settings, HeapBudget.Size budget, Optional<String>
   public static HeapPlan of(Config config, long heap) {
     // For the collector, and for work that only a few threads do at a time.
     long reserve = Math.max(16 * MIB, heap / 10);
-    long hashes = atMost(config, HASHES, heap < 320 * MIB ? 1 : 2);
+    long hashes = atMost(config, HASHES, heap < 340 * MIB ? 1 : 2);
     long hash = config.getLong("dchat.accounts.argon2id.memory-kib") * 1056;
     long snapshot = Math.clamp(heap / 50, 4 * MIB, 16 * MIB);
     long characters = atMost(config, EVENT_CHARACTERS, heap / 50 / BYTES_PER_EVENT_CHARACTER);
