@@ -2,6 +2,7 @@ package dchat.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.compat.OldJar;
 import dchat.storage.ReadOnlyDatabase;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,9 @@ class LargeJournalTest {
   @Test
   void a_node_with_128_mib_recovers_and_applies_64_mib_of_files() throws Exception {
     NodeProcess node = cluster.node(0);
+    if (Files.isRegularFile(OldJar.PREVIOUS)) {
+      node.useJar(OldJar.PREVIOUS);
+    }
     node.setJvmOptions(
         "-Xmx512m",
         "-Ddchat.raft.compaction.after-bytes=128MiB",
@@ -52,6 +56,7 @@ class LargeJournalTest {
     }
     Files.move(withoutFiles, node.data().resolve("chat.db"));
 
+    node.useThisVersion();
     node.setJvmOptions(
         "-XX:-UseSerialGC", "-XX:+UseG1GC", "-Xmx128m", "-XX:+ExitOnOutOfMemoryError");
     cluster.startAll();

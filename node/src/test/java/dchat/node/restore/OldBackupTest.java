@@ -31,7 +31,7 @@ class OldBackupTest {
   private static final String CHANGED =
       "'chat_session', 'chat_invitation', 'chat_reset', 'chat_hook_call', 'chat_push',"
           + " 'chat_account', 'chat_conversation', 'chat_two_factor', 'chat_page',"
-          + " 'chat_hook_alarm'";
+          + " 'chat_hook_alarm', 'chat_mail'";
 
   @TempDir Path folder;
 
@@ -68,6 +68,8 @@ class OldBackupTest {
               + " ('SELECT * FROM chat_file_part ORDER BY file, number'),"
               + " ('SELECT * FROM chat_page WHERE state NOT IN (''waiting'', ''restored'')'),"
               + " ('SELECT hook, pages, expect_ms, heard_at, silent FROM chat_hook_alarm'),"
+              + " ('SELECT account, address, status, secret, since, at, to_confirm, mailed_at,"
+              + " read_index FROM chat_mail WHERE status <> ''unconfirmed'''),"
               + " ('SELECT account, secret, used_step FROM chat_two_factor'),"
               + " ('SELECT id, kind, state, name, topic, owner FROM chat_conversation')";
       for (var table : expected.rows(tables)) {
@@ -84,6 +86,11 @@ class OldBackupTest {
           .isEmpty();
       assertThat(actual.rows("SELECT * FROM chat_two_factor WHERE recovery <> ''")).isEmpty();
       assertThat(actual.rows("SELECT * FROM chat_hook_alarm WHERE since <> 0")).isEmpty();
+      assertThat(
+              actual.rows(
+                  "SELECT * FROM chat_mail WHERE status = 'unconfirmed'"
+                      + " OR mailed_index <> (SELECT log_index FROM chat_applied)"))
+          .isEmpty();
     }
     try (var chat = new SingleNode(restored, Map.of("dchat.node.cluster-name", "new"))) {
       String token = chat.register("newcomer");
