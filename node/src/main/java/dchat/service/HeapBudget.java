@@ -173,11 +173,12 @@ public final class HeapBudget implements LogSpace {
 
     /**
      * Borrows memory for an answer that exists already, unless other answers have used up their
-     * share. The size isn't checked, or the largest answers could never be sent.
+     * share. A very large one needs only a quarter of that, or it could never be sent.
      */
     public boolean tryKeep(long answerBytes) {
       synchronized (HeapBudget.this) {
-        return others(Use.ANSWER) < share(Use.ANSWER)
+        long share = share(Use.ANSWER);
+        return others(Use.ANSWER) + Math.min(answerBytes, share / 4) <= share
             && others(Use.MESSAGE) < share(Use.MESSAGE)
             && change(Use.ANSWER, answerBytes);
       }

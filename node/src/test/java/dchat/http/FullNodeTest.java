@@ -177,6 +177,7 @@ class FullNodeTest extends HttpTest {
     useUp(Use.MESSAGE);
     assertThat(node.get("/ready").status()).isEqualTo(200);
     assertThat(node.get("/v1/cluster").status()).isEqualTo(200);
+    assertThat(status(send(get("/v1/events?after=" + node.feed.last())))).isEqualTo("200");
     assertThat(say("hi").status()).isEqualTo(200);
     assertProblem(say("x".repeat(5_000)), 503, "overloaded");
     assertThat(rest(send("GET /live HTTP/1.1\r\nCookie: " + "x".repeat(20_000))))
@@ -203,6 +204,18 @@ class FullNodeTest extends HttpTest {
     } catch (IOException e) {
       throw new AssertionError(e);
     }
+  }
+
+  @Test
+  void slow_readers_of_the_whole_history_leave_room_for_pages_and_new_streams() throws Exception {
+    start();
+    writeLongMessages(400);
+    int readers = 0;
+    while (status(send(get("/messages"))).equals("200")) {
+      assertThat(++readers).isLessThan(100);
+    }
+    assertThat(node.get(ROOM).status()).isEqualTo(200);
+    assertThat(status(send(get("/v1/events")))).isEqualTo("200");
   }
 
   @Test

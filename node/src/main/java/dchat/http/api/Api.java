@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -64,6 +65,9 @@ public final class Api {
 
   private static final String OTHER_ROUTE = "other";
   private static final List<String> METHODS = List.of("GET", "POST", "PUT", "PATCH", "DELETE");
+
+  /** The cluster's state is needed most when a node is full, and a stream borrows for itself. */
+  private static final Set<String> WITHOUT_QUERY = Set.of("/v1/cluster", "/v1/events");
 
   private final RejectionHandler methodNotAllowed =
       RejectionHandler.newBuilder().handleAll(MethodRejection.class, this::notAllowed).build();
@@ -272,9 +276,8 @@ public final class Api {
       Function<Request, CompletionStage<HttpResponse>> endpoint) {
     return request -> {
       Exchange exchange = request.exchange();
-      // Clients and administrators need the cluster's state most when a node is full.
       if (!request.http().method().equals(HttpMethods.GET)
-          || request.http().getUri().getPathString().equals("/v1/cluster")) {
+          || WITHOUT_QUERY.contains(request.http().getUri().getPathString())) {
         return exchange.admit(Use.MESSAGE, 0).thenCompose(_ -> endpoint.apply(request));
       }
       return Sites.isProbe(request.http())

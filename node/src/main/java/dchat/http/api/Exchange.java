@@ -157,16 +157,20 @@ public final class Exchange {
   /** Returns a query's answer, or a refusal if it would wait in memory that others need. */
   HttpResponse keep(HttpResponse answer) {
     isStreamed = !answer.entity().isStrict();
-    long bytes =
-        isStreamed ? STREAMED_BYTES : answer.entity().getContentLengthOption().orElseThrow();
     if (use != Use.QUERY) {
       return answer;
     }
-    if (bytes <= SMALL_BYTES) {
-      content.release();
-      return answer;
+    if (isStreamed) {
+      // It may take as long as a download, and mustn't keep out the answers that fit into a page.
+      coversAnswer = content.tryBorrow(Use.TRANSFER, STREAMED_BYTES);
+    } else {
+      long bytes = answer.entity().getContentLengthOption().orElseThrow();
+      if (bytes <= SMALL_BYTES) {
+        content.release();
+        return answer;
+      }
+      coversAnswer = content.tryKeep(bytes);
     }
-    coversAnswer = content.tryKeep(bytes);
     return coversAnswer ? answer : refusal().response();
   }
 
@@ -174,7 +178,7 @@ public final class Exchange {
   public boolean covers(int sentBytes) {
     // A page is limited in characters, which take up to six bytes in JSON.
     if (coversAnswer && isStreamed && sentBytes > PAGE_BYTES) {
-      content.hold(use == Use.TRANSFER ? use : Use.ANSWER, 3L * sentBytes);
+      content.hold(Use.TRANSFER, 3L * sentBytes);
     }
     return coversAnswer;
   }
