@@ -88,7 +88,7 @@ enum Activity {
               .withHeader("Content-Type", "application/json")
               .withBody(content.alert());
       case UPLOAD ->
-          // The interim response shows that the node has admitted the transfer.
+          // The interim response shows that the node has begun to read the body.
           Request.of(owner, "PUT /v1/files/" + id + "?name=a.bin")
               .withHeader("Expect", "100-continue")
               .withBody(content.slides());

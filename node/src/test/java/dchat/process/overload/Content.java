@@ -28,7 +28,10 @@ record Content(
     chat.ask(node, Request.of(owner, "PUT /v1/rooms/long"));
     chat.ask(
         node, Request.of(owner, "PATCH /v1/policy").withJson("{\"files.mib-per-day\":100000}"));
-    String text = "{\"text\":\"%s\"}".formatted("needle " + "Donaudampfschifffahrtsgesellschaftskapitänsmütze — ".repeat(320));
+    String text =
+        "{\"text\":\"%s\"}"
+            .formatted(
+                "needle " + "Donaudampfschifffahrtsgesellschaftskapitänsmütze — ".repeat(320));
     for (int i = 0; i < LONG_MESSAGES; i++) {
       chat.ask(node, Request.of(owner, "PUT /v1/rooms/long/messages/long" + i).withJson(text));
     }

@@ -154,7 +154,8 @@ final class Load implements AutoCloseable {
           } catch (IOException e) {
             count("closed");
             // A slow request may be closed as idle, and so may the surplus of one address.
-            if (activity.pace == Pace.SENDS_SLOWLY || client.from() == Wave.CROWDED_ADDRESS) {
+            boolean isSlow = activity.pace == Pace.SENDS_SLOWLY && activity != Activity.UPLOAD;
+            if (isSlow || client.from() == Wave.CROWDED_ADDRESS) {
               return;
             }
             if (++silentCloses == MAX_SILENT_CLOSES) {
@@ -199,7 +200,7 @@ final class Load implements AutoCloseable {
           connection.waitWithoutLimit();
           response = connection.readHead();
         } catch (IOException e) {
-          report("began with 100 and was cut: " + e);
+          report("got no answer after the node had asked for its body: " + e);
           return true;
         }
       }

@@ -201,6 +201,7 @@ class OverloadTest {
     long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
     List<Long> nodes = chat.nodes().stream().map(node -> node.cpuTime().toSeconds()).toList();
     long own = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toSeconds();
-    System.out.printf("%4d s, CPU of the nodes %s and the test %d: %s%n", seconds, nodes, own, text);
+    System.out.printf(
+        "%4d s, CPU of the nodes %s and the test %d: %s%n", seconds, nodes, own, text);
   }
 }

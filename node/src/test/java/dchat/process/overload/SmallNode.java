@@ -20,8 +20,10 @@ import java.util.Optional;
 final class SmallNode {
   static final String ADMIN_TOKEN = "an-admin-token-for-all-nodes";
 
-  private static final Optional<String> OTHER_JAR = Optional.ofNullable(System.getProperty("dchat.overload.jar"));
-  private static final Path JAR = Path.of(OTHER_JAR.orElse("target/dchat-node.jar")).toAbsolutePath();
+  private static final Optional<String> OTHER_JAR =
+      Optional.ofNullable(System.getProperty("dchat.overload.jar"));
+  private static final Path JAR =
+      Path.of(OTHER_JAR.orElse("target/dchat-node.jar")).toAbsolutePath();
 
   /**
    * No limit differs from its default. The election timeouts keep a busy machine from causing
@@ -112,7 +114,9 @@ final class SmallNode {
 
   /** Returns the CPU time since the last start. */
   Duration cpuTime() {
-    return Optional.ofNullable(process).flatMap(one -> one.info().totalCpuDuration()).orElse(Duration.ZERO);
+    return Optional.ofNullable(process)
+        .flatMap(one -> one.info().totalCpuDuration())
+        .orElse(Duration.ZERO);
   }
 
   private List<String> log() {

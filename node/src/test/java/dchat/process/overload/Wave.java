@@ -20,6 +20,14 @@ record Wave(Map<Activity, Integer> counts, List<Client> clients) {
   static final int CROWDED_ADDRESS = 60;
 
   private static final int MAX_FACTOR = 10;
+
+  /**
+   * A little more than {@code max-connections}. Further clients would cost minutes, and only be
+   * refused.
+   */
+  private static final int MAX_CROWD = 4500;
+
+  private static final int MAX_OTHERS = 800;
   private static final int ADDRESSES = 58;
 
   /**
@@ -54,7 +62,8 @@ record Wave(Map<Activity, Integer> counts, List<Client> clients) {
     List<Client> clients = new ArrayList<>();
     for (int i = 0; i < mix.size(); i++) {
       Activity activity = mix.get(i);
-      int count = (int) Math.ceil(activity.fitting(heapMib) * factor * weights[i] / sum);
+      int wanted = (int) Math.ceil(activity.fitting(heapMib) * factor * weights[i] / sum);
+      int count = Math.min(wanted, activity.isCrowd() ? MAX_CROWD : MAX_OTHERS);
       counts.put(activity, count);
       // A crowd tends to come last. Otherwise the node would refuse all expensive clients unseen.
       double begin = random.nextDouble() + (activity.isCrowd() ? 0.7 : 0);
