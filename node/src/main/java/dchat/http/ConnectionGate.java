@@ -43,8 +43,8 @@ final class ConnectionGate {
   /** Without this, the members of a crowd would close each other's connections unanswered. */
   private static final Duration GRACE = Duration.ofSeconds(2);
 
-  /** Beyond this usage of the budget, a large head or body may be refused. */
-  private static final double SHORTAGE = 0.95;
+  /** From about this usage of the budget, large answers and new streams are refused. */
+  private static final double SHORTAGE = 0.7;
 
   private static final int SPARE_PER_ADDRESS = 32;
   private static final AttributeKey<Boolean> OVER_LIMIT =
