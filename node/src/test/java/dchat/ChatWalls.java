@@ -95,6 +95,7 @@ final class ChatWalls {
   private static final Pattern WRITING_METHOD =
       Pattern.compile(
           "dchat\\.storage\\.Statements\\.(update|execute)\\(.*"
+              + "|dchat\\.storage\\.RowInserts\\.(add|flush)\\(.*"
               + "|java\\.sql\\.\\w+\\.execute(Update|Batch)\\(.*"
               + "|org\\.jdbi\\..*\\.(execute|createUpdate|createBatch|prepareBatch)\\(.*");
 

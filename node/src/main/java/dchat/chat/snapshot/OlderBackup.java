@@ -4,6 +4,7 @@ import dchat.chat.ChatStateMachine;
 import dchat.chat.ChatStorageException;
 import dchat.chat.SqlDialect;
 import dchat.raft.StateMachine;
+import dchat.storage.RowInserts;
 import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;

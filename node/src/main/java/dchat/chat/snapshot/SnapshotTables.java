@@ -4,6 +4,7 @@ import dchat.chat.ChatView;
 import dchat.chat.SqlDialect;
 import dchat.chat.file.FileTables;
 import dchat.chat.file.PartKey;
+import dchat.storage.RowInserts;
 import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;

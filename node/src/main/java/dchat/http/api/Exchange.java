@@ -210,6 +210,11 @@ public final class Exchange {
     return ended;
   }
 
+  /** Runs an action then. */
+  public void atEnd(Runnable action) {
+    ended.thenRun(action);
+  }
+
   /** Gives everything back. Call it once. */
   public void end() {
     head.close();

@@ -73,7 +73,7 @@ public final class BackupEndpoint extends Endpoint {
         stream.response(
             onVirtualThread(() -> refusal(await(verdict), local)).toCompletableFuture(),
             held,
-            request.exchange().ended());
+            request.exchange()::atEnd);
     proposals.note(request, "backup", consensus.status().self().value());
     String verified =
         known.map(found -> Boolean.toString(found == Verdict.VERIFIED)).orElse("pending");

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -36,18 +36,18 @@ final class BackupStream {
   /**
    * @param refusal no row is sent before it completes; a problem breaks the connection
    * @param files those to leave out, for an incremental backup
-   * @param ended completes at the end of the request, even if its response is never sent
+   * @param atEnd runs an action at the end of the request, even if its response is never sent
    */
   HttpResponse response(
       CompletableFuture<Optional<Problem>> refusal,
       Optional<HeldFiles> files,
-      CompletionStage<?> ended) {
+      Consumer<Runnable> atEnd) {
     if (!underWay.compareAndSet(false, true)) {
       throw another();
     }
     // Whichever comes first, the stream or the request's end, is responsible for the next turn.
     var isTaken = new AtomicBoolean();
-    ended.thenRun(
+    atEnd.accept(
         () -> {
           if (!isTaken.getAndSet(true)) {
             underWay.set(false);

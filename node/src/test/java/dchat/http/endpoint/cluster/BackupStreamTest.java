@@ -47,9 +47,8 @@ class BackupStreamTest {
               return emptyBackup();
             });
     var firstEnded = new CompletableFuture<Void>();
-    Supplier<HttpResponse> another =
-        () -> backups.response(verified, Optional.empty(), new CompletableFuture<>());
-    HttpResponse first = backups.response(verified, Optional.empty(), firstEnded);
+    Supplier<HttpResponse> another = () -> backups.response(verified, Optional.empty(), _ -> {});
+    HttpResponse first = backups.response(verified, Optional.empty(), firstEnded::thenRun);
     assertThatThrownBy(another::get).isInstanceOf(ProblemException.class);
 
     CompletableFuture<Done> made = read(first);
@@ -65,9 +64,8 @@ class BackupStreamTest {
   void a_backup_that_is_never_sent_blocks_no_other() {
     var verified = CompletableFuture.completedFuture(Optional.<Problem>empty());
     var backups = new BackupStream(BackupStreamTest::emptyBackup);
-    backups.response(verified, Optional.empty(), CompletableFuture.completedFuture(null));
-    assertThat(read(backups.response(verified, Optional.empty(), new CompletableFuture<>())))
-        .succeedsWithin(TIMEOUT);
+    backups.response(verified, Optional.empty(), Runnable::run);
+    assertThat(read(backups.response(verified, Optional.empty(), _ -> {}))).succeedsWithin(TIMEOUT);
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dchat.chat.snapshot;
+package dchat.storage;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
