@@ -7,7 +7,8 @@ import java.util.function.Function;
 
 /**
  * Reads the bodies that senders post to webhooks. Large ones wait for one thread, because
- * converting one can take a second and fifty times its size. Thread-safe.
+ * converting one can take a second and about ten times its size, which the heap's reserve covers.
+ * Thread-safe.
  */
 final class LargeBodies {
   /** Alerts of a large outage may be longer than any command. */

@@ -1,7 +1,7 @@
 package dchat.webhook;
 
+import dchat.slack.Values;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Cleans and shortens what programs send. */
 final class Lines {
@@ -28,12 +28,8 @@ final class Lines {
         .filter(c -> c == '\n' || c == '\t' || !Character.isISOControl(c))
         .map(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE ? '\uFFFD' : c)
         .forEach(clean::appendCodePoint);
-    return clean
-        .toString()
-        .lines()
-        .map(String::stripTrailing)
-        .dropWhile(String::isEmpty)
-        .collect(Collectors.joining("\n"))
+    return Values.joinedLines(
+            clean.toString().lines().map(String::stripTrailing).dropWhile(String::isEmpty))
         .stripTrailing();
   }
 
@@ -72,6 +68,6 @@ final class Lines {
   }
 
   private static boolean endsInCode(String text) {
-    return text.split(FENCE, -1).length % 2 == 0;
+    return Pattern.compile(FENCE).matcher(text).results().count() % 2 == 1;
   }
 }

@@ -4,12 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.Charset;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads {@code application/x-www-form-urlencoded}. {@code curl -d} declares this type for any text
@@ -32,13 +33,29 @@ final class UrlEncodedForm {
   static List<Map.Entry<String, String>> fields(String body, Charset declared) {
     // Escapes stand for bytes between ASCII characters, which UTF-16 doesn't have.
     Charset charset = declared.canEncode() && "%".getBytes(declared).length == 1 ? declared : UTF_8;
-    List<String> fields = Arrays.stream(body.split("&")).filter(one -> !one.isEmpty()).toList();
-    if (fields.stream().allMatch(field -> ENCODED_FIELD.matcher(field).matches())) {
-      return fields.stream().map(field -> field(field, charset, false)).toList();
+    if (split(body).allMatch(field -> ENCODED_FIELD.matcher(field).matches())) {
+      return bounded(split(body).map(field -> field(field, charset, false)));
     }
     return BEGINNING.matcher(body).lookingAt()
-        ? BETWEEN_KNOWN_FIELDS.splitAsStream(body).map(one -> field(one, charset, true)).toList()
+        ? bounded(BETWEEN_KNOWN_FIELDS.splitAsStream(body).map(one -> field(one, charset, true)))
         : List.of();
+  }
+
+  /** Keeps only enough of an oversized form to show that it is one, and has a message. */
+  private static List<Map.Entry<String, String>> bounded(Stream<Map.Entry<String, String>> fields) {
+    var count = new AtomicInteger();
+    return fields
+        .filter(
+            field ->
+                count.getAndIncrement() <= HookBody.MAX_FIELDS
+                    || field.getKey().equals("payload")
+                    || field.getKey().equals("text"))
+        .limit(HookBody.MAX_FIELDS + 2)
+        .toList();
+  }
+
+  private static Stream<String> split(String body) {
+    return Pattern.compile("&").splitAsStream(body).filter(field -> !field.isEmpty());
   }
 
   private static Map.Entry<String, String> field(String field, Charset charset, boolean byHand) {

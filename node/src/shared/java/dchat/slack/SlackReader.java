@@ -105,7 +105,8 @@ public final class SlackReader {
   private static boolean repeats(String text, String rest) {
     String others = comparable(rest);
     int from = 0;
-    for (String line : text.lines().map(SlackReader::comparable).toList()) {
+    Iterable<String> lines = text.lines().map(SlackReader::comparable)::iterator;
+    for (String line : lines) {
       if (!line.isBlank()) {
         int at = line.length() > MAX_SEARCHED_LINE ? -1 : others.indexOf(line, from);
         if (at < 0) {

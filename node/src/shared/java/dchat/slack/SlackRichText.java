@@ -5,9 +5,9 @@ import static dchat.slack.Values.joined;
 import static dchat.slack.Values.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -82,16 +82,24 @@ final class SlackRichText {
   /** Clients need the signs in each line, and right next to the words. */
   private static String styled(String text, String signs) {
     String closing = new StringBuilder(signs).reverse().toString();
-    return Arrays.stream(text.split("\n", -1))
-        .map(
-            line -> {
-              int start = line.length() - line.stripLeading().length();
-              int end = line.stripTrailing().length();
-              return line.isBlank()
-                  ? line
-                  : line.substring(0, start) + signs + line.strip() + closing + line.substring(end);
-            })
-        .collect(Collectors.joining("\n"));
+    // The stream would drop empty lines at the end.
+    String spaces = text.substring(text.stripTrailing().length());
+    return Values.joinedLines(
+            Pattern.compile("\n")
+                .splitAsStream(text.stripTrailing())
+                .map(
+                    line -> {
+                      int start = line.length() - line.stripLeading().length();
+                      int end = line.stripTrailing().length();
+                      return line.isBlank()
+                          ? line
+                          : line.substring(0, start)
+                              + signs
+                              + line.strip()
+                              + closing
+                              + line.substring(end);
+                    }))
+        + spaces;
   }
 
   private String piece(JsonNode piece) {

@@ -302,8 +302,10 @@ class HooksTest extends HttpTest {
   @Test
   void a_form_with_too_many_fields_is_refused() {
     String type = "application/x-www-form-urlencoded";
-    Reply reply = post(add("alerts"), "text=x" + "&a=".repeat(100), "Content-Type", type);
-    assertProblem(reply, 400, "bad-request");
+    String path = add("alerts");
+    for (String form : List.of("text=x" + "&a=".repeat(100), "a=&".repeat(300_000) + "text=x")) {
+      assertProblem(post(path, form, "Content-Type", type), 400, "bad-request");
+    }
   }
 
   @Test
