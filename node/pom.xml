@@ -416,6 +416,7 @@
               <jvmFlag>-XX:+UnlockExperimentalVMOptions</jvmFlag>
               <jvmFlag>-XX:G1MaxNewSizePercent=35</jvmFlag>
               <jvmFlag>-XX:-ClassUnloadingWithConcurrentMark</jvmFlag>
+              <jvmFlag>-XX:MetaspaceSize=512m</jvmFlag>
               <jvmFlag>-XX:+UseTransparentHugePages</jvmFlag>
               <jvmFlag>-XX:InlineSmallCode=1000</jvmFlag>
               <jvmFlag>-Xss16m</jvmFlag>
