@@ -3,6 +3,7 @@
 
 import { dayIn, timeOf } from '../messages/text.js';
 import { h } from '../preact.js';
+import { isChatFull } from '../state/model.js';
 
 /** @param {{model: import('../state/model.js').Model}} props */
 export function OfflineNote({ model }) {
@@ -14,5 +15,5 @@ export function OfflineNote({ model }) {
   const sending = outbox.some(({ stored }) => stored === false)
     ? 'Keep this page open to send your messages.'
     : 'What you write is sent later.';
-  return h('p', { class: 'trouble copy' }, h('span', null, h('b', null, 'Offline. '), `${shown} ${sending}`));
+  return h('p', { class: 'trouble copy' }, h('span', null, h('b', null, isChatFull(model) ? 'The chat is full at the moment. ' : 'Offline. '), `${shown} ${sending}`));
 }

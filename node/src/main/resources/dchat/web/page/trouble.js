@@ -8,7 +8,7 @@ import { coverOf } from './covers.js';
 import { copy } from './input.js';
 import { OfflineNote } from '../offline/note.js';
 import { PageBar } from '../paging/views.js';
-import { showsCluster } from '../state/model.js';
+import { isChatFull, showsCluster } from '../state/model.js';
 import { PROXY_LOGIN } from '../api/nodes.js';
 
 const ONE_SERVER = 'This browser reaches only one of the chat’s servers. If that one fails, you will be offline while the chat keeps running. '
@@ -48,9 +48,6 @@ const reminderNote = ({ index, message, words }, all, actions) =>
 /** @param {() => void} act */
 const dismiss = (act) => h('button', { class: 'quiet', 'aria-label': 'Dismiss', onClick: act }, '×');
 
-/** Longer than the page waits before it asks a full node again. */
-const FULL_FOR = 45_000;
-
 /** @param {string[]} urls */
 const links = (urls) => urls.map((url, at) => [at > 0 && ', ', h('a', { href: url }, new URL(url).host)]);
 
@@ -71,7 +68,7 @@ function Outage({ model }) {
     const cause = showsCluster(model) ? 'There is no leader, probably because too few nodes are running.' : 'Too few of the chat’s servers are running.';
     return h('p', { class: 'trouble' }, brief, h('span', { class: 'full' }, `${cause} You can read. ${kept}`));
   }
-  const cause = model.now - model.fullAt < FULL_FOR ? 'The chat is full at the moment.' : 'No server answers.';
+  const cause = isChatFull(model) ? 'The chat is full at the moment.' : 'No server answers.';
   const others = urls.filter((url) => url !== location.origin && urls.includes(location.origin));
   const text = waiting.map((line) => line.text).join('\n');
   return h('p', { class: 'trouble' }, brief,
