@@ -212,7 +212,7 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
         Tags.empty(),
         now -> now.load().isOverloaded() ? 1 : 0);
     gauge(
-        "dchat.http.event.streams.max",
+        "dchat.http.event.streams.limit",
         "How many event streams the node accepts",
         Tags.empty(),
         now -> now.load().streams().max());

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests run with mixed versions of Pekko because of its TestKit. The packaged node must not. */
 @Tag("processes")
+@Tag("extended")
+@Tag("upgrades")
 class PekkoVersionTest {
   /** These are separate projects, with their own versions. */
   private static final String NOT_CORE = "lib/pekko-(http|http-core|parsing|persistence-jdbc)_.*";
