@@ -408,13 +408,14 @@
               <!-- Those of jvm.options, which says why. -->
               <jvmFlag>-XX:+AlwaysActAsServerClassMachine</jvmFlag>
               <jvmFlag>-XX:MaxGCPauseMillis=50</jvmFlag>
-              <jvmFlag>-XX:GCTimeRatio=2</jvmFlag>
+              <jvmFlag>-XX:GCTimeRatio=1</jvmFlag>
               <jvmFlag>-XX:InitialRAMPercentage=0</jvmFlag>
               <jvmFlag>-XX:MinHeapSize=32m</jvmFlag>
               <jvmFlag>-XX:MaxHeapFreeRatio=50</jvmFlag>
               <jvmFlag>-XX:InitiatingHeapOccupancyPercent=60</jvmFlag>
               <jvmFlag>-XX:+UnlockExperimentalVMOptions</jvmFlag>
               <jvmFlag>-XX:G1MaxNewSizePercent=35</jvmFlag>
+              <jvmFlag>-XX:G1ExpandByPercentOfAvailable=1</jvmFlag>
               <jvmFlag>-XX:-ClassUnloadingWithConcurrentMark</jvmFlag>
               <jvmFlag>-XX:MetaspaceSize=512m</jvmFlag>
               <jvmFlag>-XX:+UseTransparentHugePages</jvmFlag>

@@ -25,7 +25,7 @@ final class HeapTrimmer {
   private static final Duration DECIDE_EVERY = Duration.ofSeconds(10);
 
   /** Only a marking finds what has become garbage, such as the connections of people who left. */
-  private static final Duration TRIM_EVERY = Duration.ofMinutes(2);
+  private static final Duration TRIM_EVERY = Duration.ofSeconds(40);
 
   /** A node that collects every second by itself gets no periodic collections. */
   private static final Duration GIVE_UP_AFTER = Duration.ofSeconds(30);

@@ -53,9 +53,9 @@ class HeapTrimmerTest {
   }
 
   @Test
-  void a_heap_that_looks_full_is_searched_for_garbage_every_two_minutes() {
+  void a_heap_that_looks_full_is_searched_for_garbage_every_forty_seconds() {
     for (int round = 0; round < 3; round++) {
-      assertThat(collectingSecondsOf(119)).isZero();
+      assertThat(collectingSecondsOf(39)).isZero();
       assertThat(collectingSecondsOf(1)).isOne();
       markings += 2;
       assertThat(collectingSecondsOf(1)).isZero();
@@ -67,7 +67,7 @@ class HeapTrimmerTest {
     committedMib = 1024;
     assertThat(collectingSecondsOf(10)).isOne();
     markings += 2;
-    assertThat(collectingSecondsOf(61)).isZero();
+    assertThat(collectingSecondsOf(21)).isZero();
     committedMib += 16;
     assertThat(collectingSecondsOf(10)).isOne();
   }
