@@ -57,6 +57,10 @@ public final class Presence {
     return everywhere;
   }
 
+  public boolean isConnectedHere(long account) {
+    return here.containsKey(account);
+  }
+
   /** Returns the accounts that are connected to this node. */
   Set<Long> connectedHere() {
     return new TreeSet<>(here.keySet());

@@ -111,6 +111,21 @@ class FullNodeTest extends HttpTest {
   }
 
   @Test
+  void somebody_who_is_connected_to_a_full_node_can_replace_their_stream() throws Exception {
+    start("max-connections = 40");
+    Person ann = Person.registered(node, "ann");
+    String session = "Authorization: Bearer " + ann.token() + "\r\n";
+    assertThat(status(send(get("/v1/events", session)))).isEqualTo("200");
+    Await.until("ann is connected", TIMEOUT, () -> !node.presence.connected().isEmpty());
+    for (int i = 0; i < 35; i++) {
+      assertThat(status(send(get("/v1/events")))).isEqualTo("200");
+    }
+    assertThat(rest(send(get("/v1/events")))).startsWith("HTTP/1.1 503");
+    Await.until(
+        "ann gets a second stream", TIMEOUT, () -> ann.get("/v1/events?follow=false").status() == 200);
+  }
+
+  @Test
   void a_full_node_closes_the_connection_that_has_been_idle_longest() throws Exception {
     start("max-connections = 3");
     Socket stream = send(get("/v1/events"));

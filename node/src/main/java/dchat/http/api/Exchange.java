@@ -95,8 +95,21 @@ public final class Exchange {
    * @return fails with a {@code ProblemException} if it doesn't fit
    */
   public CompletionStage<Done> admit(Use wanted, long bytes) {
+    return admit(wanted, bytes, 0);
+  }
+
+  /**
+   * The same for an event stream.
+   *
+   * @param isConnected whether its reader has a stream here, which this one probably replaces
+   */
+  public CompletionStage<Done> admitStream(long bytes, boolean isConnected) {
+    return admit(Use.ANSWER, bytes, isConnected ? capacity.connections() / 40 : 0);
+  }
+
+  private CompletionStage<Done> admit(Use wanted, long bytes, int moreConnections) {
     become(wanted);
-    if (capacity.busy().get() > capacity.connectionsFor(wanted)) {
+    if (capacity.busy().get() > capacity.connectionsFor(wanted) + moreConnections) {
       lacksConnection = true;
       return CompletableFuture.failedFuture(refusal().asException());
     }

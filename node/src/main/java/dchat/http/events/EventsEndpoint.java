@@ -28,7 +28,6 @@ import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
 import dchat.service.HeapBudget;
-import dchat.service.HeapBudget.Use;
 import dchat.service.Services;
 import java.net.InetAddress;
 import java.util.List;
@@ -127,8 +126,10 @@ public final class EventsEndpoint {
     // Events in memory are shared. A snapshot, or a page from the tables, is this reader's own.
     boolean isBehind =
         range.until().isPresent() || range.after().stream().noneMatch(feed::hasAllAfter);
+    boolean isConnected =
+        reader.filter(member -> services.presence().isConnectedHere(member.id())).isPresent();
     return exchange
-        .admit(Use.ANSWER, isBehind ? Exchange.PAGE_BYTES : 0)
+        .admitStream(isBehind ? Exchange.PAGE_BYTES : 0, isConnected)
         .thenApply(_ -> response(stream(range, scope, reader, address, ban, exchange.content())))
         .thenApply(response -> withReplayHeader(response, range, scope));
   }
