@@ -135,7 +135,8 @@ final class ClientConnection {
   synchronized boolean hasStalledFor(Duration time) {
     // While a handler works, it is the node that doesn't read.
     boolean waitsForClient =
-        borrowsForWrite || borrowsForRead() && (exchange.isEmpty() || isAnswered);
+        borrowsForWrite
+            || borrowsForRead() && !responded.isDone() && (exchange.isEmpty() || isAnswered);
     return waitsForClient && nanoTime.getAsLong() - borrowingSinceNanos >= time.toNanos();
   }
 
@@ -169,6 +170,7 @@ final class ClientConnection {
     synchronized (this) {
       isAnswered = true;
       hasBodyEnded = !isStreamed;
+      borrowingSinceNanos = nanoTime.getAsLong();
     }
     endExchangeIfOver();
   }

@@ -38,8 +38,8 @@ final class OrderlyClose
   /** A socket takes this many bytes even if the client doesn't read. */
   private static final int SEND_BUFFER = 16 * 1024;
 
-  /** The socket pulls before it has finished a write, so a larger one is followed by its end. */
-  private static final int MAX_UNCONFIRMED_BYTES = 32 * 1024;
+  /** The socket pulls before it has finished a write, so only small writes show its progress. */
+  private static final int MAX_WRITE_BYTES = 32 * 1024;
 
   /** Not a 400, which would keep clients from trying their other nodes. */
   private static final ByteString NEEDS_HTTPS =
@@ -94,7 +94,8 @@ final class OrderlyClose
   private final class Logic extends TimerGraphStageLogic {
     private long activeNanos = nanoTime.getAsLong();
     private long sentBytes;
-    private ByteString lastByte = ByteString.emptyByteString();
+    private ByteString unsent = ByteString.emptyByteString();
+    private boolean isStillSending;
     private boolean awaitsHandshake = encrypted;
 
     Logic() {
@@ -109,15 +110,8 @@ final class OrderlyClose
           new AbstractInHandler() {
             @Override
             public void onPush() {
-              ByteString bytes = grab(fromServer);
-              activeNanos = nanoTime.getAsLong();
-              sentBytes += bytes.size();
-              connection.progressed();
-              if (bytes.size() > MAX_UNCONFIRMED_BYTES) {
-                lastByte = ByteString.fromInts(bytes.last());
-                bytes = bytes.dropRight(1);
-              }
-              push(toClient, bytes);
+              unsent = grab(fromServer);
+              sendPiece();
             }
 
             @Override
@@ -139,9 +133,8 @@ final class OrderlyClose
           new AbstractOutHandler() {
             @Override
             public void onPull() {
-              if (lastByte.nonEmpty()) {
-                push(toClient, lastByte);
-                lastByte = ByteString.emptyByteString();
+              if (unsent.nonEmpty()) {
+                sendPiece();
               } else if (isClosed(fromServer)) {
                 finish();
               } else {
@@ -149,6 +142,19 @@ final class OrderlyClose
               }
             }
           });
+    }
+
+    private void sendPiece() {
+      ByteString piece = unsent.take(MAX_WRITE_BYTES);
+      unsent = unsent.drop(piece.size());
+      // A slice would keep the whole response while nothing counts it any more.
+      if (unsent.nonEmpty() && unsent.size() <= MAX_WRITE_BYTES) {
+        unsent = unsent.compact();
+      }
+      activeNanos = nanoTime.getAsLong();
+      sentBytes += piece.size();
+      connection.progressed();
+      push(toClient, piece);
     }
 
     private void passRequests() {
@@ -159,6 +165,7 @@ final class OrderlyClose
             public void onPush() {
               ByteString bytes = grab(fromClient);
               if (isClosed(toServer)) {
+                isStillSending = true;
                 discard();
               } else if (awaitsHandshake && bytes.nonEmpty() && bytes.head() >= 'A') {
                 emit(toClient, NEEDS_HTTPS, () -> finish());
@@ -265,7 +272,7 @@ final class OrderlyClose
     }
 
     private Duration linger() {
-      Duration usual = connection.dismissed.isDone() ? SHORT_LINGER : LINGER;
+      Duration usual = connection.dismissed.isDone() && !isStillSending ? SHORT_LINGER : LINGER;
       return mayBeStuck() ? idleTimeout : usual;
     }
 

@@ -122,7 +122,9 @@ class FullNodeTest extends HttpTest {
     }
     assertThat(rest(send(get("/v1/events")))).startsWith("HTTP/1.1 503");
     Await.until(
-        "ann gets a second stream", TIMEOUT, () -> ann.get("/v1/events?follow=false").status() == 200);
+        "ann gets a second stream",
+        TIMEOUT,
+        () -> ann.get("/v1/events?follow=false").status() == 200);
   }
 
   @Test

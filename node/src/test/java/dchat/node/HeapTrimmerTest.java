@@ -3,10 +3,8 @@ package dchat.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dchat.node.HeapTrimmer.Reading;
 import dchat.process.Await;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -85,7 +83,7 @@ class HeapTrimmerTest {
   @Test
   void a_trim_without_markings_ends() {
     committedMib = 400;
-    assertThat(collectingSecondsOf(100)).isEqualTo(30);
+    assertThat(collectingSecondsOf(70)).isEqualTo(30);
   }
 
   @ParameterizedTest
@@ -140,7 +138,8 @@ class HeapTrimmerTest {
       Await.until(
           "the heap is small after two markings",
           Duration.ofMinutes(5),
-          () -> HeapTrimmer.read().committedBytes() < 64 << 20 && HeapTrimmer.read().markings() > 1);
+          () ->
+              HeapTrimmer.read().committedBytes() < 64 << 20 && HeapTrimmer.read().markings() > 1);
       System.out.println("has shrunk");
     }
   }

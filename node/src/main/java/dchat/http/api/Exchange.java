@@ -38,6 +38,9 @@ public final class Exchange {
   /** A body is held as bytes, as text and as a command. */
   private static final int BODY_COPIES = 3;
 
+  /** Up to this usage, lists get memory although transfers have taken their half of the budget. */
+  private static final double FEW_LISTS = 0.6;
+
   private static final Duration TRANSFER_WAIT = Duration.ofSeconds(10);
 
   /** The terminal's commands wait two seconds for a node. */
@@ -175,7 +178,9 @@ public final class Exchange {
     }
     if (isStreamed) {
       // It may take as long as a download, and mustn't keep out the answers that fit into a page.
-      coversAnswer = content.tryBorrow(Use.TRANSFER, STREAMED_BYTES);
+      coversAnswer =
+          content.tryBorrow(Use.TRANSFER, STREAMED_BYTES)
+              || capacity.budget().usage() < FEW_LISTS && content.tryKeep(STREAMED_BYTES);
     } else {
       long bytes = answer.entity().getContentLengthOption().orElseThrow();
       if (bytes <= SMALL_BYTES) {
