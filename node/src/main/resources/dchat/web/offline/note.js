@@ -15,5 +15,14 @@ export function OfflineNote({ model }) {
   const sending = outbox.some(({ stored }) => stored === false)
     ? 'Keep this page open to send your messages.'
     : 'What you write is sent later.';
-  return h('p', { class: 'trouble copy' }, h('span', null, h('b', null, isChatFull(model) ? 'The chat is full at the moment. ' : 'Offline. '), `${shown} ${sending}`));
+  return h(
+    'p',
+    { class: 'trouble copy' },
+    h(
+      'span',
+      null,
+      h('b', null, isChatFull(model) ? 'The chat is full at the moment. ' : 'Offline. '),
+      `${shown} ${sending}`,
+    ),
+  );
 }
