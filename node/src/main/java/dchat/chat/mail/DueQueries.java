@@ -131,8 +131,9 @@ public final class DueQueries {
 
   /** Returns the addresses to consider, except those of people whom single sign-on refuses. */
   public List<Mailbox> mailboxes(Topic topic) {
+    String query = topic.query + "ORDER BY x.account";
     return reading.withHandle(
-        handle -> handle.createQuery(topic.query).map((row, context) -> mailbox(row)).list());
+        handle -> handle.createQuery(query).map((row, context) -> mailbox(row)).list());
   }
 
   /** The same for one account. */
