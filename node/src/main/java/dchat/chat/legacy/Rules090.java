@@ -1,9 +1,7 @@
 package dchat.chat.legacy;
 
-import dchat.chat.RuleSet;
-
 /** The rules of 0.9.0 to 0.11.0, for formats 13 and 14, where they differ from today's. */
-public class Rules090 extends RuleSet {
+public class Rules090 extends Rules0120 {
   @Override
   public boolean remembersAdmittedGroups() {
     return false;
