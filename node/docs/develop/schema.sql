@@ -35,7 +35,8 @@ CREATE UNIQUE INDEX chat_account_by_name ON chat_account (lower(name)) WHERE del
 
 CREATE TABLE chat_password (
   account INTEGER PRIMARY KEY,
-  phc     TEXT NOT NULL
+  phc     TEXT NOT NULL,
+  is_fallback INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 
 CREATE TABLE chat_invitation (

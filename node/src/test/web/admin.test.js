@@ -34,9 +34,19 @@ test('every key of the policy has words', () => {
   assert.deepEqual(keysWithoutWords({ ...example('policy'), later: 1 }), ['later']);
 });
 
+const withEmptyPreview = (policy) => (call) => answering(call.path.includes('/preview') ? {} : policy)();
+
+test('removing an admitted group names it and counts the people, or is not sent', async () => {
+  const check = (preview) => checkPolicy(answering(preview), 'sso.admit-groups', 'staff,enginering');
+  const { question } = await check({ removedGroups: ['engineering'], admitted: 4 });
+  assert.equal(question.title, 'Stop admitting engineering?');
+  assert.match(question.words, /admitted 4 people\. Those who aren’t in staff,enginering will be signed out/);
+  assert.match((await check(null)).reason, /No node answers/);
+});
+
 test('a change that lets more people in, or might, needs a question', async () => {
   const asks = async (setting, present, wanted) =>
-    Boolean((await checkPolicy(answering(present && { [setting]: present }), setting, wanted)).question);
+    Boolean((await checkPolicy(withEmptyPreview(present && { [setting]: present }), setting, wanted)).question);
   for (const [setting, closed, between, open] of [
     ['guests', 'deny', 'read-only', 'allow'],
     ['registration', 'closed', 'invite', 'open'],

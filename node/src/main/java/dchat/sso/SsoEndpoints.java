@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
 import dchat.chat.account.Link;
 import dchat.chat.account.LinkQueries;
+import dchat.chat.account.PasswordUse;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Policy;
@@ -92,6 +93,9 @@ public final class SsoEndpoints extends Endpoint {
       body.put("name", policy.sso().name()).put("passwords", policy.values().get(Policy.PASSWORDS));
       if (!policy.allowsPasswords(Role.MEMBER) && policy.allowsPasswords(Role.MEMBER, true)) {
         body.put("limitedPasswords", true);
+      }
+      if (policy.sso().allowsPasswords()) {
+        body.put("linkedPasswords", true);
       }
     }
     return Json.response(body);
@@ -297,10 +301,12 @@ public final class SsoEndpoints extends Endpoint {
   private HttpResponse ownLink(Request request, Caller member) {
     request.parameters();
     Optional<Link> link = query(() -> links.of(member.id()));
+    PasswordUse use = query(() -> links.passwordUse(member.id()));
     ObjectNode body =
         Json.object()
             .put("linked", link.isPresent())
-            .put("hasPassword", query(() -> services.history().password(member.id())).isPresent());
+            .put("hasPassword", use.exists())
+            .put("mayUsePassword", use.isAllowed(services.moderation()));
     link.ifPresent(found -> body.put("identity", found.identity().label()));
     return Json.response(body);
   }

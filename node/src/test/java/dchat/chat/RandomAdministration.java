@@ -313,6 +313,7 @@ final class RandomAdministration {
         Map.of("files.keep", days),
         Map.of("rooms.keep-deleted", days),
         Map.of("limited.add", a.oneOf("members", "moderators"), "limited.passwords", "allow"),
+        Map.of("sso.passwords", a.oneOf("allow", "allow", "deny")),
         Map.of("sso.admit-groups", "sre", "sso.owners", "leads", "sso.groups", "oncall=sre"),
         Map.of(
             "sessions",

@@ -55,6 +55,24 @@ class SsoAdmissionTest extends SsoTest {
   }
 
   @Test
+  void the_preview_names_a_removed_group_and_counts_the_people_whom_groups_have_admitted() {
+    policy("sso.admit-groups", "staff,engineering");
+    signIn("ann", "staff");
+    signIn("eve", "engineering");
+
+    assertThat(preview("staff,enginering"))
+        .contains("\"removedGroups\":[\"engineering\"]", "\"admitted\":2");
+    assertThat(List.of(preview("engineering,staff,sales"), preview("none")))
+        .noneMatch(answer -> answer.contains("admitted"));
+    policy("sso.admit-groups", "none");
+    assertThat(preview("staff")).contains("\"admitted\":2");
+  }
+
+  private String preview(String groups) {
+    return olga().get("/v1/policy/preview?sso.admit-groups=" + groups).body();
+  }
+
+  @Test
   void so_is_the_only_person_who_uses_the_provider() {
     Person eve = signIn("eve", "staff");
 

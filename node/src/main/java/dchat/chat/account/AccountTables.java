@@ -192,6 +192,17 @@ public record AccountTables(Statements sql) {
         phc);
   }
 
+  void setFallback(long account, boolean isFallback) throws SQLException {
+    sql.update(
+        "UPDATE chat_password SET is_fallback = ? WHERE account = ?",
+        isFallback ? 1L : 0L,
+        account);
+  }
+
+  PasswordUse passwordUse(long account) throws SQLException {
+    return sql.first(PasswordUse.SELECT, PasswordUse::of, account).orElseThrow();
+  }
+
   /**
    * Adds what stands for a user of another chat. It counts as deleted in 1970, so that nobody can
    * restore it.

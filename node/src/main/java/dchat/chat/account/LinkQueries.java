@@ -49,6 +49,13 @@ public final class LinkQueries {
                 .collect(Collectors.toMap(IncompleteCheck::account, doubt -> doubt)));
   }
 
+  /** Returns what decides about an account's password. */
+  public PasswordUse passwordUse(long account) {
+    return reading.withHandle(
+        handle ->
+            handle.select(PasswordUse.SELECT, account).map((row, _) -> PasswordUse.of(row)).one());
+  }
+
   /** Returns an account's link. */
   public Optional<Link> of(long account) {
     return select(" WHERE account = ?", account).stream().findAny();

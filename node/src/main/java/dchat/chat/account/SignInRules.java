@@ -175,11 +175,15 @@ public class SignInRules {
   }
 
   public ChatResult signIn(SignIn command, Moment now) throws SQLException {
-    if (!batch.moderation().mayUsePassword(command.logIn().account())) {
+    if (!mayUsePassword(command.logIn().account())) {
       return new Rejected(Reason.PASSWORDS_OFF);
     }
     Optional<Reason> obstacle = toUsePasswordAlone(command.logIn());
     return obstacle.isPresent() ? new Rejected(obstacle.get()) : start(command, "", now);
+  }
+
+  boolean mayUsePassword(long account) throws SQLException {
+    return accountRules.passwordUse(account).isAllowed(batch.moderation());
   }
 
   /** Applies the sign-in of version 0.2.0. */
@@ -306,7 +310,7 @@ public class SignInRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     // With a bot's account, a moderator would have a way in that the provider can't close.
-    if (!batch.moderation().mayUsePassword(command.account())
+    if (!accountRules.passwordUse(command.account()).afterReset().isAllowed(batch.moderation())
         || !batch.policy().allowsPasswords(actor.role())) {
       return new Rejected(Reason.PASSWORDS_OFF);
     }
@@ -338,7 +342,7 @@ public class SignInRules {
         RequestIds.passwordReset(command.account(), command.id()),
         "",
         allowed
-            ? accountRules.toSetPassword(command.account())
+            ? accountRules.toSetPassword(accountRules.passwordUse(command.account()).afterReset())
             : Optional.of(Reason.BAD_CREDENTIALS),
         now.index(),
         () -> {
@@ -351,6 +355,7 @@ public class SignInRules {
           Account signedOut = account.orElseThrow().without(all -> true, endByReset());
           accountRules.save(signedOut.withPasswordOf(now.index()).withFailures(0, now.atMillis()));
           accountTables.setPassword(command.account(), command.phc());
+          accountTables.setFallback(command.account(), false);
           if (batch.ruleSet().followsHolders()) {
             followMakerOfCode(signedOut);
           }

@@ -100,7 +100,7 @@ public final class TwoFactorRules {
     LogIn in = signIn.logIn();
     Optional<Account> account = withPassword(in.account(), in.passwordIndex());
     if (account.isEmpty()
-        || !batch.moderation().mayUsePassword(in.account())
+        || !signIns.mayUsePassword(in.account())
         || toUsePasswordAlone(batch, in.account()).isEmpty()) {
       return signIns.signIn(signIn, now);
     }

@@ -222,6 +222,8 @@ public final class CommandCodec {
     int format =
         switch (command) {
           case FoundPolicy found -> Math.max(first, found.rules());
+          case ChangePolicy change when change.values().containsKey(SsoPolicy.PASSWORDS) ->
+              LogCommand.RULES_OF_0_13_0;
           case ChangePolicy change
               when !Policy.knownTo070(change.values()).equals(change.values()) ->
               LogCommand.RULES_OF_0_8_0;

@@ -77,6 +77,7 @@ public record Policy(Map<String, String> values) {
         "none, or pairs of a group here and one of the provider such as oncall=sre" + LIST),
     SSO_CLAIM(SsoPolicy.GROUPS_CLAIM, "groups", SsoPolicy.CLAIM_SYNTAX, "the name of a claim"),
     SSO_SCOPES(SsoPolicy.SCOPES, SsoPolicy.NONE, SsoPolicy.SCOPES_SYNTAX, "none, or scopes"),
+    SSO_PASSWORDS(SsoPolicy.PASSWORDS, "deny", "deny|allow", "deny or allow"),
     PUSH("push", "texts", "texts|names|off", "texts, names or off"),
     AUDIENCE(NEW_ROOMS, "everybody", "everybody|directory", "everybody or directory"),
     LIMITED_ADD(LIMITED + "add", "members", "members|moderators", "members or moderators"),

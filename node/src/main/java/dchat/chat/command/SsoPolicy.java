@@ -13,10 +13,13 @@ import java.util.stream.Stream;
 
 /** The part of the {@link Policy} that says who single sign-on admits, and what groups give. */
 public final class SsoPolicy {
+  /** The setting that lists the provider's groups whose members get and keep an account. */
+  public static final String ADMIT_GROUPS = "sso.admit-groups";
+
   static final String PREFIX = "sso.";
   static final String NAME = "sso.name";
   static final String ADMIT_DOMAINS = "sso.admit-domains";
-  static final String ADMIT_GROUPS = "sso.admit-groups";
+  static final String PASSWORDS = "sso.passwords";
   static final String OWNERS = "sso.owners";
   static final String MODERATORS = "sso.moderators";
   static final String GROUPS = "sso.groups";
@@ -89,6 +92,24 @@ public final class SsoPolicy {
   /** Returns whether any group is admitted. */
   public boolean hasAdmitGroups() {
     return list(ADMIT_GROUPS).findAny().isPresent();
+  }
+
+  /**
+   * Returns whether people may lose their access when {@code next} replaces this policy. Without
+   * any admitted group nobody does, so the first group can shut people out as a removal can.
+   */
+  public boolean admitsMoreGroupsThan(SsoPolicy next) {
+    return next.hasAdmitGroups() && (!hasAdmitGroups() || !groupsMissingIn(next).isEmpty());
+  }
+
+  /** Returns the admitted groups that {@code next} doesn't admit. */
+  public List<String> groupsMissingIn(SsoPolicy next) {
+    return list(ADMIT_GROUPS).filter(group -> !next.admitsByGroup(List.of(group))).toList();
+  }
+
+  /** Returns whether people with a link may have a password, for when the provider is down. */
+  public boolean allowsPasswords() {
+    return values.get(PASSWORDS).equals("allow");
   }
 
   /** Returns the highest role that these groups of the provider give. */

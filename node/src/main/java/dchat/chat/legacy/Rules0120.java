@@ -3,4 +3,9 @@ package dchat.chat.legacy;
 import dchat.chat.RuleSet;
 
 /** The rules of 0.12.0, for format 15, where they differ from today's. */
-public class Rules0120 extends RuleSet {}
+public class Rules0120 extends RuleSet {
+  @Override
+  public boolean knowsFallbackPasswords() {
+    return false;
+  }
+}

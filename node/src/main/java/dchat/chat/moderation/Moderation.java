@@ -148,7 +148,7 @@ public record Moderation(
     return new Moderation(founded, roles, restrictions, changed, groups, deactivated, limited);
   }
 
-  /** Returns whether an account may sign in with a password, or set one. */
+  /** Returns whether an account may have an ordinary password. See also {@code PasswordUse}. */
   public boolean mayUsePassword(long account) {
     return policy().allowsPasswords(role(account), isLimited(account));
   }

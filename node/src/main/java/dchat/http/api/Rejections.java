@@ -92,7 +92,7 @@ public final class Rejections {
       case PASSWORDS_OFF ->
           Problem.of(
               ProblemType.PASSWORDS_OFF,
-              "Passwords are turned off here, except for owners. Use single sign-on in a browser."
+              "Passwords are turned off for your account. Use single sign-on in a browser."
                   + " In a terminal, run 'dchat login' without a name.");
       case CODE_REQUIRED ->
           unauthorized(

@@ -9,6 +9,7 @@ import { requests } from '../page/requests.js';
 import { codeActions } from './code-actions.js';
 import { keepInvitation, keptInvitation } from './invitation.js';
 import { providerActions } from './provider-actions.js';
+import { usesPassword } from './provider-dialogs.js';
 import { twoFactorActions } from './two-factor-actions.js';
 
 const EXPORT_TIMEOUT = 600_000;
@@ -54,9 +55,15 @@ export function accountActions(world, become) {
     async changePassword({ old, next }) {
       // The stream may report the end of the old session before the answer arrives.
       const name = world.model().me?.name ?? '';
+      const isFirst = !usesPassword(world.model());
       const answer = await attempt(api.setPassword('me', { old, new: next }));
       if (answer.code === 'sign-in-too-old') dialog({ tooOld: true });
       if (!answer.ok) return;
+      if (isFirst) {
+        // The account's dialog now offers a second factor.
+        dialog({ kind: 'account' });
+        return confirm('Your password is saved. Protect it with two-factor authentication.');
+      }
       // A repeated request gets no token, because the first answer was lost.
       if (answer.data.token) become({ name, token: answer.data.token });
       else await signIn({ name, password: next, takeover: true });

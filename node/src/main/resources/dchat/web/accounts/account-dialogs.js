@@ -8,7 +8,7 @@ import { Approval } from './code-dialogs.js';
 import { SignInAgain } from './expiry.js';
 import { keptInvitation } from './invitation.js';
 import { isLimited } from './limited.js';
-import { Proof, ProviderButton, ProviderLink, providerOf, usesPassword } from './provider-dialogs.js';
+import { Proof, ProviderButton, ProviderLink, maySetPassword, providerOf, usesPassword } from './provider-dialogs.js';
 import { roleOf } from '../state/model.js';
 import { Status } from './people.js';
 import { StatusDialog } from './status-dialog.js';
@@ -23,6 +23,7 @@ import { api } from '../api/calls.js';
 import { guideLink } from '../page/help.js';
 
 const WEB_NAME = { name: 'name', pattern: NAME, title: NAME_HINT, autocomplete: 'username', autofocus: true };
+const FIRST_PASSWORD = 'It lets you in while single sign-on is down. The provider’s second factor doesn’t protect it, so set up two-factor authentication here afterwards.';
 const NEW_PASSWORD = { type: 'password', minLength: 8, autocomplete: 'new-password' };
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
@@ -38,7 +39,7 @@ const ProfileButtons = ({ model, actions }) =>
     pictureOf(model, model.me?.name ?? '') &&
       h('button', { onClick: () => actions.change(api.removePicture('me'), api.people()) }, 'Remove picture'));
 
-/** An owner without a password can set one, to get in while the provider is down. @param {import('../state/model.js').Model} model */
+/** A first password is there to get in while the provider is down. @param {import('../state/model.js').Model} model */
 const passwordWords = (model) => (usesPassword(model) ? 'Change password' : 'Set a password');
 
 /**
@@ -73,7 +74,7 @@ const whose = (words) =>
 /** @param {any} props next: the dialog that waits for the session; why: what it is for */
 function SignIn({ actions, model, name, takeover, next, why, ...state }) {
   const onlyOwners = providerOf(model).passwords === 'owners';
-  const whoMay = providerOf(model).limitedPasswords ? 'External people and owners' : 'Owners';
+  const whoMay = providerOf(model).linkedPasswords ? 'If you have set one' : providerOf(model).limitedPasswords ? 'External people and owners' : 'Owners';
   // A new account uses the invitation up, so there is nothing to accept afterwards.
   const later = next?.invitation ? undefined : next;
   const invitation = next?.invitation ?? keptInvitation();
@@ -151,7 +152,7 @@ export const ACCOUNT_DIALOGS = {
     h('p', { class: 'buttons more' },
       h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Help'),
       guideLink(actions),
-      model.me?.token && (usesPassword(model) || roleOf(model) === 'owner') && h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, passwordWords(model)),
+      model.me?.token && maySetPassword(model) && h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, passwordWords(model)),
       !model.me?.token && h('button', { onClick: actions.signOut }, 'Use another name')),
   ],
 
@@ -170,7 +171,7 @@ export const ACCOUNT_DIALOGS = {
     form({ title: passwordWords(state.model), done: passwordWords(state.model), submit: actions.changePassword, ...state },
       h(Proof, { ...state, actions, label: 'Current password', name: 'old' }),
       field('New password, at least 8 characters', { ...NEW_PASSWORD, name: 'next' }),
-      h('p', { class: 'faint' }, 'This signs out your other devices. They get no notifications until you sign in there again.')),
+      h('p', { class: 'faint' }, usesPassword(state.model) ? 'This signs out your other devices. They get no notifications until you sign in there again.' : FIRST_PASSWORD)),
 
   'new-password': ({ actions, name, code, ...state }) =>
     form({ title: `A new password for ${name}`, done: 'Save and sign in', submit: (given) => actions.choosePassword({ name, code, ...given }), ...state },

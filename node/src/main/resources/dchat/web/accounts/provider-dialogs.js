@@ -12,7 +12,7 @@ import { isLimited } from './limited.js';
 import { roleOf } from '../state/model.js';
 /** @import { Actions } from '../app/actions.js' */
 
-/** @param {Props['model']} model @returns {{enabled?: boolean, name?: string, passwords?: string, limitedPasswords?: boolean}} */
+/** @param {Props['model']} model @returns {{enabled?: boolean, name?: string, passwords?: string, limitedPasswords?: boolean, linkedPasswords?: boolean}} */
 export const providerOf = (model) => model.data[signInApi.provider().path] ?? {};
 
 /** @param {Props['model']} model */
@@ -52,9 +52,14 @@ export function ProviderLink({ model, actions }) {
 /** Returns whether the reader signs in with a password. The account's dialog has read that. @param {Props['model']} model */
 export const usesPassword = (model) =>
   model.data[signInApi.link().path]?.hasPassword !== false &&
-  (providerOf(model).passwords !== 'owners' ||
-    (providerOf(model).limitedPasswords && isLimited(model)) ||
-    ['owner', 'bot'].includes(roleOf(model) ?? ''));
+  (model.data[signInApi.link().path]?.mayUsePassword ??
+    (providerOf(model).passwords !== 'owners' ||
+      (providerOf(model).limitedPasswords && isLimited(model)) ||
+      ['owner', 'bot'].includes(roleOf(model) ?? '')));
+
+/** Returns whether the reader may change their password, or set a first one. @param {Props['model']} model */
+export const maySetPassword = (model) =>
+  model.data[signInApi.link().path]?.mayUsePassword ?? (usesPassword(model) || roleOf(model) === 'owner');
 
 /**
  * Asks for the password before a grave change, or for the account's name from people who have none.
@@ -100,7 +105,7 @@ function remedies({ model, actions, wish, code }) {
 
 const WHILE_DOWN =
   'The chat itself is working, and everybody who is signed in stays signed in. A device on which you are signed in can let ' +
-  'this one in with a code. Owners can use their password.';
+  'this one in with a code. If you have set a password, you can use that.';
 
 /** @type {Record<string, (props: any) => any>} */
 export const PROVIDER_DIALOGS = {

@@ -51,6 +51,19 @@ async function checkPasswordsOff(send) {
   return { question: { title: 'Turn off passwords for everybody but owners?', words, done: 'Turn off passwords' } };
 }
 
+/** @param {Send} send @param {string} wanted @returns {Promise<Check>} */
+async function checkAdmittedGroups(send, wanted) {
+  const { ok, status, data, reason } = await send(adminApi.policyPreview({ 'sso.admit-groups': wanted }));
+  // COMPAT(0.12.0): its nodes refuse this parameter. The change itself gets a 400 too if the value is wrong.
+  if (!ok) return status === 400 ? {} : { reason };
+  if (!data.admitted) return {};
+  const title = data.removedGroups.length ? `Stop admitting ${data.removedGroups.join(', ')}?` : `Admit only ${wanted}?`;
+  const words =
+    `Groups have admitted ${count(data.admitted, 'person', 'people')}. Those who aren’t in ${wanted} will be signed out, ` +
+    'and their bots will stop. Everybody who is listed there can get an account.';
+  return { question: { title, words, done: 'Change the groups' } };
+}
+
 /** @param {Erasure} erasure */
 export const erasesSomething = ({ messages, rooms, files }) => Boolean(messages || rooms || files);
 
@@ -80,6 +93,8 @@ export async function checkPolicy(send, setting, wanted) {
   if (setting in ERASED) return checkErasures(await send(adminApi.policyPreview({ [setting]: wanted })), setting);
   if (setting === 'passwords') return wanted === 'owners' ? checkPasswordsOff(send) : {};
   if (!isAdmission(setting) && !(setting in GRANTS)) return {};
+  const shutsOut = setting === 'sso.admit-groups' ? await checkAdmittedGroups(send, wanted) : {};
+  if (shutsOut.question || shutsOut.reason) return shutsOut;
   // Another owner may have changed the policy since it was shown.
   const present = (await send(api.policy())).data?.[setting];
   if (isAdmission(setting)) return { question: openingQuestion(setting, present, wanted) };

@@ -49,6 +49,11 @@ export const POLICY_WORDS = {
       empty: 'none',
       example: 'none, or staff',
     },
+    'sso.passwords': {
+      label: 'Members can set a password for outages',
+      hint: 'It lets them in while the provider is down, but bypasses the provider’s second factor.',
+      choices: { deny: 'no', allow: 'yes' },
+    },
     'sso.owners': { label: 'Provider’s groups that are owners', empty: 'none', example: 'none, or chat-admins' },
     'sso.moderators': { label: 'Provider’s groups that are moderators', empty: 'none', example: 'none, or helpdesk' },
     'sso.groups': {

@@ -9,6 +9,8 @@ import dchat.client.api.rooms.RoomCalls.RoomPreview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Says what a change takes away or exposes, before it is made. No lines means no warning. */
 public final class Warnings {
@@ -77,15 +79,24 @@ public final class Warnings {
     return " by " + count(people, "person", "people");
   }
 
-  /** Warns that people have no other way in than the passwords that are turned off. */
+  /** Warns that people lose their only way in: a password, or a group of the provider. */
   public static List<String> lockedOut(PolicyPreview preview) {
-    return preview.unlinked().filter(people -> people > 0).stream()
-        .map(
-            people ->
-                count(people, "person", "people")
-                    + " without a link to single sign-on can't sign in again once their sessions"
-                    + " end")
+    String unlinked =
+        "%s without a link to single sign-on can't sign in again once their sessions end";
+    String removed = String.join(", ", preview.removedGroups().orElse(List.of()));
+    String admitted =
+        "groups have admitted %s; those who aren't in a listed group are signed out, and their bots"
+            + " stop";
+    return Stream.concat(
+            people(preview.unlinked()).map(unlinked::formatted),
+            people(preview.admitted())
+                .map(admitted::formatted)
+                .map(line -> removed.isEmpty() ? line : "this removes " + removed + ": " + line))
         .toList();
+  }
+
+  private static Stream<String> people(Optional<Long> number) {
+    return number.stream().filter(many -> many > 0).map(many -> count(many, "person", "people"));
   }
 
   /** Warns if a change of the policy opens the chat to more people. */

@@ -77,6 +77,7 @@ class BrowserSingleSignOnIT {
       assertSignedIn(laptop, "Anna Berg");
       laptop.context().close();
       linkOwner(olga);
+      prepareForAnOutage(olga, anna);
       assertThat(logs()).contains("refuses ben").doesNotContain(NpmProvider.SECRET, "eyJ");
       // The provider's pages report the font that they may not load.
       assertThat(demo.browser.errors()).allMatch(error -> error.contains("fonts.googleapis.com"));
@@ -204,6 +205,34 @@ class BrowserSingleSignOnIT {
     enterName(tablet, "o.weiss");
     consent(tablet);
     assertSignedIn(tablet, "olga");
+  }
+
+  private void prepareForAnOutage(Page olga, Page anna) throws IOException {
+    olga.navigate(survivor.resolve("/#admin/sign-in").toString());
+    olga.reload();
+    olga.getByLabel("Members can set a password for outages").selectOption("allow");
+    press(olga, "Save");
+    try (var http = new JsonClient()) {
+      eventually(
+          TIMEOUT,
+          () -> assertThat(http.text(survivor.resolve("/v1/sso"))).contains("linkedPasswords"));
+    }
+    anna.locator("nav .me").click();
+    press(anna, "Set a password");
+    anna.getByLabel("To confirm, type anna").fill("anna");
+    anna.getByLabel("New password").fill(PASSWORD);
+    picture(anna, "12-first-password");
+    anna.keyboard().press("Enter");
+    assertThat(anna.locator("dialog")).containsText("Two-factor authentication");
+    picture(anna, "13-second-factor");
+
+    provider.run("off");
+    Page later = demo.browser.visit(survivor);
+    later.getByText("If you have set one: use a password").click();
+    later.getByLabel("Account").fill("anna");
+    later.getByLabel("Password").fill(PASSWORD);
+    later.keyboard().press("Enter");
+    assertSignedIn(later, "Anna Berg");
   }
 
   /** Fills in the provider's page, which accepts any password. */

@@ -9,6 +9,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
+import dchat.chat.account.PasswordUse;
 import dchat.chat.account.Session;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatResult;
@@ -263,12 +264,15 @@ public final class AccountEndpoints extends Endpoint {
 
   private HttpResponse replacePassword(
       Request request, String id, Caller member, String old, String next) {
-    Account account = reauthentication.confirmForNewPassword(request, member, old);
+    PasswordUse use = reauthentication.passwordUse(member);
+    Account account = reauthentication.confirmForNewPassword(request, member, old, use);
     String phc = await(authenticator.passwords().hash(next, id, member.name()));
-    String token = tokens.next();
+    // Nobody can have signed in with an earlier password, so a first one ends no session.
+    Optional<String> renewed = use.exists() ? Optional.of(tokens.next()) : Optional.empty();
+    String token = renewed.or(request::token).orElseThrow();
     var command =
         new AccountCommand.ChangePassword(
-            id, member.session(), account.passwordIndex(), phc, Optional.of(Tokens.hash(token)));
+            id, member.session(), account.passwordIndex(), phc, renewed.map(Tokens::hash));
     return proposals.submit(request, command, member.name(), done -> passwordChanged(token, done));
   }
 

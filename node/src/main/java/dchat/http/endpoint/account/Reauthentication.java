@@ -3,6 +3,8 @@ package dchat.http.endpoint.account;
 import static dchat.http.api.Futures.await;
 
 import dchat.chat.account.Account;
+import dchat.chat.account.LinkQueries;
+import dchat.chat.account.PasswordUse;
 import dchat.chat.account.Session;
 import dchat.chat.command.Role;
 import dchat.http.api.Request;
@@ -12,6 +14,7 @@ import dchat.service.Services;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Makes sure that a stolen session can't delete an account or set its password. People prove
@@ -30,36 +33,52 @@ record Reauthentication(Services services, Executor blocking) {
 
   /** Returns the account with the index of its password, or fails with the reason. */
   Account confirm(Request request, Caller member, String given) {
-    return confirm(request, member, given, hasPassword(member));
+    return confirm(request, member, given, passwordUse(member));
   }
 
-  /**
-   * The same before a new password. Only owners get a first one in this way, because it lets people
-   * in whom the provider isn't asked about. A paired device can't, because its code may be phished.
-   */
-  Account confirmForNewPassword(Request request, Caller member, String given) {
-    boolean has = hasPassword(member);
-    if (!has && services.moderation().role(member.id()) != Role.OWNER) {
-      throw ProblemType.PASSWORDS_OFF.exception(
-          "Your account has no password here. Change it where you sign in.");
+  /** The same before a new password. A paired device can't set the first: codes can be phished. */
+  Account confirmForNewPassword(Request request, Caller member, String given, PasswordUse use) {
+    if (!use.exists()) {
+      if (!use.isAllowed(services.moderation())) {
+        throw ProblemType.PASSWORDS_OFF.exception(
+            "Your account has no password here. Change it where you sign in.");
+      }
+      if (services.moderation().role(member.id()) != Role.OWNER && !isConfirmed(member)) {
+        throw ProblemType.PASSWORDS_OFF.exception(
+            "You can't set a password, because this chat can't check your access with the"
+                + " provider. Ask your administrator.");
+      }
+      if (sessionOf(member).isPaired()) {
+        throw ProblemType.SIGN_IN_TOO_OLD.exception(
+            "A device that was signed in with a code can't set the first password. Sign"
+                + " in with single sign-on in a browser, and set it there.");
+      }
     }
-    if (!has && sessionOf(member).isPaired()) {
-      throw ProblemType.SIGN_IN_TOO_OLD.exception(
-          "A device that was signed in with a code can't set the first password. Sign"
-              + " in with single sign-on in a browser, and set it there.");
-    }
-    return confirm(request, member, given, has);
+    return confirm(request, member, given, use);
   }
 
-  private boolean hasPassword(Caller member) {
+  PasswordUse passwordUse(Caller member) {
+    return read(links -> links.passwordUse(member.id()));
+  }
+
+  /** Without a refresh token, the password would still work after the person has left. */
+  private boolean isConfirmed(Caller member) {
+    return read(
+        links ->
+            links.of(member.id()).filter(link -> !link.sealed().isEmpty()).isPresent()
+                && links.doubts().values().stream()
+                    .noneMatch(doubt -> doubt.account() == member.id() && !doubt.vouched()));
+  }
+
+  private <T> T read(Function<LinkQueries, T> query) {
     return await(
         CompletableFuture.supplyAsync(
-            () -> services.history().password(member.id()).isPresent(), blocking));
+            () -> query.apply(new LinkQueries(services.history())), blocking));
   }
 
-  private Account confirm(Request request, Caller member, String given, boolean hasPassword) {
+  private Account confirm(Request request, Caller member, String given, PasswordUse use) {
     boolean isName = given.strip().equalsIgnoreCase(member.name());
-    if (hasPassword && (!isName || services.moderation().mayUsePassword(member.id()))) {
+    if (use.exists() && (!isName || use.isAllowed(services.moderation()))) {
       return await(services.authenticator().confirm(request.addressName(), member, given));
     }
     if (!isName) {

@@ -7,6 +7,8 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import dchat.chat.account.Account;
+import dchat.chat.account.LinkQueries;
+import dchat.chat.account.PasswordUse;
 import dchat.chat.account.SecondFactor;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
@@ -72,8 +74,8 @@ public final class TwoFactorEndpoints extends Endpoint {
   }
 
   private boolean usesPassword(Caller member) {
-    return services.moderation().mayUsePassword(member.id())
-        && query(() -> services.history().password(member.id())).isPresent();
+    PasswordUse use = query(() -> new LinkQueries(services.history()).passwordUse(member.id()));
+    return use.exists() && use.isAllowed(services.moderation());
   }
 
   private HttpResponse offer(Request request) {

@@ -8,6 +8,7 @@ import dchat.chat.account.Link;
 import dchat.chat.account.LinkQueries;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
+import dchat.chat.command.SsoPolicy;
 import dchat.chat.conversation.Room;
 import dchat.chat.retention.Forecast;
 import dchat.chat.retention.Retention;
@@ -52,7 +53,11 @@ public final class PreviewEndpoints extends Endpoint {
 
   private HttpResponse policy(Request request, Authority by) {
     String[] settings = {
-      Retention.MESSAGES, Retention.DELETED_ROOMS, Retention.FILES, Policy.PASSWORDS
+      Retention.MESSAGES,
+      Retention.DELETED_ROOMS,
+      Retention.FILES,
+      Policy.PASSWORDS,
+      SsoPolicy.ADMIT_GROUPS
     };
     QueryParameters parameters = request.parameters(settings);
     Map<String, String> changes = new HashMap<>();
@@ -66,10 +71,24 @@ public final class PreviewEndpoints extends Endpoint {
         () -> {
           ObjectNode body =
               add(Json.object(), forecast.of(present, next, services.clock().millis()));
+          if (changes.containsKey(SsoPolicy.ADMIT_GROUPS)
+              && present.sso().admitsMoreGroupsThan(next.sso())) {
+            body.putPOJO("removedGroups", present.sso().groupsMissingIn(next.sso()))
+                .put("admitted", admittedByGroups());
+          }
           return changes.containsKey(Policy.PASSWORDS)
               ? body.put("unlinked", lockedOut(next))
               : body;
         });
+  }
+
+  /** A link doesn't record which group has admitted its person, so this counts those of all. */
+  private long admittedByGroups() {
+    return new LinkQueries(services.history())
+        .all().stream()
+            .filter(link -> link.wasInAdmittedGroup() && !link.refused())
+            .filter(link -> services.accounts().withId(link.account()).isPresent())
+            .count();
   }
 
   /** Counts the people who would have neither a password nor a link to the present provider. */

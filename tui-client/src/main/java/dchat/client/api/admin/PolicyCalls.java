@@ -16,7 +16,7 @@ import java.util.Set;
 /** Calls about the chat's policy, and about the clock that its retention periods go by. */
 public final class PolicyCalls {
   private static final Set<String> WITH_PREVIEW =
-      Set.of("retention", "rooms.keep-deleted", "files.keep", "passwords");
+      Set.of("retention", "rooms.keep-deleted", "files.keep", "passwords", "sso.admit-groups");
 
   /** All settings, in the node's order. */
   public record Policy(Map<String, String> settings) {
@@ -37,8 +37,17 @@ public final class PolicyCalls {
 
   /**
    * @param unlinked how many people could no longer sign in
+   * @param admitted how many people the provider's groups have admitted, if some may be signed out
    */
-  public record PolicyPreview(List<Erasure> erasures, Optional<Long> unlinked) {}
+  public record PolicyPreview(
+      List<Erasure> erasures,
+      Optional<Long> unlinked,
+      Optional<List<String>> removedGroups,
+      Optional<Long> admitted) {
+    /** For a change that needs no preview. */
+    public static final PolicyPreview HARMLESS =
+        new PolicyPreview(List.of(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
 
   /**
    * @param counted the time that erasure goes by; empty until all nodes are upgraded

@@ -10,7 +10,6 @@ import dchat.client.text.ModerationText;
 import dchat.client.text.Warnings;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -71,7 +70,7 @@ public final class PolicyCommand implements Callable<Integer> {
       }
       return PolicyCalls.preview(changes)
           .map(preview -> api.with(preview, this::change))
-          .orElseGet(() -> change(new PolicyPreview(List.of(), Optional.empty())));
+          .orElseGet(() -> change(PolicyPreview.HARMLESS));
     }
 
     private int change(PolicyPreview preview) {

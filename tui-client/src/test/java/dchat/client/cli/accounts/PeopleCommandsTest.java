@@ -352,6 +352,19 @@ class PeopleCommandsTest {
   }
 
   @Test
+  void a_script_removes_an_admitted_group_only_with_yes() {
+    cluster.node(0).respond("/v1/policy", "{}");
+    String preview = "{\"erasures\":[],\"removedGroups\":[\"engineering\"],\"admitted\":4}";
+    cluster.node(0).respond("/v1/policy/preview", preview);
+    assertThat(dchat("policy", "set", "sso.admit-groups=staff,enginering")).isEqualTo(2);
+    assertThat(err.toString())
+        .contains("this removes engineering: groups have admitted 4 people", "add --yes");
+    assertThat(cluster.node(0).requests()).noneMatch(request -> request.method().equals("PATCH"));
+
+    assertThat(dchat("policy", "set", "sso.admit-groups=staff,enginering", "--yes")).isZero();
+  }
+
+  @Test
   void a_retention_that_erases_nothing_needs_no_confirmation() {
     cluster.node(0).respond("/v1/policy", "{\"retention\":\"90d\"}");
     cluster.node(0).respond("/v1/policy/preview", "{\"erasures\":[]}");
