@@ -97,6 +97,14 @@ spec:
           annotations:
             summary: "dchat cluster status has a warning for {{ $labels.cluster }}"
             description: "For example an unfinished upgrade, a cloned machine, a damaged file, or a clock that jumped."
+        - alert: DChatNeedsAttention
+          expr: max by (namespace, cluster, kind) (dchat_health_problems{kind!="paging/unanswered"}) > 0
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.cluster }} needs attention: {{ $labels.kind }}"
+            description: "dchat cluster health describes the problem and what to do. It may keep pages from ringing, so send this alert to a receiver other than DChat."
         - alert: DChatPushFailing
           expr: max by (namespace, cluster) (dchat_push_services_failing) > 0
           for: 1m

@@ -21,6 +21,14 @@ record Finding(Matter matter, boolean isDue) {
     return new Finding(new Matter(limited(name), limited(text), advice), isDue);
   }
 
+  /**
+   * Returns the part of a name that metrics may show: the kind and its node, or the second segment
+   * of the kinds that are known to put no group, person or time there.
+   */
+  static String publicKind(String name) {
+    return name.replaceFirst("^((?:paging/|push/)?[^:/]+(?::[^:/]+)?).*", "$1");
+  }
+
   /** Paths and errors have any length and any characters. */
   static String limited(String text) {
     var kept = new StringBuilder();

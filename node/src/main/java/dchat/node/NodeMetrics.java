@@ -81,6 +81,7 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
   private final MultiGauge roundTrips;
   private final MultiGauge electionTimeout;
   private final MultiGauge differences;
+  private final MultiGauge problems;
   private final Timer journal;
   private final Timer append;
   private final Timer commit;
@@ -89,6 +90,8 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
   private final DistributionSummary applyEntries;
   private final Map<Rejection, Counter> rejected = new EnumMap<>(Rejection.class);
   private final Counter leaderChanges;
+
+  private volatile Supplier<Map<String, Long>> openProblems = Map::of;
 
   // Used only by the thread that reports the status.
   private Optional<NodeId> lastLeader = Optional.empty();
@@ -166,6 +169,10 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
     differences =
         MultiGauge.builder("dchat.verification.difference")
             .description("1 for each table in which a replica differs, or did within a day")
+            .register(registry);
+    problems =
+        MultiGauge.builder("dchat.health.problems")
+            .description("Open problems that the owners were warned of")
             .register(registry);
     peerLag =
         MultiGauge.builder("dchat.raft.peer.lag.entries")
@@ -247,6 +254,10 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
     FunctionCounter.builder("dchat.page.rounds", rounds, RoundCount::total)
         .description("Rounds of pages that nobody had taken")
         .register(registry);
+  }
+
+  void bindHealth(Supplier<Map<String, Long>> openByKind) {
+    openProblems = openByKind;
   }
 
   void bindMail(MailOutcomes mails) {
@@ -344,6 +355,9 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
     peerLag.register(lags, true);
     peerContact.register(contacts, true);
     differences.register(rowsOf(now.verification().differences()), true);
+    List<Row<?>> open = new ArrayList<>();
+    openProblems.get().forEach((kind, count) -> open.add(Row.of(Tags.of("kind", kind), count)));
+    problems.register(open, true);
     register(now.view().timing());
     return registry.scrape();
   }

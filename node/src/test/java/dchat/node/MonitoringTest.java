@@ -92,7 +92,7 @@ class MonitoringTest {
     String section = document.substring(document.indexOf("\n## Metrics"));
     Set<String> described =
         Pattern.compile(
-                "`((?:raft|http|ready|overloaded|verification|warnings|file|push|page)[a-z_]*)(?:\\{[a-z,]+})?`")
+                "`((?:raft|http|ready|overloaded|verification|warnings|health|file|push|page)[a-z_]*)(?:\\{[a-z,]+})?`")
             .matcher(section)
             .results()
             .map(found -> "dchat_" + found.group(1))
@@ -200,6 +200,7 @@ class MonitoringTest {
             Optional.empty());
     try (NodeMetrics metrics = new NodeMetrics("chat", leading)) {
       metrics.bindPaging(new PushOutcomes(InstantSource.system()), () -> 0, new RoundCount());
+      metrics.bindHealth(() -> Map.of("backup", 1L));
       metrics.accept(leading);
       metrics.route("POST", "/chat").answered(200, 1);
       HttpMeter.Moment moment =

@@ -73,6 +73,14 @@ public final class SingleNode implements AutoCloseable {
     return send(request(token, path));
   }
 
+  void delete(String token, String path) throws Exception {
+    send(request(token, path).DELETE());
+  }
+
+  String metrics() {
+    return http.sendAsync(request("/metrics").build(), BodyHandlers.ofString()).join().body();
+  }
+
   public void backUp(Path file) throws Exception {
     http.send(request(adminToken(), "/v1/cluster/backup").build(), BodyHandlers.ofFile(file));
   }
