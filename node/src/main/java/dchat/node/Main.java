@@ -33,7 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /**
  * The command line of a node: turns options into settings, runs a node and returns its exit code.
@@ -46,6 +48,7 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  dchat node --config /etc/dchat/dchat.conf",
+      "  dchat node --config /etc/dchat/dchat.conf --check",
       "  dchat node --join http://10.0.0.10:9000 --id node3 --cluster-name chat",
       "",
       "Options override the configuration file, which overrides the defaults.",
@@ -64,6 +67,8 @@ final class Main implements Callable<Integer> {
 
   private static final Logger log = LoggerFactory.getLogger(Main.class);
 
+  @Spec private CommandSpec spec;
+
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
@@ -75,6 +80,13 @@ final class Main implements Callable<Integer> {
       paramLabel = "FILE",
       description = "The configuration file. reference.conf lists all settings.")
   private Optional<Path> file;
+
+  @Option(
+      names = "--check",
+      description =
+          "Report what a start would refuse, and exit. The node may be running. Doesn't check"
+              + " whether ports are free, and contacts neither PostgreSQL nor other nodes.")
+  private boolean check;
 
   @Option(
       names = "--id",
@@ -182,6 +194,11 @@ final class Main implements Callable<Integer> {
     MemoryLimit.ofThisProcess().ifPresent(MemoryLimit::check);
     NodeSettings settings = NodeSettings.from(NodeConfig.load(file, options()));
     settings.logOutput().use(settings.logLevel());
+    if (check) {
+      Node.check(settings);
+      spec.commandLine().getOut().println("The configuration of " + settings.id() + " is valid.");
+      return STOPPED;
+    }
     AtomicReference<Optional<Node>> running = new AtomicReference<>(Optional.empty());
     AtomicBoolean stopping = new AtomicBoolean();
     CompletableFuture<Integer> code = new CompletableFuture<>();

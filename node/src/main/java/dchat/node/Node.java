@@ -11,7 +11,9 @@ import dchat.node.config.OwnAddress;
 import dchat.node.config.StartException;
 import dchat.node.config.StartException.InTheWay;
 import dchat.node.join.JoinLookup;
+import dchat.node.kubernetes.ReplicaCount;
 import dchat.raft.cluster.NodeId;
+import dchat.storage.DataFolder;
 import dchat.storage.DataPlace;
 import dchat.storage.Identity;
 import dchat.storage.NodeData;
@@ -78,17 +80,13 @@ public final class Node {
    */
   public static Node start(NodeSettings settings) {
     NodeTls tls = NodeTls.load(settings, InstantSource.system());
-    refuseIfBusy("http", settings.http());
-    refuseIfBusy("raft", settings.raftBind());
-    refuseIfBusy("presence", settings.presenceBind());
-    OwnAddress.warning(settings).ifPresent(log::warn);
+    checkAddresses(settings, Node::bindBriefly);
     Lifecycle lifecycle = Lifecycle.resume(new RepairablePlace(settings));
     Optional<JoinedCluster> found =
         lifecycle
             .formerCluster()
             .or(() -> JoinLookup.findIfAsked(settings, tls.trust(), settings.data().isNew()));
-    NodeData data =
-        settings.data().open(new Identity(settings.id().value(), settings.clusterName()));
+    NodeData data = settings.data().open(identity(settings));
     try {
       Bootstrap origin = Bootstrap.of(settings, tls, data, lifecycle, found);
       return new Node(
@@ -113,6 +111,23 @@ public final class Node {
       data.close();
       throw e;
     }
+  }
+
+  /**
+   * Runs the checks of {@link #start} that bind no port, change no file and contact no server, so
+   * the node may be running. Throws the same exceptions.
+   */
+  static void check(NodeSettings settings) {
+    NodeTls.read(settings, InstantSource.system(), Optional.empty());
+    checkAddresses(settings, Node::requireOwn);
+    if (settings.data() instanceof DataPlace.Folder(Path folder)) {
+      DataFolder.check(folder, identity(settings));
+    }
+    settings.statefulSet().map(ReplicaCount::inPod).ifPresent(ReplicaCount::close);
+  }
+
+  private static Identity identity(NodeSettings settings) {
+    return new Identity(settings.id().value(), settings.clusterName());
   }
 
   /** Returns the configured token, or otherwise the one in this node's data folder. */
@@ -224,15 +239,39 @@ public final class Node {
         .withFallback(settings.config());
   }
 
+  /** Finds out whether the node could listen at an address. */
+  private interface Probe {
+    void test(InetSocketAddress address) throws IOException;
+  }
+
   /** Checks the ports before the data folder is opened, so that a wrong port changes nothing. */
-  private static void refuseIfBusy(String use, HostPort address) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
+  private static void checkAddresses(NodeSettings settings, Probe probe) {
+    checkAddress("http", settings.http(), probe);
+    checkAddress("raft", settings.raftBind(), probe);
+    checkAddress("presence", settings.presenceBind(), probe);
+    OwnAddress.warning(settings).ifPresent(log::warn);
+  }
+
+  private static void checkAddress(String use, HostPort address, Probe probe) {
+    try {
+      probe.test(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
     } catch (UnknownHostException e) {
       throw new InTheWay("can't listen for " + use + " at " + address + ": unknown host", e);
     } catch (IOException e) {
       throw new InTheWay("can't listen for " + use + " at " + address + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static void bindBriefly(InetSocketAddress address) throws IOException {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.setReuseAddress(true);
+      socket.bind(address);
+    }
+  }
+
+  private static void requireOwn(InetSocketAddress address) throws IOException {
+    if (!address.getAddress().isAnyLocalAddress() && !OwnAddress.isOwn(address.getAddress())) {
+      throw new IOException("this machine doesn't have that address");
     }
   }
 }

@@ -29,6 +29,8 @@ public record NodeTls(
     Optional<AcmeSettings> acme) {
 
   /**
+   * Renews the certificates if that is due, and reads them.
+   *
    * @throws BadSettings if files can't be used; the message is one line that names the file
    * @throws InTheWay if the certificate for peers has expired or isn't valid yet
    */
@@ -38,6 +40,11 @@ public record NodeTls(
             .peerTls()
             .map(files -> new SetupRenewal(files.certificate().toAbsolutePath(), clock));
     renewal.ifPresent(SetupRenewal::renewIfDue);
+    return read(settings, clock, renewal);
+  }
+
+  /** Does the same without renewing anything first. */
+  static NodeTls read(NodeSettings settings, InstantSource clock, Optional<SetupRenewal> renewal) {
     try {
       Optional<Credentials> named = publicName(settings, clock);
       return new NodeTls(

@@ -85,15 +85,34 @@ public final class DataFolder implements NodeData {
   }
 
   /**
+   * Refuses another node's data and other programs' files, as {@link #open} does. Changes nothing
+   * in the folder, which a node may be using.
+   */
+  public static void check(Path folder, Identity owner) {
+    Path root = folder.toAbsolutePath().normalize();
+    if (!SetAside.isInterrupted(root)) {
+      SqliteDatabase journal = database(root, "journal.db");
+      SqliteDatabase chat = database(root, "chat.db");
+      refuseForeignFiles(root, journal, chat, database(root, "search.db"));
+      journal.refuseOtherThanWithoutLog(owner);
+      chat.refuseOtherThanWithoutLog(owner);
+    }
+  }
+
+  private static SqliteDatabase database(Path root, String name) {
+    return new SqliteDatabase(
+        root.resolve(name),
+        name.equals("journal.db") ? Durability.EVERY_COMMIT : Durability.EVERY_CHECKPOINT);
+  }
+
+  /**
    * @param prepare gives a database its owner and this version's schema
    */
   static DataFolder open(Path folder, Identity owner, Consumer<SqliteDatabase> prepare) {
     Path root = folder.toAbsolutePath().normalize();
-    SqliteDatabase journal =
-        new SqliteDatabase(root.resolve("journal.db"), Durability.EVERY_COMMIT);
-    SqliteDatabase chat = new SqliteDatabase(root.resolve("chat.db"), Durability.EVERY_CHECKPOINT);
-    SqliteDatabase search =
-        new SqliteDatabase(root.resolve("search.db"), Durability.EVERY_CHECKPOINT);
+    SqliteDatabase journal = database(root, "journal.db");
+    SqliteDatabase chat = database(root, "chat.db");
+    SqliteDatabase search = database(root, "search.db");
     SetAside.finishIfInterrupted(root);
     refuseForeignFiles(root, journal, chat, search);
     boolean wasEmpty = !journal.exists() && !owner.isUnset();

@@ -148,12 +148,23 @@ public final class SqliteDatabase implements Database {
    * switched to WAL.
    */
   void refuseOtherThan(Identity owner) {
+    refuseOtherThan(owner, file.toString());
+  }
+
+  /**
+   * Reads only the main file, because even a read-only connection creates the log and its index.
+   */
+  void refuseOtherThanWithoutLog(Identity owner) {
+    refuseOtherThan(owner, file.toUri() + "?immutable=1");
+  }
+
+  private void refuseOtherThan(Identity owner, String source) {
     if (!exists()) {
       return;
     }
     SQLiteConfig readOnly = new SQLiteConfig();
     readOnly.setReadOnly(true);
-    try (Statements sql = connect("jdbc:sqlite:" + file, readOnly.toProperties())) {
+    try (Statements sql = connect("jdbc:sqlite:" + source, readOnly.toProperties())) {
       if (sql.exists(
           "SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = ?", IdentityMark.TABLE)) {
         Optional<Identity> found = IdentityMark.read(sql);

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.pekko.http.javadsl.settings.ServerSettings;
 
 /**
  * A node's settings, checked as a whole.
@@ -111,6 +112,7 @@ public record NodeSettings(
       AddressSettings.refuseClash(http, raft, raftBind, presenceBind);
       refuseHastyStop(config);
       requirePauses(config);
+      readLateSettings(config);
       Optional<TlsFiles> peerTls = tls(config, "dchat.raft.tls", true);
       refuseOpenPeerPort(config, raftBind, peerTls);
       Optional<TlsFiles> clientTls = tls(config, "dchat.http.tls", false);
@@ -222,6 +224,13 @@ public record NodeSettings(
           "dchat.node.stop-within must be longer than drain-for and finish-requests-within"
               + " together");
     }
+  }
+
+  /** A mistake in these would otherwise show only after the data has been opened. */
+  private static void readLateSettings(Config config) {
+    config.getBoolean("dchat.raft.nat");
+    BadSettings.named(
+        "dchat.http.idle-timeout, or a limit for headers", () -> ServerSettings.create(config));
   }
 
   /** Without these pauses, a task would be repeated all the time. */

@@ -20,7 +20,8 @@ public final class OwnAddress {
     return Subnet.address(host).isPresent() && !isOwn(host);
   }
 
-  private static boolean isOwn(InetAddress address) {
+  /** Returns whether this machine has the address. */
+  public static boolean isOwn(InetAddress address) {
     try {
       return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
     } catch (SocketException e) {
