@@ -78,6 +78,7 @@ public final class AuditSentences {
           entry("room", e -> e.did(RoomChanges.inWords(e.target))),
           entry("room-add", e -> e.didTo("added") + " to " + room(e.reason)),
           entry("room-remove", e -> e.didTo("removed") + " from " + room(e.reason)),
+          entry("room-create", e -> e.did("created " + room(e.target))),
           entry("room-delete", e -> e.did("deleted " + room(e.target))),
           entry("room-restore", e -> e.did("restored #") + e.withRoom(" as ")),
           entry("import", e -> e.did("imported " + room(e.target))),

@@ -52,6 +52,7 @@ class AuditSentencesTest {
           invite      | for 1 limited accounts | "" | ann created an invitation for 1 limited account
           hook-add    | alerts for ops      | ""    | ann created the webhook alerts for #ops
           ban         | ~gus in ops         | spam  | ann banned ~gus in #ops, because: spam
+          room-create  | ops                | ""    | ann created #ops
           room-restore | ops as sre         | ""    | ann restored #ops as #sre
           room-add    | account 7           | ""    | ann added account 7 to a private or erased room
           room        | ops retention=1d    | ""    | ann let #ops keep messages for 1 day

@@ -35,6 +35,7 @@ import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand.AddPrivateRoom;
 import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.RoomCommand.AddUnownedRoom;
 import dchat.chat.command.RoomCommand.ChangeRoom;
 import dchat.chat.command.RoomCommand.RecoverRoom;
 import dchat.chat.command.RoomCommand.RemoveFromRoom;
@@ -185,6 +186,7 @@ final class RandomConversations {
         RestoreRoomAs.class,
         a::deletedRoom,
         r -> new RestoreRoomAs(a.governing(r), r.createdIndex(), a.roomName()));
+    all.add(1, AddUnownedRoom.class, () -> new AddUnownedRoom(People.ADMINISTRATOR, a.roomName()));
     all.add(1, RecoverRoom.class, () -> new RecoverRoom(People.ADMINISTRATOR, a.roomName()));
   }
 

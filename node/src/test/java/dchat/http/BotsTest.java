@@ -49,6 +49,21 @@ class BotsTest extends HttpTest {
     assertThat(Person.ask(node, "POST", "/v1/session", credentials).status()).isEqualTo(201);
   }
 
+  @Test
+  void the_list_of_accounts_shows_bots_of_any_role_and_whether_they_have_stopped() {
+    Person.registered(node, "olga");
+    Person otto = Person.registered(node, "otto");
+    var admin = new Person(node, "administrator", node.adminToken.orElseThrow().text());
+    admin.put("/v1/accounts/otto/role", "{\"role\":\"owner\"}");
+    otto.ask("POST", "/v1/bots", "{\"name\":\"ci\"}");
+    admin.put("/v1/accounts/ci/role", "{\"role\":\"moderator\"}");
+    assertThat(admin.values("/v1/accounts", "bot")).containsExactly("active");
+    admin.put("/v1/accounts/otto/deactivation", "");
+    assertThat(admin.values("/v1/accounts", "bot")).containsExactly("stopped");
+    admin.ask("POST", "/v1/bots/ci", "");
+    assertThat(admin.values("/v1/accounts", "bot")).containsExactly("active");
+  }
+
   /** The answer with the token may have been lost. */
   @Test
   void a_repeated_request_gets_another_token() {

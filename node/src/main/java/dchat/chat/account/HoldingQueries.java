@@ -5,6 +5,8 @@ import dchat.chat.event.PublicHistory;
 import dchat.chat.moderation.Moderation;
 import dchat.chat.webhook.Hook;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
 /** Reads what people hold. All methods block on the disk. */
@@ -22,6 +24,11 @@ public final class HoldingQueries {
       "SELECT a.name, s.at FROM chat_bot_maker m"
           + " JOIN chat_account a ON a.id = m.bot AND a.deleted_at IS NULL"
           + " LEFT JOIN chat_stopped_bot s ON s.bot = m.bot WHERE m.account = ? ORDER BY m.bot";
+
+  /** A bot's token is its password, which a stop and a restore both delete. */
+  private static final String ALL_BOTS =
+      "SELECT id, account FROM chat_account LEFT JOIN chat_password ON account = id WHERE id IN "
+          + AccountKinds.BOTS;
 
   private static final String INVITATIONS =
       "SELECT code, uses_left, expires_at FROM chat_invitation"
@@ -94,5 +101,15 @@ public final class HoldingQueries {
     return handle.createQuery(HOOKS).bind("person", account).mapTo(String.class).list().stream()
         .flatMap(key -> moderation.hook(key).stream())
         .toList();
+  }
+
+  /** Returns for the account of each bot whether it has stopped. */
+  public Map<Long, Boolean> bots() {
+    return reading.withHandle(
+        handle ->
+            handle
+                .select(ALL_BOTS)
+                .map((row, _) -> Map.entry(row.getLong(1), row.getObject(2) == null))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
   }
 }

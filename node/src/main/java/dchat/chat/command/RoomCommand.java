@@ -27,6 +27,19 @@ public sealed interface RoomCommand extends LogCommand {
     }
   }
 
+  /** Creates a public room without an owner. Only administrators may. */
+  @Stored(name = "add_unowned_room", format = LogCommand.RULES_OF_0_13_0)
+  record AddUnownedRoom(Origin origin, String room) implements RoomCommand, By {
+    /**
+     * @throws IllegalArgumentException if the name isn't valid
+     */
+    public AddUnownedRoom {
+      if (!ChatSyntax.isName(room)) {
+        throw new IllegalArgumentException("room isn't a valid name");
+      }
+    }
+  }
+
   /** Sets a room's topic. */
   @Stored(name = "set_topic", format = 2, array = true)
   record SetTopic(String id, SessionRef session, String room, String topic)

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param createdIndex log index at which it was created; 0 for {@link #GENERAL}
  * @param createdAtMillis milliseconds since 1970 by the leader's clock
  * @param topic empty if none was set
- * @param owner empty for {@link #GENERAL}
+ * @param owner empty for {@link #GENERAL}, and for a room created with the admin token
  * @param isArchived whether it is read-only and in no list
  * @param formerNames those that still lead to it, oldest first
  * @param excluded the limited accounts that don't see it even while it is public

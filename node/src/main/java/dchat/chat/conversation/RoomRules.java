@@ -15,6 +15,7 @@ import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand.AddPrivateRoom;
+import dchat.chat.command.RoomCommand.AddUnownedRoom;
 import dchat.chat.command.RoomCommand.ChangeRoom;
 import dchat.chat.command.RoomCommand.SetTopic;
 import dchat.chat.command.SessionRef;
@@ -223,6 +224,23 @@ public class RoomRules {
             .ownedBy(new Room.Owner(OptionalLong.empty(), actor.name()));
     create(room);
     batch.addEvent(RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now), actor);
+    return new Accepted(now.index(), false);
+  }
+
+  public ChatResult addUnowned(Actor actor, AddUnownedRoom command, Moment now)
+      throws SQLException {
+    Optional<Reason> rejection =
+        actor.account().isPresent()
+            ? Optional.of(Reason.NOT_ALLOWED)
+            : batch.permissions().toNameRoom(command.room());
+    if (rejection.isPresent()) {
+      return new Rejected(rejection.get());
+    }
+    var room = new Room(command.room(), now.index(), now.atMillis());
+    create(room);
+    tables.markUnowned(room);
+    batch.addEvent(RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now), actor);
+    batch.audit(actor, AuditLog.Act.of("room-create", room.name()).in(room), now);
     return new Accepted(now.index(), false);
   }
 

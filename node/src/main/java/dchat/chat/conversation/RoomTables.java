@@ -55,7 +55,7 @@ public record RoomTables(Statements sql) {
             "SELECT c.id, c.name, c.created_at, c.topic, c.kind, c.state, c.slow_mode, c.retention,"
                 + " c.owner, (SELECT name FROM chat_account WHERE id = c.owner), e.account,"
                 + " e.author, c.is_default FROM chat_conversation c LEFT JOIN chat_event e ON"
-                + " e.log_index = c.id AND e.type = 'room_add' WHERE "
+                + " e.log_index = c.id AND e.type = 'room_add' AND coalesce(c.owner, 1) <> 0 WHERE "
                 + Conversations.IS_ROOM,
             row ->
                 room(
@@ -106,6 +106,11 @@ public record RoomTables(Statements sql) {
         room.createdAtMillis(),
         room.isDefault() ? 1 : 0);
     new MembershipTables(sql).attachMarkers(room.createdIndex(), room.name());
+  }
+
+  /** No account has the id 0. With NULL, the author of the room's first event would own it. */
+  void markUnowned(Room room) throws SQLException {
+    set(room, "owner = ?", 0L);
   }
 
   void setCreationTime(Room room) throws SQLException {

@@ -290,6 +290,8 @@ public final class Rejections {
               "Only the room's owner and owners of the chat may decide who sees it.";
           case RoomCommand.ChangeRoom room when room.retention().isPresent() ->
               "Only owners of the chat may keep other people's messages for a shorter time.";
+          case RoomCommand.AddPrivateRoom add when add.sender().isEmpty() ->
+              "The admin token can create only public rooms. Sign in to create a private one.";
           case RoomCommand.AddPrivateRoom _,
               ChatCommand.RoomAdd _,
               AsMember(_, ChatCommand.RoomAdd _) ->

@@ -63,6 +63,7 @@ import dchat.chat.command.RetentionCommand.EraseGuest;
 import dchat.chat.command.RoomCommand.AddPrivateRoom;
 import dchat.chat.command.RoomCommand.AddToPublicRoom;
 import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.RoomCommand.AddUnownedRoom;
 import dchat.chat.command.RoomCommand.ChangeRoom;
 import dchat.chat.command.RoomCommand.RecoverRoom;
 import dchat.chat.command.RoomCommand.RemoveFromRoom;
@@ -310,6 +311,7 @@ class CommandCodecTest {
             Optional.of("m1"),
             List.of("ann")),
         new RecoverRoom(ADMINISTRATOR, "ops"),
+        new AddUnownedRoom(ADMINISTRATOR, "ops"),
         new Note(ADMINISTRATOR, "backup", "chat.zip"),
         new CleanUp(0),
         new CleanUp(6),

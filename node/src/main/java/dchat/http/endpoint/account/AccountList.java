@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Page;
 import dchat.chat.account.Account;
+import dchat.chat.account.HoldingQueries;
 import dchat.chat.account.Session;
 import dchat.chat.account.TwoFactorQueries;
 import dchat.chat.command.Restriction;
@@ -71,6 +72,7 @@ final class AccountList {
         reader.role(moderation) == Role.OWNER
             ? new TwoFactorQueries(services.history()).accounts()
             : Set.of();
+    Map<Long, Boolean> bots = new HoldingQueries(services.history()).bots();
 
     ObjectNode body = Json.object();
     ArrayNode names = body.putArray("names");
@@ -86,6 +88,9 @@ final class AccountList {
       }
       if (moderation.isLimited(account.id())) {
         json.put("limited", true);
+      }
+      if (bots.containsKey(account.id())) {
+        json.put("bot", bots.get(account.id()) ? "stopped" : "active");
       }
       if (withSecondFactor.contains(account.id())) {
         json.put("twoFactor", true);

@@ -15,10 +15,10 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
-import dchat.chat.command.Origin;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.conversation.Room;
 import dchat.chat.message.ConversationHistory;
+import dchat.http.api.Authority;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
@@ -26,6 +26,8 @@ import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.ChatJson.ListedRoom;
 import dchat.http.message.Json;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
@@ -66,13 +68,13 @@ public final class RoomEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/rooms", () -> get(() -> asReader(this::list))),
+        api.resource("/v1/rooms", () -> get(() -> asReaderOrAuthority(this::list))),
         api.resource(
             "/v1/rooms/{room}",
             room ->
                 concat(
-                    get(() -> asReader((request, reader) -> show(request, reader, room))),
-                    put(() -> asMember((request, member) -> create(request, member, room))),
+                    get(() -> asReaderOrAuthority((request, by) -> show(request, by, room))),
+                    put(() -> asAuthority((request, by) -> create(request, by, room))),
                     patch(
                         () -> asAuthority((request, by) -> roomSettings.change(request, by, room))),
                     delete(() -> asMember((request, member) -> remove(request, member, room))))),
@@ -89,12 +91,17 @@ public final class RoomEndpoints extends Endpoint {
                             asMember((request, member) -> restrictPins(request, member, room))))));
   }
 
-  private HttpResponse list(Request request, Optional<Caller> reader) {
+  /** The admin token sees the same rooms as a guest. */
+  private static OptionalLong accountOf(Optional<Authority> reader) {
+    return Caller.idOf(reader.flatMap(Authority::member));
+  }
+
+  private HttpResponse list(Request request, Optional<Authority> reader) {
     QueryParameters parameters = request.parameters("archived", "unread", Consistency.PARAMETER);
     boolean archived = parameters.flag("archived", false);
     boolean counts = parameters.flag("unread", true);
     await(consistency.await(request, parameters));
-    OptionalLong account = Caller.idOf(reader);
+    OptionalLong account = accountOf(reader);
     return Json.response(
         new RoomList(
             archived || !counts || account.isEmpty()
@@ -144,37 +151,45 @@ public final class RoomEndpoints extends Endpoint {
         () -> new PeopleQueries(services.history()).mayPost(services.chat().get(), reader));
   }
 
-  private HttpResponse show(Request request, Optional<Caller> reader, String name) {
+  private HttpResponse show(Request request, Optional<Authority> reader, String name) {
     await(consistency.await(request, request.parameters(Consistency.PARAMETER)));
-    Room room = await(lookups.room(name, Caller.idOf(reader)));
-    return Json.response(listing(Caller.idOf(reader)).apply(room));
+    Room room = await(lookups.room(name, accountOf(reader)));
+    return Json.response(listing(accountOf(reader)).apply(room));
   }
 
-  private HttpResponse create(Request request, Caller member, String name) {
+  private HttpResponse create(Request request, Authority by, String name) {
     String room = Valid.name("room", name);
     String id = request.idempotencyKey();
     boolean hidden = await(request.optionalFields("private")).flag("private");
     LogCommand command =
         hidden
-            ? new RoomCommand.AddPrivateRoom(
-                Origin.member(member.session(), request.addressName()), room)
-            : new AsMember(member.session(), new ChatCommand.RoomAdd(id, member.name(), room));
+            ? new RoomCommand.AddPrivateRoom(by.origin(), room)
+            : by.member()
+                .<LogCommand>map(
+                    member ->
+                        new AsMember(
+                            member.session(), new ChatCommand.RoomAdd(id, member.name(), room)))
+                .orElseGet(() -> new RoomCommand.AddUnownedRoom(by.origin(), room));
     return proposals.submit(
         request,
         command,
         accepted -> Responses.index(StatusCodes.CREATED, accepted),
         reason ->
             reason == Reason.ROOM_EXISTS
-                ? existing(member, room, hidden)
+                ? existing(by, room, hidden)
                 : Rejections.of(reason, room).response());
   }
 
   /** Succeeds if the existing room is what the user wanted to create. */
-  private HttpResponse existing(Caller member, String name, boolean hidden) {
+  private HttpResponse existing(Authority by, String name, boolean hidden) {
     Optional<Room> room = services.room(name);
-    Optional<Room> visible = room.filter(found -> found.isVisibleTo(OptionalLong.of(member.id())));
+    Optional<Room> visible = room.filter(found -> found.isVisibleTo(by.account()));
     if (visible.filter(Room::isArchived).isPresent()) {
       return Rejections.of(Reason.ROOM_ARCHIVED, name).response();
+    }
+    if (by.member().isEmpty() && room.filter(Room::isPrivate).isPresent()) {
+      String detail = "A private room already has the name " + name + ". Choose another name.";
+      return Problem.ofField(ProblemType.ROOM_EXISTS, "room", detail).response();
     }
     // A room that this node doesn't know yet was created a moment ago.
     boolean isWanted =

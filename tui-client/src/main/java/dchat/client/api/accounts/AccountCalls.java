@@ -18,6 +18,7 @@ public final class AccountCalls {
 
   /**
    * @param lastUsed empty if the account has no session
+   * @param bot {@code active} or {@code stopped}; empty for a person
    * @param session only for the sender's own account
    */
   public record Account(
@@ -31,6 +32,7 @@ public final class AccountCalls {
       List<ModerationCalls.Active> restrictions,
       boolean twoFactor,
       boolean limited,
+      Optional<String> bot,
       Optional<Expiry> session) {}
 
   /** When a session ends even though it is used, and from when clients warn of that. */

@@ -4,6 +4,8 @@ import dchat.client.api.Call;
 import dchat.client.api.admin.HookCalls;
 import dchat.client.api.admin.HookCalls.Credential;
 import dchat.client.api.admin.HookCalls.Hook;
+import dchat.client.api.common.Outcome;
+import dchat.client.api.common.Reply;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.text.Formats;
 import java.time.Duration;
@@ -57,9 +59,10 @@ public final class HookCommand implements Runnable {
   }
 
   private static int print(
-      CommandSpec spec, ApiOptions api, Call<Credential> call, List<String> notes) {
-    return api.run(
-        call,
+      CommandSpec spec, ApiOptions api, Outcome<Reply> outcome, List<String> notes) {
+    return api.show(
+        outcome,
+        Credential.class,
         made -> List.of(made.url().orElse(made.secret())),
         made -> {
           Secrets.explain(spec, made.url().isPresent() ? URL_NOTE : SECRET_NOTE);
@@ -111,6 +114,7 @@ public final class HookCommand implements Runnable {
     private Optional<String> word;
 
     @Mixin private AlarmOptions alarms;
+    @Mixin private IfMissing ifMissing;
 
     @Override
     public Integer call() {
@@ -126,7 +130,12 @@ public final class HookCommand implements Runnable {
           target.isPresent()
               ? HookCalls.addOutgoing(name, where, target.get(), word.get(), Secrets.next())
               : HookCalls.addIncoming(name, where, alarms.read(), Secrets.next());
-      return print(spec, api, add, alarms.describe(name));
+      return ifMissing.create(
+          api,
+          name,
+          add,
+          outcome -> print(spec, api, outcome, alarms.describe(name)),
+          new ExistingHook(api, name, where, target, word, alarms)::update);
     }
   }
 
@@ -136,10 +145,6 @@ public final class HookCommand implements Runnable {
       description = "List the webhooks, their rooms and settings, and when they were used.",
       footer = {"", "Example:", "  dchat hook list"})
   static final class All implements Callable<Integer> {
-    private static final String STOPPED =
-        "%1$s has stopped: a backup was restored, or somebody who set it up lost a role, was"
-            + " banned or left. 'dchat hook renew %1$s' starts it again";
-
     @Mixin private ApiOptions api;
 
     @Override
@@ -152,7 +157,7 @@ public final class HookCommand implements Runnable {
           Formats.list(hooks, All::line, "there are no webhooks; 'dchat hook add' creates one"),
           hooks.stream()
               .filter(Hook::stopped)
-              .map(hook -> STOPPED.formatted(hook.name()))
+              .map(hook -> ExistingHook.STOPPED.formatted(hook.name()))
               .toList());
     }
 
@@ -261,7 +266,8 @@ public final class HookCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return print(spec, api, HookCalls.renew(name, Secrets.next()), List.of());
+      Call<Reply> renew = HookCalls.renew(name, Secrets.next()).returning(Reply.class);
+      return print(spec, api, api.send(renew), List.of());
     }
   }
 

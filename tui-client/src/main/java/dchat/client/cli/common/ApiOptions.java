@@ -46,6 +46,12 @@ public final class ApiOptions {
     return this;
   }
 
+  /** Sends the admin token only without a session, for routes on which a session can do more. */
+  public ApiOptions preferringUser() {
+    sendsAdminToken = reader().isEmpty();
+    return this;
+  }
+
   /** Sends a call, confirms it with one line, and returns the exit code. */
   public int run(Call<Reply> call, String confirmation) {
     return run(call, reply -> List.of(confirmation));
@@ -66,7 +72,8 @@ public final class ApiOptions {
     return show(outcome, type, text, answer -> ExitCode.OK);
   }
 
-  private <T> int show(
+  /** Does the same, and then lets {@code next} add notes and choose the exit code. */
+  public <T> int show(
       Outcome<Reply> outcome,
       Class<T> type,
       Function<T, List<String>> text,

@@ -23,7 +23,7 @@ import picocli.CommandLine.TypeConversionException;
     name = "room",
     description = {
       "List, create, join, leave, rename and archive rooms.",
-      "Uses your session. The admin token can change rooms, but not list them."
+      "Uses your session, or the admin token, which can't list or create private rooms."
     },
     footer = {
       "",
@@ -79,17 +79,20 @@ public final class RoomCommand implements Runnable {
 
     @Override
     public Integer call() {
+      api.preferringUser();
       return archived
-          ? api.asUser()
-              .run(RoomCalls.listArchived(), all -> RoomText.list(all, "no room is archived"))
-          : api.asUser().run(RoomCalls.list(), all -> RoomText.list(all, "there are no rooms"));
+          ? api.run(RoomCalls.listArchived(), all -> RoomText.list(all, "no room is archived"))
+          : api.run(RoomCalls.list(), all -> RoomText.list(all, "there are no rooms"));
     }
   }
 
   /** {@code dchat room create}. */
   @Command(
       name = "create",
-      description = "Create a room, which you own. Succeeds if the room already exists.",
+      description = {
+        "Create a room, which you own. Succeeds if the room already exists.",
+        "Without a session, the admin token creates a public room that has no owner."
+      },
       footer = {"", "Examples:", "  dchat room create inc-42", "  dchat room create pay --private"})
   static final class Create implements Callable<Integer> {
     @Mixin private ApiOptions api;
@@ -102,7 +105,7 @@ public final class RoomCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return api.asUser()
+      return api.preferringUser()
           .run(
               RoomCalls.create(room, isPrivate),
               reply ->
@@ -155,7 +158,7 @@ public final class RoomCommand implements Runnable {
       }
       return everybody
           ? api.run(RoomCalls.allowPosts(room), RoomText.open(room))
-          : api.asUser().run(RoomCalls.get(room), RoomText::posting);
+          : api.preferringUser().run(RoomCalls.get(room), RoomText::posting);
     }
   }
 

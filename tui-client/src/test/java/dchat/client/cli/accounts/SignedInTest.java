@@ -95,6 +95,20 @@ class SignedInTest {
     assertThat(node.authorizations()).containsExactly("", "Bearer " + adminToken);
   }
 
+  /** Root on a server has the admin token without asking for it, and would lose private rooms. */
+  @ParameterizedTest
+  @CsvSource({"room list", "room create ops"})
+  void rooms_are_listed_and_created_with_the_admin_token_only_without_a_session(String line)
+      throws Exception {
+    more = Map.of("DCHAT_ADMIN_TOKEN", "secret");
+    cluster.node(0).respond("/v1/rooms", "{\"rooms\":[]}");
+    dchat(line.split(" "));
+    assertThat(cluster.node(0).lastAuthorization()).isEqualTo("Bearer " + TOKEN);
+    Files.delete(state.resolve("dchat/sessions/ann.json"));
+    dchat(line.split(" "));
+    assertThat(cluster.node(0).lastAuthorization()).isEqualTo("Bearer secret");
+  }
+
   @Test
   void tail_resumes_with_private_rooms_and_prints_direct_messages_on_request() throws Exception {
     cluster
