@@ -726,7 +726,9 @@ CREATE TABLE chat_push (
   -- The log index of the subscription. Earlier messages are no news.
   since   INTEGER NOT NULL,
   -- Milliseconds since 1970.
-  at      INTEGER NOT NULL
+  at      INTEGER NOT NULL,
+  lapsed_at INTEGER NOT NULL DEFAULT 0,
+  device TEXT NOT NULL DEFAULT ''
 ) STRICT;
 CREATE INDEX chat_push_by_account ON chat_push (account);
 

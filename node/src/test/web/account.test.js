@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as invitations from './accounts/invitation.js';
-import { Remote } from './page/forms.js';
 import { AT, MEMBER, after, opened, wordsIn } from './sample.js';
 
 const provide = (name, value) => Object.defineProperty(globalThis, name, { value, configurable: true });
@@ -14,6 +13,7 @@ provide(
   },
 );
 const { ACCOUNT_DIALOGS } = await import('./accounts/account-dialogs.js');
+const { Devices } = await import('./accounts/devices.js');
 const { accounts } = await import('./accounts/accounts.js');
 
 function storage() {
@@ -54,7 +54,7 @@ test('the last use of a session has no time of day, which nodes know only roughl
   const tab = page(MEMBER);
   tab.model = { ...tab.model, now: Date.parse(AT) };
   tab.dialog({ kind: 'account' });
-  const list = partOf(tab, ({ type }) => type === Remote).props.show({ sessions: [{ createdAt: AT, lastUsed: AT }] });
+  const list = Devices(partOf(tab, ({ type }) => type === Devices).props).props.show({ sessions: [{ createdAt: AT, lastUsed: AT }] });
   assert.match(wordsIn(list), /last used today(?!,)/);
 });
 

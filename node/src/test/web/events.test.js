@@ -131,6 +131,12 @@ test('a closed conversation returns when it mentions the reader', () => {
 
 test('where guests can’t read, the page asks for an account, but leaves an invitation open', () => {
   const guest = firstModel({ ...kept, me: null });
+  const ended = { ...guest, me: { name: 'ann', ended: 'Expired.' } };
+  const [waiting] = update(ended, { type: 'refused', detail: '' });
+  assert.equal(waiting.dialog, null);
+  const signIn = { kind: 'sign-in', name: 'ann' };
+  assert.deepEqual(update(waiting, { type: 'link', index: 7 })[0].dialog, signIn, 'a tap while the page is open');
+  assert.deepEqual(update({ ...ended, linked: 7 }, { type: 'refused', detail: '' })[0].dialog, signIn, 'a tap opens it');
   const [asked] = update(guest, { type: 'refused', detail: 'Sign in first.' });
   assert.deepEqual([asked.membersOnly, asked.dialog], [true, { kind: 'sign-in' }]);
   const invited = { ...guest, dialog: { kind: 'register', invitation: 'abc' } };

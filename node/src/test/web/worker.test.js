@@ -253,6 +253,18 @@ test('a push adds to the number on the icon if it is a mention or a direct messa
   assert.deepEqual(phone.badges, [2, 3, 4, 0]);
 });
 
+test('without a session, each round rings once, and a tap opens the page', async () => {
+  const phone = browser();
+  const send = phone.start();
+  const text = 'You are being paged. Sign in to DChat.';
+  for (const index of [7, 9, 9, 12]) {
+    await send('push', { data: { json: () => ({ id: `page-${index}`, index, page: 7, chat: '@dchat', user: 'DChat', text }) } });
+  }
+  assert.deepEqual(phone.heard, Array(3).fill(`Page from DChat: ${text}`));
+  await send('notificationclick', { notification: phone.shown.get('page 7') });
+  assert.deepEqual(phone.opened, ['/#/message/12']);
+});
+
 for (const safari of [false, true]) {
   test(`a revision silently replaces only an older text of its own message${safari ? ' in Safari' : ''}`, async () => {
     const phone = browser({ safari });

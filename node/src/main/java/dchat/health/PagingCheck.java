@@ -7,7 +7,7 @@ import dchat.chat.health.StoredMatter;
 import dchat.chat.paging.PageQueries;
 import dchat.chat.paging.PageQueries.Paging;
 import dchat.chat.push.PushHistory;
-import dchat.chat.push.PushHistory.Device;
+import dchat.chat.push.Subscriber;
 import dchat.health.Observations.Seen;
 import dchat.service.Services;
 import java.time.Duration;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /** A page got no answer or calls nobody, or a future one would reach nobody. */
@@ -37,7 +38,7 @@ final class PagingCheck implements Check {
       Map<String, Long> unreached,
       List<String> withoutReaders,
       Map<String, List<String>> members,
-      List<Device> devices) {
+      List<Subscriber> devices) {
     static Read nothing(long index) {
       return new Read(index, Map.of(), Map.of(), Map.of(), List.of(), Map.of(), List.of());
     }
@@ -59,15 +60,17 @@ final class PagingCheck implements Check {
   public List<Finding> find(Facts facts) {
     Read read = read();
     Set<String> reached = services.namesWithPush(read.devices());
+    Set<String> subscribed = services.namesWithPush(read.devices(), device -> !device.isRefused());
+    BiPredicate<String, Set<String>> hasNoneOf =
+        (group, names) ->
+            Collections.disjoint(read.members().getOrDefault(group, List.of()), names);
     Stream<Finding> unreachable =
         read.paging().entrySet().stream()
             .flatMap(one -> Stream.concat(Stream.of(one.getKey()), one.getValue().then().stream()))
             .distinct()
             .sorted()
-            .filter(
-                group ->
-                    Collections.disjoint(read.members().getOrDefault(group, List.of()), reached))
-            .map(this::unreachable);
+            .filter(group -> hasNoneOf.test(group, reached))
+            .map(group -> hasNoneOf.test(group, subscribed) ? unreachable(group) : untested(group));
     return Stream.of(
             recent(read.unreached(), facts).map(one -> unreached(one.getKey(), one.getValue())),
             recent(read.unanswered(), facts).map(one -> unanswered(one.getKey(), one.getValue())),
@@ -157,7 +160,7 @@ final class PagingCheck implements Check {
                   pages.unreached(),
                   withoutReaders(pages),
                   new PeopleQueries(services.history()).groups(),
-                  new PushHistory(services.history()).all());
+                  new PushHistory(services.history()).subscribers());
     }
     return last;
   }
@@ -169,6 +172,16 @@ final class PagingCheck implements Check {
             .formatted(group),
         "Ask the people on call to turn notifications on. `dchat group list` shows who has no"
             + " device.",
+        true);
+  }
+
+  private Finding untested(String group) {
+    return Finding.of(
+        kind() + "/drill/" + group,
+        "The devices that get pages for @%s have been signed out for %d days or more, and may no longer exist."
+            .formatted(group, Subscriber.TRUSTED_FOR.toDays()),
+        "Run a drill: page the group, and ask the people on call to sign in on the devices that"
+            + " ring.",
         true);
   }
 

@@ -2,6 +2,7 @@ package dchat.push;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.attention.Cause;
+import dchat.chat.command.ChatSyntax;
 import dchat.chat.push.News;
 import dchat.http.message.Json;
 import dchat.preview.Previews;
@@ -29,16 +30,39 @@ record PushMessage(
    * @param withText whether to add the message's text, which is on the screen of a locked phone
    */
   Push push(boolean withText) {
-    // A phone that comes online shouldn't ring for pages that are long over.
-    Duration kept = news.isRound() ? PushSender.TOO_OLD : PushClient.KEPT;
-    return new Push(json(withText), kept, topic(), news.atMillis(), page.isPresent());
+    if (page.isPresent()) {
+      return call(news, json(withText));
+    }
+    // Follows the worker's tags.
+    String topic = chat + " " + (news.isReminder() ? news.index() : news.message().thread());
+    return new Push(json(withText), PushClient.KEPT, topic, news.atMillis(), false);
   }
 
-  /** Follows the worker's tags. A round expires early, so it must not replace its page. */
-  private String topic() {
-    return page.isPresent()
-        ? (news.isRound() ? "round " : "page ") + news.page()
-        : chat + " " + (news.isReminder() ? news.index() : news.message().thread());
+  /**
+   * Returns a page's push for a device without a session. It has the shape of any other page,
+   * because a phone that nobody opens may keep an old service worker: a new id makes it ring, and
+   * the index lets it open the page after the sign-in. A sender chooses a message's real id.
+   */
+  static Push withoutSession(News news) {
+    ObjectNode json =
+        Json.object()
+            .put("id", "page-" + news.index())
+            .put("index", news.index())
+            .put("page", news.page())
+            .put("chat", "@" + ChatSyntax.CLUSTER_SENDER)
+            .put("user", "DChat")
+            .put("text", "You are being paged. Sign in to DChat.");
+    return call(news, Json.bytes(json));
+  }
+
+  /**
+   * A phone that comes online shouldn't ring for pages that are long over. So a round expires
+   * early, and must not replace its page.
+   */
+  private static Push call(News news, byte[] content) {
+    Duration kept = news.isRound() ? PushSender.TOO_OLD : PushClient.KEPT;
+    String topic = (news.isRound() ? "round " : "page ") + news.page();
+    return new Push(content, kept, topic, news.atMillis(), true);
   }
 
   private byte[] json(boolean withText) {

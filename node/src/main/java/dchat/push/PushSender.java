@@ -3,7 +3,6 @@ package dchat.push;
 import dchat.chat.ChatView;
 import dchat.chat.account.Account;
 import dchat.chat.command.PushCommand.RecordPush;
-import dchat.chat.command.SessionRef;
 import dchat.chat.push.News;
 import dchat.chat.push.NewsQueries;
 import dchat.chat.push.PushHistory;
@@ -11,6 +10,7 @@ import dchat.chat.push.PushHistory.Device;
 import dchat.http.api.HttpSettings;
 import dchat.push.Notices.Notice;
 import dchat.push.Notices.Place;
+import dchat.push.PushClient.Push;
 import dchat.push.PushClient.Result;
 import dchat.push.Recipients.Recipient;
 import dchat.raft.cluster.Member;
@@ -197,7 +197,7 @@ public final class PushSender {
 
   private Set<String> servicesInUse() {
     return history.all().stream()
-        .filter(device -> services.policy().sendsPush() && services.sessionOf(device).isPresent())
+        .filter(device -> services.policy().sendsPush())
         .filter(client::isAllowed)
         .map(PushClient::serviceOf)
         .collect(Collectors.toSet());
@@ -272,10 +272,9 @@ public final class PushSender {
     long now = services.clock().millis();
     Optional<SenderKeys> keys =
         history.sender().map(found -> new SenderKeys(found.publicKey(), found.privateKey()));
-    Optional<Recipient> recipient = hasSession(notice, now) ? latest(notice) : Optional.empty();
+    Optional<Recipient> recipient = latest(notice);
     Optional<Device> device = recipient.map(Recipient::device);
-    Optional<PushMessage> message =
-        recipient.map(found -> message(found, notice.place().conversation()));
+    Optional<Push> message = recipient.map(found -> push(found, notice.place().conversation()));
     boolean isTooOld = now - notice.atMillis() > TOO_OLD.toMillis();
     if (message.isPresent() && isTooOld) {
       LOG.warn("dropped a notification for {}: its message is too old by now", host(device.get()));
@@ -288,7 +287,7 @@ public final class PushSender {
     client
         .send(
             device.get(),
-            message.get().push(services.policy().pushesTexts()),
+            message.get(),
             keys.get(),
             contact.address(clientUrl(services.consensus().status())),
             now)
@@ -296,19 +295,14 @@ public final class PushSender {
         .thenRun(this::sendNext);
   }
 
-  private PushMessage message(Recipient to, String conversation) {
+  private Push push(Recipient to, String conversation) {
+    if (!to.isSignedIn()) {
+      return PushMessage.withoutSession(to.news());
+    }
     Optional<News> page = to.isCalled() ? queries.latestOf(to.news().page()) : Optional.empty();
     String reader = services.accounts().withId(to.device().account()).map(Account::name).orElse("");
-    return new PushMessage(to.news(), conversation, reader, to.cause(), page.map(News::message));
-  }
-
-  private boolean hasSession(Notice notice, long nowMillis) {
-    var session = new SessionRef(notice.account(), notice.place().session());
-    return services
-        .accounts()
-        .withId(notice.account())
-        .filter(account -> account.isSession(session, nowMillis))
-        .isPresent();
+    return new PushMessage(to.news(), conversation, reader, to.cause(), page.map(News::message))
+        .push(services.policy().pushesTexts());
   }
 
   /** Returns the last of a notification's messages that the device still has to know of. */

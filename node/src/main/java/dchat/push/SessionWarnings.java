@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns a device before its session expires, because it gets no notifications afterwards. The times
+ * Warns a device before its session expires, because it gets only pages afterwards. The times
  * follow from the session, so nothing is stored, and a new leader repeats at most the last warning.
  */
 final class SessionWarnings {

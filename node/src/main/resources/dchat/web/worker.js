@@ -98,7 +98,7 @@ async function showTest(id) {
 /** Warns that the session is about to expire. Any request renews an idle one, and a page sends one when it appears. */
 function showExpiry({ sessionEnds, renewable, quiet }) {
   const when = new Date(sessionEnds).toLocaleString(undefined, { weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit', hourCycle: 'h23' });
-  const body = `Your session on this device expires on ${when}. After that, you get no notifications here.`;
+  const body = `Your session on this device expires on ${when}. After that, it notifies you only if you are paged.`;
   const title = renewable ? 'Open DChat to stay signed in' : 'Sign in to DChat again';
   return registration.showNotification(title, { body, tag: 'session', icon: ICON, data: { expiry: true }, ...(quiet ? { silent: true } : { renotify: true }) });
 }

@@ -122,6 +122,7 @@ class DatabasesAgreeTest {
         List.of(pages.groups(), pages.nextDue(100), pages.unanswered(), pages.unreached()));
     var push = new PushHistory(chat);
     answers.add(push.sender());
+    answers.add(push.subscribers());
     var addresses = new MailAddresses(chat);
     var news = new NewsQueries(chat);
     answers.add(news.between(0, 400));

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The gate's seeds of {@link PagingPromiseTest} and {@link SilencePromiseTest} have to find each of
- * these mistakes.
+ * The gate's seeds of {@link PagingPromiseTest}, {@link SilencePromiseTest} and {@link
+ * StandbyPromiseTest} have to find each of these mistakes.
  */
 @Tag("extended")
 @Tag("seeds")
@@ -218,6 +218,30 @@ class PagingMutantTest {
             "a missing round"));
   }
 
+  static Stream<Arguments> mistakesInDevices() {
+    return Stream.of(
+        arguments(
+            mutant(
+                "drops a device with its session",
+                "chat/RuleSet.java",
+                "keepsLapsedDevices() {\n    return true;",
+                "keepsLapsedDevices() {\n    return false;"),
+            "the phones that"),
+        arguments(
+            mutant(
+                "keeps devices after a ban",
+                "chat/account/AccountRules.java",
+                "lapsedDevices().removeAll(account.id());\n    return",
+                "return"),
+            "the phones that"),
+        arguments(
+            mutant("trusts a phone for a year", "chat/push/Subscriber.java", "(90)", "(365)"),
+            "the health counts"),
+        arguments(
+            mutant("trusts a refused account", "chat/push/Subscriber.java", "!isRefused && ", ""),
+            "the health counts"));
+  }
+
   private static Mutant mutant(String name, String source, String text, String instead) {
     return Mutant.of(name, "src/main/java/dchat/" + source, text, instead);
   }
@@ -236,6 +260,14 @@ class PagingMutantTest {
       throws ReflectiveOperationException {
     assertFinds(
         SilencePromiseTest.class, SilencePromiseTest.SEEDS, mutant.load(classes), nodes, finding);
+  }
+
+  @ParameterizedTest
+  @MethodSource("mistakesInDevices")
+  void finds_in_devices(Mutant mutant, String finding, @TempDir Path classes, @TempDir Path nodes)
+      throws ReflectiveOperationException {
+    assertFinds(
+        StandbyPromiseTest.class, StandbyPromiseTest.SEEDS, mutant.load(classes), nodes, finding);
   }
 
   /**

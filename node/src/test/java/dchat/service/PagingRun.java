@@ -286,6 +286,13 @@ final class PagingRun implements AutoCloseable {
     leapt("the clocks jump", millis);
   }
 
+  /** Skips a time in which nobody uses the chat. */
+  void idle(long millis) {
+    clock += millis;
+    elapsed += millis;
+    leapt("the chat is idle", millis);
+  }
+
   private void leapt(String why, long millis) {
     note(why + " for " + millis + " ms");
     situations.count(why);

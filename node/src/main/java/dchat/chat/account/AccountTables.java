@@ -146,9 +146,9 @@ public record AccountTables(Statements sql) {
         insert(account.id(), sessionRow, ended.how().code());
       }
     }
-    // A device gets notifications as long as its session lasts.
+    // A subscription ends with its session, unless that has lapsed.
     sql.update(
-        "DELETE FROM chat_push WHERE account = ? AND session NOT IN"
+        "DELETE FROM chat_push WHERE account = ? AND lapsed_at = 0 AND session NOT IN"
             + " (SELECT session FROM chat_session WHERE account = ? AND ended_how IS NULL"
             + " UNION ALL SELECT session_index FROM chat_account WHERE id = ?"
             + " AND session_index IS NOT NULL)",

@@ -129,8 +129,8 @@ public record BotRules(CommandBatch batch, AccountRules accounts) {
     accounts.endPreparedAccess(bot, now);
   }
 
-  private Account signedOut(Account bot, Moment now) {
+  private Account signedOut(Account bot, Moment now) throws SQLException {
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), bot.id()));
-    return bot.without(all -> true, Session.End.LOGGED_OUT).withPasswordOf(now.index());
+    return accounts.withoutDevices(bot, Session.End.LOGGED_OUT).withPasswordOf(now.index());
   }
 }

@@ -65,7 +65,7 @@ public final class DeactivationRules {
     batch.change(batch.moderation().withDeactivated(tables.accounts()));
     accounts.endPreparedAccess(account, now);
     accounts.revokeReset(account.id());
-    accounts.save(account.without(all -> true, Session.End.DEACTIVATED));
+    accounts.save(accounts.withoutDevices(account, Session.End.DEACTIVATED));
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
     handOverRooms(account.id(), now);
   }

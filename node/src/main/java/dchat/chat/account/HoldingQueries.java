@@ -90,11 +90,7 @@ public final class HoldingQueries {
                 handle
                     .select(RESETS, account, atMillis)
                     .map((row, c) -> new Holdings.Reset(row.getString(1), row.getLong(2)))
-                    .list(),
-                handle
-                    .select("SELECT session FROM chat_push WHERE account = ?", account)
-                    .mapTo(Long.class)
-                    .set()));
+                    .list()));
   }
 
   private static List<Hook> hooks(Handle handle, long account, Moderation moderation) {

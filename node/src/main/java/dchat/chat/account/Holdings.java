@@ -2,21 +2,15 @@ package dchat.chat.account;
 
 import dchat.chat.webhook.Hook;
 import java.util.List;
-import java.util.Set;
 
 /**
  * What can act or read for a person, apart from their own sessions.
  *
  * @param hooks those of private rooms too
  * @param resets the accounts for which the person has made a reset code
- * @param notified the person's sessions that get push notifications
  */
 public record Holdings(
-    List<Bot> bots,
-    List<Hook> hooks,
-    List<Invitation> invitations,
-    List<Reset> resets,
-    Set<Long> notified) {
+    List<Bot> bots, List<Hook> hooks, List<Invitation> invitations, List<Reset> resets) {
 
   /** A bot whose present token the person got. */
   public record Bot(String name, boolean isStopped) {}

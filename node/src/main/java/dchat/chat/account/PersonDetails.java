@@ -158,7 +158,8 @@ public enum PersonDetails {
   NOTIFIED_DEVICES("notifiedDevices", false) {
     @Override
     String query(boolean complete) {
-      return "SELECT s.device AS \"device\", p.at AS \"at\", p.muted AS \"muted\""
+      return "SELECT CASE p.lapsed_at WHEN 0 THEN s.device ELSE p.device END AS \"device\","
+          + " p.at AS \"at\", p.muted AS \"muted\", nullif(p.lapsed_at, 0) AS \"sessionEndedAt\""
           + " FROM chat_push p LEFT JOIN chat_session s ON s.session = p.session"
           + " WHERE p.account = :account ORDER BY p.session";
     }

@@ -244,16 +244,7 @@ public class SignInRules {
   /** Ends one of the account's own sessions. */
   public ChatResult endSession(Actor actor, EndSession command, Moment now) throws SQLException {
     Optional<Account> account = actor.account();
-    boolean exists =
-        account.isPresent()
-            && account.get().sessions().stream().anyMatch(s -> s.index() == command.session());
-    if (exists) {
-      end(
-          account.get(),
-          session -> session.index() == command.session(),
-          Session.End.LOGGED_OUT,
-          now);
-    }
+    boolean exists = account.isPresent() && end(account.get(), command.session(), now);
     return new Accepted(now.index(), !exists);
   }
 
@@ -264,13 +255,21 @@ public class SignInRules {
     if (account.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
     }
-    Predicate<Session> meant = session -> session.index() == command.session();
-    boolean exists = account.get().sessions().stream().anyMatch(meant);
+    boolean exists = end(account.get(), command.session(), now);
     if (exists) {
-      end(account.get(), meant, Session.End.LOGGED_OUT, now);
       batch.audit(actor, AuditLog.Act.on(account.get(), "end-session", ""), now);
     }
     return new Accepted(now.index(), !exists);
+  }
+
+  /** Ends a session, or the pages that its device still gets. Returns false if there is neither. */
+  private boolean end(Account account, long session, Moment now) throws SQLException {
+    Predicate<Session> meant = one -> one.index() == session;
+    if (account.sessions().stream().noneMatch(meant)) {
+      return accountRules.lapsedDevices().remove(account.id(), session);
+    }
+    saveAndTell(account.without(meant, Session.End.LOGGED_OUT), now);
+    return true;
   }
 
   /** Stops the webhooks with which somebody could post in this room, or in any if it is empty. */
@@ -282,12 +281,11 @@ public class SignInRules {
   /** Signs a banned account out on all devices. */
   public void ban(Account account, Moment now) throws SQLException {
     accountRules.endPreparedAccess(account, now);
-    end(account, all -> true, Session.End.BANNED, now);
+    saveAndTell(accountRules.withoutDevices(account, Session.End.BANNED), now);
   }
 
-  private void end(Account account, Predicate<Session> over, Session.End how, Moment now)
-      throws SQLException {
-    accountRules.save(account.without(over, how));
+  private void saveAndTell(Account account, Moment now) throws SQLException {
+    accountRules.save(account);
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
   }
 
@@ -352,7 +350,7 @@ public class SignInRules {
             batch.accounts().setDeletedNames(accountTables.loadDeletedNames());
           }
 
-          Account signedOut = account.orElseThrow().without(all -> true, endByReset());
+          Account signedOut = accountRules.withoutDevices(account.orElseThrow(), endByReset());
           accountRules.save(signedOut.withPasswordOf(now.index()).withFailures(0, now.atMillis()));
           accountTables.setPassword(command.account(), command.phc());
           accountTables.setFallback(command.account(), false);

@@ -143,7 +143,8 @@ public final class SsoRules {
       return new Accepted(now.index(), true);
     }
     if (!actor.is(command.account())) {
-      signOut(account.get(), Session.End.LOGGED_OUT, now);
+      accounts.save(accounts.withoutDevices(account.get(), Session.End.LOGGED_OUT));
+      batch.tell(new PersonalEvent.SessionsChanged(now.index(), command.account()));
     }
     batch.audit(actor, AuditLog.Act.on(account.get(), "sso-unlink", ""), now);
     return new Accepted(now.index(), false);
@@ -205,7 +206,8 @@ public final class SsoRules {
           new Link(
               account.id(), link.identity(), "", now.index(), now.atMillis(), true, link.given()));
       new PreparedAccess(batch).revokeCodesFrom(account);
-      signOut(account, Session.End.REFUSED, now);
+      accounts.saveLapsed(account.without(all -> true, Session.End.REFUSED), now.atMillis());
+      batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
       if (batch.ruleSet().followsHolders()) {
         accounts.revokeReset(account.id());
         new PreparedAccess(batch).stopHooksOf(account, hook -> hook.target().isPresent(), now);
@@ -219,10 +221,5 @@ public final class SsoRules {
   /** The person may have signed in again while the provider was asked about their old token. */
   private Optional<Link> unchanged(long account, long version) throws SQLException {
     return links.of(account).filter(link -> link.version() == version && !link.refused());
-  }
-
-  private void signOut(Account account, Session.End how, Moment now) throws SQLException {
-    accounts.save(account.without(all -> true, how));
-    batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
   }
 }

@@ -8,4 +8,9 @@ public class Rules0120 extends RuleSet {
   public boolean knowsFallbackPasswords() {
     return false;
   }
+
+  @Override
+  public boolean keepsLapsedDevices() {
+    return false;
+  }
 }

@@ -75,6 +75,25 @@ public final class PushHistory {
                 .list());
   }
 
+  /** Returns the state of all devices. */
+  public List<Subscriber> subscribers() {
+    return subscribers("");
+  }
+
+  /** Returns the state of an account's devices. */
+  public List<Subscriber> subscribersOf(long account) {
+    return subscribers("WHERE p.account = ?", account);
+  }
+
+  private List<Subscriber> subscribers(String condition, Object... values) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .select(Subscriber.SELECT + condition + " ORDER BY p.session", values)
+                .map((row, context) -> Subscriber.of(row))
+                .list());
+  }
+
   static Device device(ResultSet row) throws SQLException {
     return new Device(
         row.getLong(1), row.getLong(2), row.getString(3), row.getString(4), row.getString(5));

@@ -12,7 +12,7 @@ import java.sql.SQLException;
 
 /**
  * The rules for devices that get notifications while the chat is closed there. {@link
- * AccountTables} removes a device with its session.
+ * AccountTables} removes a device with its session, unless {@link LapsedDevices} keeps it.
  */
 public record PushRules(Statements sql) {
 

@@ -5,6 +5,7 @@ import { h } from '../preact.js';
 import { NAME, accountFor, guestsWrite, personOf, pictureOf, statusOf } from './directory.js';
 import { faceOf, nameWithAccount } from './faces.js';
 import { Approval } from './code-dialogs.js';
+import { Devices, SilencedDevices } from './devices.js';
 import { SignInAgain } from './expiry.js';
 import { keptInvitation } from './invitation.js';
 import { isLimited } from './limited.js';
@@ -13,11 +14,10 @@ import { roleOf } from '../state/model.js';
 import { Status } from './people.js';
 import { StatusDialog } from './status-dialog.js';
 import { TwoFactorChoice } from './two-factor-dialogs.js';
-import { Remote, advanced, copyable, field, form } from '../page/forms.js';
+import { advanced, copyable, field, form } from '../page/forms.js';
 import { NAME_HINT, submitTo } from '../page/input.js';
 import { EmailChoice } from '../notifications/email.js';
 import { NotificationChoice } from '../notifications/notification-dialogs.js';
-import { dayIn, timeOf } from '../messages/text.js';
 import { unsentOf } from '../composer/writing.js';
 import { api } from '../api/calls.js';
 import { guideLink } from '../page/help.js';
@@ -41,14 +41,6 @@ const ProfileButtons = ({ model, actions }) =>
 
 /** A first password is there to get in while the provider is down. @param {import('../state/model.js').Model} model */
 const passwordWords = (model) => (usesPassword(model) ? 'Change password' : 'Set a password');
-
-/**
- * Devices often have the same name and address. Nodes record a use only every few hours.
- *
- * @param {{createdAt: string, lastUsed: string}} session @param {number} now
- */
-const sessionWords = ({ createdAt, lastUsed }, now) =>
-  `Signed in ${dayIn(createdAt, now)}, ${timeOf(createdAt)}; last used ${dayIn(lastUsed, now)}`;
 
 /** Until somebody has chosen an account, it follows the name. @param {any} event */
 function proposeAccount({ target }) {
@@ -134,10 +126,7 @@ export const ACCOUNT_DIALOGS = {
           usesPassword(model) && roleOf(model) !== 'bot' && h(TwoFactorChoice, { model, actions }),
           h(ProviderLink, { model, actions }),
           h('h3', null, 'Signed in on'),
-          h(Remote, { model, actions, call: api.sessions(), show: ({ sessions }) => h('ul', { class: 'rows' }, sessions.map((/** @type {any} */ device) =>
-            h('li', { key: device.id },
-              h('span', null, device.device || 'unnamed device', device.address && h('small', null, ` ${device.address}`), h('small', { class: 'group-note' }, sessionWords(device, model.now))),
-              device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change(api.endSession(device.id), api.sessions()) }, 'End session')))) }),
+          h(Devices, { model, actions }),
           h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'enter-code' }) }, 'Add a device …')),
           advanced(h('p', { class: 'buttons' },
             !isLimited(model) && h('button', { disabled: state.isExporting, onClick: actions.exportData }, state.isExporting ? 'One moment …' : 'Download my data'),
@@ -171,7 +160,7 @@ export const ACCOUNT_DIALOGS = {
     form({ title: passwordWords(state.model), done: passwordWords(state.model), submit: actions.changePassword, ...state },
       h(Proof, { ...state, actions, label: 'Current password', name: 'old' }),
       field('New password, at least 8 characters', { ...NEW_PASSWORD, name: 'next' }),
-      h('p', { class: 'faint' }, usesPassword(state.model) ? 'This signs out your other devices. They get no notifications until you sign in there again.' : FIRST_PASSWORD)),
+      usesPassword(state.model) ? h(SilencedDevices, { model: state.model, actions }) : h('p', { class: 'faint' }, FIRST_PASSWORD)),
 
   'new-password': ({ actions, name, code, ...state }) =>
     form({ title: `A new password for ${name}`, done: 'Save and sign in', submit: (given) => actions.choosePassword({ name, code, ...given }), ...state },

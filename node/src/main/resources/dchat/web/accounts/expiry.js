@@ -24,7 +24,7 @@ export function ExpiryNote({ model, actions }) {
     h(
       'span',
       null,
-      `Your session expires ${dayIn(expiresAt, model.now)}, ${timeOf(expiresAt)}. Notifications stop then.`,
+      `Your session expires ${dayIn(expiresAt, model.now)}, ${timeOf(expiresAt)}. Notifications stop then, except for pages.`,
     ),
     h('button', { class: 'main', onClick: () => actions.dialog({ kind: 'sign-in-again' }) }, 'Sign in again'),
     h('button', { class: 'quiet', 'aria-label': 'Dismiss', onClick: dismiss }, '×'),

@@ -6,6 +6,7 @@
  *
  * @typedef {object} Holdings
  * @prop {{id: string, device: string, address: string, lastUsed: string, push: boolean}[]} sessions
+ * @prop {import('../accounts/devices.js').PagesOnly[]} [pagesOnly]
  * @prop {{name: string, stopped: boolean}[]} bots
  * @prop {{name: string, room?: string, to?: string, stopped: boolean}[]} hooks
  * @prop {number} hiddenHooks
@@ -30,6 +31,7 @@ export const holdingsSection = (props, name) =>
       list(
         [
           ...held.sessions.map((session) => sessionRow(props, name, session)),
+          ...(held.pagesOnly ?? []).map((device) => pagesOnlyRow(props, name, device)),
           ...held.bots.map((bot) => botRow(props, bot)),
           ...held.hooks.map((hook) => hookRow(props, hook)),
           ...(held.hiddenHooks > 0 ? [hiddenRow(held.hiddenHooks)] : []),
@@ -86,6 +88,15 @@ const sessionRow = (props, name, { id, device, address, lastUsed, push }) =>
     device || 'Unknown device',
     `${address}, last used ${dayAndTime(lastUsed, props.model.now)}${push ? ', gets push notifications' : ''}.`,
     changeButton(props, 'Sign out', (send) => send(adminApi.endSession(name, id))),
+  );
+
+/** @param {Props} props @param {string} name @param {import('../accounts/devices.js').PagesOnly} device */
+const pagesOnlyRow = (props, name, { id, device, sessionEndedAt }) =>
+  row(
+    `session ${id}`,
+    device || 'Unknown device',
+    `Session ended ${dayAndTime(sessionEndedAt, props.model.now)}; still gets pages.`,
+    changeButton(props, 'Remove', (send) => send(adminApi.endSession(name, id))),
   );
 
 /** @param {Props} props @param {Holdings['invitations'][0]} invitation */

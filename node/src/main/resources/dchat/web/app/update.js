@@ -39,6 +39,9 @@ export function update(model, message, own) {
   return [placed, [...commands, ...loads]];
 }
 
+/** An invitation may already have opened a dialog. @param {Model} model @returns {Model} */
+const withSignIn = (model) => ({ ...model, dialog: model.dialog ?? { kind: 'sign-in', ...(model.me?.ended && { name: model.me.name }) } });
+
 /** @type {Handlers} */
 const HANDLERS = {
   ...WRITING,
@@ -78,8 +81,9 @@ const HANDLERS = {
     const other = cluster && model.cluster && cluster !== model.cluster;
     if (model.me?.token) return [model, [{ do: 'end-session', detail: other ? '' : detail }]];
     if (banned) return { ...withoutSecrets(model), notice: detail, dialog: model.dialog?.line ? null : model.dialog, link: { ...model.link, phase: 'connecting' } };
-    // An invitation has already opened a dialog. Nobody who is writing wants one.
-    return { ...model, membersOnly: true, dialog: model.dialog ?? (model.me?.ended ? null : { kind: 'sign-in' }) };
+    // Nobody who is writing wants a dialog, unless they have followed a link.
+    const next = { ...model, membersOnly: true };
+    return model.me?.ended && !model.linked ? next : withSignIn(next);
   },
 
   cut: (model, { now }) =>
@@ -105,14 +109,17 @@ const HANDLERS = {
   },
 
   /** Follows a link to a message. Before the first snapshot, that waits for it. */
-  link: (model, { index }) => [{ ...model, linked: index }, model.started ? [{ do: 'find-message', index }] : []],
+  link(model, { index }) {
+    const next = { ...model, linked: index };
+    return model.membersOnly && !model.me?.token ? withSignIn(next) : [next, model.started ? [{ do: 'find-message', index }] : []];
+  },
 
   'message-found'(model, { index, message, reason }) {
     if (index !== model.linked) return model;
     if (message) return update(model, { type: 'open', chat: keyIn(message, model.me?.name), line: message, thread: message.thread ?? (message.page && message.id), panel: model.panelCovers ? null : model.panel });
     if (reason || model.me?.token) return { ...model, linked: 0, notice: reason || 'That message was deleted, or you can’t read its conversation.' };
     // The link is followed again after signing in.
-    return { ...model, dialog: model.dialog ?? { kind: 'sign-in' }, notice: 'Sign in to read that message. It may also have been deleted.' };
+    return { ...withSignIn(model), notice: 'Sign in to read that message. It may also have been deleted.' };
   },
 
   'room-found'(model, { asked, room, since }) {

@@ -4,15 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
+import dchat.chat.command.AccountCommand.DeleteAccount;
+import dchat.chat.command.AccountCommand.LogIn;
 import dchat.chat.command.AccountCommand.LogOut;
+import dchat.chat.command.AccountCommand.SignIn;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.PushCommand.FoundPush;
 import dchat.chat.command.PushCommand.RecordPush;
 import dchat.chat.command.PushCommand.SetPush;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.SsoCommand;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -26,9 +33,13 @@ class PushRulesTest {
   private ChatFixture node;
   private People people;
 
+  ChatFixture fixture(Path place) {
+    return new ChatFixture(place);
+  }
+
   @BeforeEach
   void open() {
-    node = new ChatFixture(folder.resolve("node"));
+    node = fixture(folder.resolve("node"));
     people = new People(node);
     people.join("olga");
     people.join("bob");
@@ -78,6 +89,67 @@ class PushRulesTest {
     people.accepted(device(people.session("bob"), "phone"));
     people.accepted(new EraseAccount(people.by("olga"), people.account("bob"), false));
     assertThat(addresses()).isEmpty();
+  }
+
+  private void expireSessions() throws Exception {
+    expireSessions(LogCommand.LATEST_FORMAT);
+  }
+
+  /** A clean-up acts on the time that the previous one has seen. */
+  private void expireSessions(int rules) throws Exception {
+    for (int day = 1; day <= 2; day++) {
+      people.now += Duration.ofDays(1).toMillis();
+      int step = 0;
+      while (People.cleanUpGoesOn(people.apply(new CleanUp(rules, Long.MAX_VALUE)), step)) {
+        step++;
+      }
+    }
+    assertThat(node.rows("chat_session")).isEmpty();
+  }
+
+  @Test
+  void a_device_without_a_session_is_forgotten_with_its_account_or_its_link() throws Exception {
+    people.accepted(device(people.session("bob"), "phone"));
+    people.accepted(device(people.join("carl"), "linked"));
+    var identity = new SsoCommand.Identity("https://id.example", "carl", "");
+    people.accepted(new SsoCommand.SsoLink(people.by("carl"), "answer", identity, ""));
+    expireSessions();
+    assertThat(addresses()).containsExactlyInAnyOrder("phone", "linked");
+
+    people.accepted(new SsoCommand.SsoUnlink(People.ADMINISTRATOR, people.account("carl")));
+    assertThat(addresses()).containsExactly("phone");
+    people.accepted(
+        new DeleteAccount(people.signIn("bob", people.account("bob")), people.account("bob")));
+    assertThat(addresses()).isEmpty();
+  }
+
+  @Test
+  void many_browsers_displace_neither_the_phone_nor_a_device_with_a_session() throws Exception {
+    long bob = people.account("bob");
+    var logIn = new LogIn("p", bob, bob, "phone's token", false, 1_000, 1_000, Optional.empty());
+    long session = people.accepted(new SignIn(logIn, "phone", ""));
+    people.accepted(device(new SessionRef(bob, session), "phone"));
+    expireSessions();
+    for (int browser = 1; browser <= 30; browser++) {
+      people.accepted(device(people.signIn("bob", bob), "browser " + browser));
+    }
+
+    assertThat(addresses()).hasSize(20).contains("phone", "browser 30", "browser 12");
+    assertThat(node.chat.accounts().withId(bob).orElseThrow().sessions()).hasSize(10);
+  }
+
+  @Test
+  void devices_outlive_their_sessions_only_once_all_nodes_are_upgraded() throws Exception {
+    node.close();
+    node = fixture(folder.resolve("older"));
+    people = new People(node, LogCommand.RULES_OF_0_12_0);
+    people.accepted(device(people.join("ann"), "before"));
+    expireSessions(LogCommand.RULES_OF_0_12_0);
+    assertThat(addresses()).isEmpty();
+
+    people.accepted(device(people.join("bob"), "after"));
+    expireSessions();
+    assertThat(addresses()).containsExactly("after");
   }
 
   /** Somebody else may use the same browser, even if signing out has never reached a node. */

@@ -11,6 +11,7 @@ import dchat.push.PushSender;
 import dchat.webhook.OutgoingHooks;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +44,7 @@ final class LeakDeliveries {
   /** For each person with a device, the markers that were readable at any delivery. */
   private final Map<String, Set<String>> notifiable = new HashMap<>();
 
+  private final List<String> signedOut = new ArrayList<>();
   private final Set<String> called = new HashSet<>();
   private BlockingQueue<Runnable> tasks;
   private List<Runnable> timers;
@@ -79,12 +81,43 @@ final class LeakDeliveries {
   }
 
   void subscribe(String person) throws GeneralSecurityException {
-    String path = "/v1/session/push";
-    run.node.ask(person, "GET", path, "");
-    String device = receivers.push.subscribe(history + person);
-    assertThat(run.node.ask(person, "PUT", path, device).status()).isEqualTo(200);
+    subscribe(person, history + person);
     run.happened(person + " turns on notifications");
     notifiable.put(person, new HashSet<>());
+  }
+
+  private void subscribe(String person, String name) throws GeneralSecurityException {
+    String path = "/v1/session/push";
+    run.node.ask(person, "GET", path, "");
+    String device = receivers.push.subscribe(name);
+    assertThat(run.node.ask(person, "PUT", path, device).status()).isEqualTo(200);
+  }
+
+  /** Gives each person a device whose session has expired. */
+  void subscribeAndExpire(List<String> people) throws GeneralSecurityException {
+    Duration session = Duration.ofSeconds(1);
+    for (String person : people) {
+      run.node.signIn(person, session.toMillis());
+      signedOut.add(history + person + "-expired");
+      subscribe(person, signedOut.getLast());
+      run.node.signIn(person);
+    }
+    run.node.advance(session);
+  }
+
+  /** Only the numbers of a page and of its call may differ between such notifications. */
+  private void checkWithoutSession(JsonNode notification) {
+    run.situations.count("a device without a session is paged");
+    long page = notification.path("page").asLong();
+    String allowed =
+        """
+        {"id":"page-%1$d","index":%1$d,"page":%2$d,"chat":"@dchat","user":"DChat",\
+        "text":"You are being paged. Sign in to DChat."}\
+        """
+            .formatted(notification.path("index").asLong(), page);
+    if (page == 0 || !notification.toString().equals(allowed)) {
+      run.findings.add("a device without a session learns too much", notification.toString());
+    }
   }
 
   void deliver() {
@@ -157,6 +190,7 @@ final class LeakDeliveries {
             receivers.push.received.stream()
                 .anyMatch(one -> one.device().equals(history + person)));
     assertThat(receivers.push.notifications(history + person).toString()).contains(last.marker);
+    signedOut.forEach(one -> receivers.push.notifications(one).forEach(this::checkWithoutSession));
     notifiable.forEach(
         (reader, allowed) -> {
           for (JsonNode notification : receivers.push.notifications(history + reader)) {

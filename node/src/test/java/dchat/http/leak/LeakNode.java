@@ -105,6 +105,10 @@ final class LeakNode implements AutoCloseable {
   }
 
   void signIn(String name) {
+    signIn(name, SESSION_MILLIS);
+  }
+
+  void signIn(String name, long sessionMillis) {
     String token = name + "-" + index();
     long account = account(name);
     var logIn =
@@ -114,8 +118,8 @@ final class LeakNode implements AutoCloseable {
             account,
             Tokens.hash(token),
             false,
-            SESSION_MILLIS,
-            SESSION_MILLIS,
+            sessionMillis,
+            sessionMillis,
             Optional.empty());
     apply(new AccountCommand.SignIn(logIn, "test", "127.0.0.1"));
     tokens.put(name, token);

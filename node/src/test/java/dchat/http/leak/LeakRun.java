@@ -228,6 +228,9 @@ final class LeakRun {
     for (String person : List.of(dice.of("mona", "ann"), dice.of("bob", "eve"))) {
       deliveries.subscribe(person);
     }
+    if (pages.isPresent()) {
+      deliveries.subscribeAndExpire(List.of("mona", "ann", "bob", "eve", OWNER));
+    }
   }
 
   private Map<String, Action> actions() {

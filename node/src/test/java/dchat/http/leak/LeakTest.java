@@ -77,7 +77,7 @@ class LeakTest {
         "dchat.leaks.",
         """
         a page is taken; a round is pushed; taking a MESSAGE of a private room
-        taking a MESSAGE beyond the limit
+        taking a MESSAGE beyond the limit; a device without a session is paged
         """);
   }
 

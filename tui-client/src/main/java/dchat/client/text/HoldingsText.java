@@ -1,5 +1,6 @@
 package dchat.client.text;
 
+import dchat.client.api.accounts.AccountCalls.PagesOnly;
 import dchat.client.api.accounts.OffboardingCalls.Deactivation;
 import dchat.client.api.accounts.OffboardingCalls.Device;
 import dchat.client.api.accounts.OffboardingCalls.Holdings;
@@ -38,6 +39,10 @@ public final class HoldingsText {
     }
     for (Device one : held.sessions()) {
       lines.add(device(one));
+      lines.add("  dchat account sign-out " + name + " " + one.id());
+    }
+    for (PagesOnly one : held.pagesOnly()) {
+      lines.add(AccountText.pagesOnly(one));
       lines.add("  dchat account sign-out " + name + " " + one.id());
     }
     for (Invitation one : held.invitations()) {

@@ -274,22 +274,7 @@ class BrowserFirstMinutesIT {
                 .isEqualTo(
                     "olga in #general: @" + name + " lunch at noon? We meet at the front door."));
     note("the device shows " + shownOn(elsewhere));
-    String opened =
-        FakePushService.inWorker(
-                elsewhere,
-                address,
-                """
-                (async () => {
-                  const opened = new Promise((resolve) => { clients.openWindow = async (url) => resolve(url); });
-                  const [notification] = await registration.getNotifications();
-                  const click = new NotificationEvent('notificationclick', { notification });
-                  // The real method throws for an event that a script has made.
-                  click.waitUntil = () => {};
-                  dispatchEvent(click);
-                  return opened;
-                })()
-                """)
-            .getAsString();
+    String opened = FakePushService.tap(elsewhere, address);
     Page page = browser.another(elsewhere.context(), address.resolve(opened));
     Locator mention =
         page.locator("[data-id]", new Page.LocatorOptions().setHasText("@" + name + " lunch"));

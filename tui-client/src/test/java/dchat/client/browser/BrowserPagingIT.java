@@ -86,6 +86,57 @@ class BrowserPagingIT {
     }
   }
 
+  /** Omar's phone has lost its session to his laptop, in a chat that guests can't read. */
+  @Test
+  void a_phone_without_a_session_rings_and_opens_the_page_after_the_sign_in() throws Exception {
+    try (var service = new FakePushService();
+        var started = new Company(folder, options(service));
+        var browser = new WebBrowser()) {
+      push = service;
+      company = started;
+      company.start();
+      company.setUpPaging();
+      chat = company.working();
+      Page elsewhere = subscribeAndLeave(browser);
+      company.send("PATCH", "/v1/policy", OWNER, Map.of("sessions", "one", "guests", "deny"));
+      Map<String, Object> laptop =
+          Map.of("name", ON_CALL, "password", DemoInBrowser.PASSWORD, "takeover", true);
+      company.send("POST", "/v1/session", "", laptop);
+      company.send("PATCH", "/v1/policy", OWNER, Map.of("sessions", "many"));
+      checkDevices(browser.visit(chat));
+
+      company.send("PUT", Company.GENERAL + "/down", OWNER, Map.of("text", "@oncall db is down"));
+      push.deliver(DEVICE, elsewhere, chat);
+      eventually(
+          TIMEOUT,
+          () -> assertThat(shown(elsewhere)).isEqualTo("You are being paged. Sign in to DChat."));
+      Page page =
+          browser.another(elsewhere.context(), chat.resolve(FakePushService.tap(elsewhere, chat)));
+      assertThat(page.getByLabel("Account")).hasValue(ON_CALL);
+      page.getByLabel("Password").fill(DemoInBrowser.PASSWORD);
+      page.keyboard().press("Enter");
+      assertThat(page.locator(".thread")).containsText("db is down");
+      page.locator(".thread-page .take").click();
+      assertThat(page.locator(".thread-page")).containsText("Taken by Omar");
+
+      page.locator("nav .me").click();
+      assertThat(page.locator("dialog")).containsText("this device");
+      assertThat(page.locator("dialog")).not().containsText("still gets pages");
+    }
+  }
+
+  private static void checkDevices(Page laptop) {
+    laptop.getByLabel("Account").fill(ON_CALL);
+    laptop.getByLabel("Password").fill(DemoInBrowser.PASSWORD);
+    laptop.keyboard().press("Enter");
+    assertThat(laptop.locator("dialog")).hasCount(0);
+    laptop.locator("nav .me").click();
+    assertThat(laptop.locator("dialog")).containsText("still gets pages");
+    laptop.getByText("Change password").click();
+    assertThat(laptop.locator("dialog")).containsText("sign in there again: browser on");
+    laptop.context().close();
+  }
+
   private static List<String> options(FakePushService service) {
     List<String> options = new ArrayList<>(RealNodes.NO_STRAY_ELECTIONS);
     options.add("-Ddchat.http.push.allowed-services.0=" + service.address());

@@ -175,6 +175,23 @@ public final class FakePushService implements AutoCloseable {
     tools.send("ServiceWorker.deliverPushMessage", push);
   }
 
+  /** Taps the notification that is shown, and returns the URL that the service worker opens. */
+  public static String tap(Page page, URI chat) {
+    String script =
+        """
+        (async () => {
+          const opened = new Promise((resolve) => { clients.openWindow = async (url) => resolve(url); });
+          const [notification] = await registration.getNotifications();
+          const click = new NotificationEvent('notificationclick', { notification });
+          // The real method throws for an event that a script has made.
+          click.waitUntil = () => {};
+          dispatchEvent(click);
+          return opened;
+        })()
+        """;
+    return inWorker(page, chat, script).getAsString();
+  }
+
   /** Runs a script in the chat's service worker, and returns its result. */
   public static JsonElement inWorker(Page page, URI chat, String script) {
     CDPSession browser = page.context().browser().newBrowserCDPSession();

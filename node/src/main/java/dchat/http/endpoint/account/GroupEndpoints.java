@@ -85,7 +85,8 @@ public final class GroupEndpoints extends Endpoint {
     Map<String, Paging> paging = query(new PageQueries(services.history())::groups);
     Optional<Set<String>> withPush =
         by.role(services.moderation()).includes(Role.MODERATOR)
-            ? Optional.of(services.namesWithPush(query(new PushHistory(services.history())::all)))
+            ? Optional.of(
+                services.namesWithPush(query(new PushHistory(services.history())::subscribers)))
             : Optional.empty();
     query(queries::groups)
         .forEach(

@@ -11,7 +11,6 @@ import dchat.chat.account.Account;
 import dchat.chat.account.HoldingQueries;
 import dchat.chat.account.Holdings;
 import dchat.chat.account.PersonHistory;
-import dchat.chat.account.Session;
 import dchat.chat.command.AccountCommand.EndSessionOf;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
@@ -102,15 +101,7 @@ public final class OffboardingEndpoints extends Endpoint {
     long now = services.clock().millis();
     Holdings held =
         query(() -> new HoldingQueries(services.history()).of(account, services.moderation(), now));
-    ObjectNode json = Json.object();
-    ArrayNode sessions = json.putArray("sessions");
-    for (Session one :
-        services.accounts().withId(account).map(Account::sessions).orElse(List.of())) {
-      if (one.livesAt(now)) {
-        ObjectNode entry = sessions.addObject().put("id", Long.toString(one.index()));
-        entry.setAll(SessionEndpoints.json(one).put("push", held.notified().contains(one.index())));
-      }
-    }
+    ObjectNode json = query(() -> DeviceList.of(services, account, Optional.empty()));
     ArrayNode bots = json.putArray("bots");
     held.bots()
         .forEach(bot -> bots.addObject().put("name", bot.name()).put("stopped", bot.isStopped()));

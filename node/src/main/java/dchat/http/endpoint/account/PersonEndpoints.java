@@ -216,7 +216,7 @@ public final class PersonEndpoints extends Endpoint {
       json.put("limited", true);
     }
     List<Session> sessions = account.map(Account::sessions).orElse(List.of());
-    return json.putPOJO("sessions", sessions.stream().map(SessionEndpoints::json).toList());
+    return json.putPOJO("sessions", sessions.stream().map(DeviceList::json).toList());
   }
 
   /**

@@ -5,10 +5,8 @@ import static org.apache.pekko.http.javadsl.server.Directives.delete;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.SecondFactor;
-import dchat.chat.account.Session;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.Origin;
@@ -177,24 +175,8 @@ public final class SessionEndpoints extends Endpoint {
 
   private HttpResponse list(Request request, Caller member) {
     request.parameters();
-    ObjectNode body = Json.object();
-    ArrayNode list = body.putArray("sessions");
-    for (Session session : member.account().sessions()) {
-      if (session.livesAt(services.clock().millis())) {
-        ObjectNode one = list.addObject().put("id", Long.toString(session.index()));
-        one.setAll(json(session));
-        one.put("current", session.index() == member.session().session());
-      }
-    }
-    return Json.response(body);
-  }
-
-  static ObjectNode json(Session session) {
-    return Json.object()
-        .put("device", session.device().map(Session.Device::name).orElse(""))
-        .put("address", session.device().map(Session.Device::address).orElse(""))
-        .put("createdAt", Json.time(session.createdAtMillis()))
-        .put("lastUsed", Json.time(session.usedAtMillis()));
+    return Json.response(
+        query(() -> DeviceList.of(services, member.id(), Optional.of(member.session()))));
   }
 
   static long id(String text) {

@@ -22,6 +22,7 @@ import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.mail.DueQueries;
 import dchat.chat.mail.MailAddresses;
 import dchat.chat.paging.PageQueries;
+import dchat.chat.push.PushHistory;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -225,22 +226,22 @@ public final class SubscriptionEndpoints extends ConversationResource {
             .filter(known::includes)
             .filter(mayRead)
             .toList();
+    Optional<List<String>> called =
+        pages.isEmpty() ? Optional.empty() : Optional.of(query(() -> called(pages, where, member)));
     return Json.response(
         new Preview(
             notified,
             unreachable,
             misnamed,
-            away(addressed),
+            away(addressed, called.orElse(List.of())),
             confirm,
             found.names(),
             pages,
-            pages.isEmpty()
-                ? Optional.empty()
-                : Optional.of(query(() -> called(pages, where, member)))));
+            called));
   }
 
-  /** Returns the people who have no live session and get no e-mail. */
-  private List<String> away(List<Long> addressed) {
+  /** Returns the people who have no live session, get no e-mail, and whom no page will reach. */
+  private List<String> away(List<Long> addressed, List<String> called) {
     long now = services.clock().millis();
     var addresses = new MailAddresses(services.history());
     var mails = new DueQueries(services.history());
@@ -249,6 +250,11 @@ public final class SubscriptionEndpoints extends ConversationResource {
             services.mail().isPresent()
                 && !services.moderation().isBanned(id, now)
                 && mails.mailbox(DueQueries.Topic.MESSAGES, id).isPresent();
+    var devices = new PushHistory(services.history());
+    Predicate<Account> isPaged =
+        account ->
+            called.contains(account.name())
+                && !services.namesWithPush(devices.subscribersOf(account.id())).isEmpty();
     return query(
         () ->
             addressed.stream()
@@ -256,6 +262,7 @@ public final class SubscriptionEndpoints extends ConversationResource {
                 .flatMap(id -> services.accounts().withId(id).stream())
                 .filter(account -> account.sessions().stream().noneMatch(it -> it.livesAt(now)))
                 .filter(account -> !getsMail.test(account.id()) && !addresses.isBot(account.id()))
+                .filter(isPaged.negate())
                 .limit(MAX_AWAY)
                 .map(Account::name)
                 .sorted(String.CASE_INSENSITIVE_ORDER)

@@ -53,9 +53,12 @@ public final class AccountCalls {
   public record Bot(String token) {}
 
   public record Device(
-      String id, String device, String address, Instant lastUsed, boolean current) {}
+      String id, String device, String address, Instant lastUsed, boolean current, boolean push) {}
 
-  public record Devices(List<Device> sessions) {}
+  /** A device whose session has lapsed. */
+  public record PagesOnly(String id, String device, Instant sessionEndedAt) {}
+
+  public record Devices(List<Device> sessions, List<PagesOnly> pagesOnly) {}
 
   public record Invitation(
       String code,

@@ -104,10 +104,11 @@ final class SigningIn {
 
   /** {@code /passwd}. */
   static Step changePassword(Model model) {
-    return Step.of(
-        model.identity() instanceof Identity.Member
-            ? ask(model, new Form.OldPassword())
-            : model.error(SIGN_IN_FIRST));
+    return model.identity() instanceof Identity.Member
+        ? Actions.ask(
+            ask(model, new Form.OldPassword()),
+            new ApiAction<>(AccountCalls.devices(), AccountText::silencedDevices))
+        : Step.of(model.error(SIGN_IN_FIRST));
   }
 
   /** {@code /delete-account}. */

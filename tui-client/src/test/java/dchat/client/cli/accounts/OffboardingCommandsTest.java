@@ -51,6 +51,15 @@ class OffboardingCommandsTest {
   }
 
   @Test
+  void a_device_that_gets_only_pages_is_listed_with_the_command_that_removes_it() {
+    String device = "{'id':'7','device':'phone','sessionEndedAt':'2030-01-01T00:00:00Z'}";
+    String held = "{'hiddenHooks':0,'pagesOnly':[%s]}".formatted(device).replace('\'', '"');
+    assertThat(account("holdings ann", "/v1/accounts/ann/holdings", held))
+        .startsWith("phone, ")
+        .endsWith("still gets pages\n  dchat account sign-out ann 7\n");
+  }
+
+  @Test
   void each_command_calls_its_route() {
     assertThat(account("holdings ann", "/v1/accounts/ann/holdings", HOLDINGS)).startsWith("bot");
     assertThat(account("renew reader", "/v1/bots/reader", "{\"name\":\"reader\",\"token\":\"t\"}"))

@@ -14,7 +14,10 @@ import dchat.client.tui.input.Enrolment;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Msg;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -193,6 +196,25 @@ class ModerationTest {
             Optional.of(Enrolment.register("K7QX")),
             new Outcome.Done<>(new Session("ann", "token"))));
     assertThat(c.actions()).containsExactly(AccountCalls.me());
+  }
+
+  private String afterDevices(String typed) {
+    Instant at = Instant.parse("2030-01-01T00:00:00Z");
+    var devices =
+        new AccountCalls.Devices(
+            List.of(
+                new AccountCalls.Device("1", "here", "::1", at, true, true),
+                new AccountCalls.Device("2", "script", "::1", at, false, false),
+                new AccountCalls.Device("3", "tablet", "::1", at, false, true)),
+            List.of(new AccountCalls.PagesOnly("4", "phone", at)));
+    return c.enter(typed).reply(c.query(c.requests().getLast()), devices).lastNote();
+  }
+
+  @Test
+  void a_device_without_a_session_is_listed_and_a_new_password_names_those_it_silences() {
+    assertThat(afterDevices("/devices")).startsWith("4  phone, ").endsWith("still gets pages");
+    assertThat(afterDevices("/passwd")).contains("no pages").endsWith(": tablet, phone");
+    assertThat(c.model.pane().mode()).isInstanceOf(Mode.Asking.class);
   }
 
   @Test
