@@ -9,7 +9,6 @@ import java.util.Optional;
 
 /** Describes the settings of groups, and reads the interval of paging. */
 public final class GroupText {
-  public static final String DEFAULT_INTERVAL = "5m";
   public static final String INTERVALS = "an interval from 10s to 24h, such as 90s, 5m or 1h";
 
   private static final Duration SHORTEST = Duration.ofSeconds(10);

@@ -11,6 +11,8 @@ import java.util.Optional;
 
 /** Calls about groups, such as {@code @oncall}. Only moderators may change them. */
 public final class GroupCalls {
+  private static final long DEFAULT_SECONDS = 300;
+
   /**
    * A group, with its name in lower case and the names of its members' accounts.
    *
@@ -32,7 +34,25 @@ public final class GroupCalls {
   public record Paging(long every, Optional<String> then) {}
 
   /** The answer of {@link #list}, sorted by name. */
-  public record Groups(List<Group> groups) {}
+  public record Groups(List<Group> groups) {
+    /**
+     * Returns a group's paging after a change, which keeps what it doesn't mention.
+     *
+     * @param then as it was typed: a group, or {@code none}
+     */
+    public Paging changed(String group, Optional<Long> every, Optional<String> then) {
+      Paging old =
+          groups.stream()
+              .filter(one -> one.name().equalsIgnoreCase(group))
+              .findFirst()
+              .flatMap(Group::paging)
+              .orElse(new Paging(DEFAULT_SECONDS, Optional.empty()));
+      Optional<String> second =
+          then.filter(word -> !"none".equalsIgnoreCase(word))
+              .map(word -> word.replaceFirst("^@", ""));
+      return new Paging(every.orElse(old.every()), then.isPresent() ? second : old.then());
+    }
+  }
 
   private GroupCalls() {}
 

@@ -188,7 +188,7 @@ public final class GroupCommand implements Runnable {
       description = {
         "Make mentions of a group repeat until somebody takes the page.",
         "Pages notify at every notification level, and during pauses and quiet hours.",
-        "Replaces the whole setting: repeat the options that you want to keep."
+        "Settings that you leave out stay as they are."
       },
       footer = {
         "",
@@ -206,16 +206,13 @@ public final class GroupCommand implements Runnable {
     @Option(
         names = "--every",
         paramLabel = "INTERVAL",
-        description =
-            "The time between rounds, from 10s to 24h. Default: "
-                + GroupText.DEFAULT_INTERVAL
-                + ".")
+        description = "The time between rounds, from 10s to 24h. A group starts with 5m.")
     private Optional<String> every = Optional.empty();
 
     @Option(
         names = "--then",
         paramLabel = "GROUP",
-        description = "Also call this group, from the third round on.")
+        description = "Also call this group, from the third round on. 'none' removes it.")
     private Optional<String> then = Optional.empty();
 
     @Option(names = "--off", description = "Turn paging off, which ends the group's open pages.")
@@ -230,12 +227,16 @@ public final class GroupCommand implements Runnable {
       if (off) {
         return api.run(GroupCalls.stopPaging(name), GroupText.stopped(name));
       }
-      Optional<Long> seconds = GroupText.interval(every.orElse(GroupText.DEFAULT_INTERVAL));
-      if (seconds.isEmpty()) {
+      Optional<Long> seconds = every.flatMap(GroupText::interval);
+      if (every.isPresent() && seconds.isEmpty()) {
         throw new ParameterException(spec.commandLine(), "--every needs " + GroupText.INTERVALS);
       }
-      var paging = new GroupCalls.Paging(seconds.get(), then.map(GroupCommand::bare));
-      return api.run(GroupCalls.startPaging(name, paging), GroupText.started(name, paging));
+      return api.with(
+          GroupCalls.list(),
+          all -> {
+            GroupCalls.Paging paging = all.changed(name, seconds, then);
+            return api.run(GroupCalls.startPaging(name, paging), GroupText.started(name, paging));
+          });
     }
   }
 

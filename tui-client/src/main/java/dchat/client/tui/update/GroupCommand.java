@@ -80,29 +80,17 @@ final class GroupCommand {
       return ask(model, GroupCalls.stopPaging(name), GroupText.stopped(name));
     }
     Optional<String> every = Optional.ofNullable(typed.group(4));
-    Optional<Long> seconds = GroupText.interval(every.orElse(GroupText.DEFAULT_INTERVAL));
-    if (seconds.isEmpty()) {
+    Optional<Long> seconds = every.flatMap(GroupText::interval);
+    if (every.isPresent() && seconds.isEmpty()) {
       return Step.of(model.error("'every' needs " + GroupText.INTERVALS));
     }
     Optional<String> then = Optional.ofNullable(typed.group(typed.group(5) == null ? 3 : 5));
-    Optional<String> second =
-        then.filter(word -> !"none".equalsIgnoreCase(word))
-            .map(word -> word.replaceFirst("^@", ""));
     // The request replaces the whole setting, and the client's own copy may be old or missing.
     return Actions.send(
         model,
         new Request.Api<>(GroupCalls.list()),
         (m, all) -> {
-          Paging old =
-              all.groups().stream()
-                  .filter(group -> group.name().equalsIgnoreCase(name))
-                  .findFirst()
-                  .flatMap(GroupCalls.Group::paging)
-                  .orElse(new Paging(seconds.get(), second));
-          Paging set =
-              new Paging(
-                  every.isPresent() ? seconds.get() : old.every(),
-                  then.isPresent() ? second : old.then());
+          Paging set = all.changed(name, seconds, then);
           return ask(m, GroupCalls.startPaging(name, set), GroupText.started(name, set));
         });
   }

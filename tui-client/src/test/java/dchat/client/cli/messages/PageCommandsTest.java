@@ -61,11 +61,34 @@ class PageCommandsTest {
   @ParameterizedTest
   @CsvSource({"10s,10", "5min,300", "2_minutes,120", "1h30m,5400", "1d,86400"})
   void the_interval_is_read_as_people_type_it(String typed, int seconds) {
-    node.respond("/v1/groups/", "{\"index\":7}");
+    node.respond("/v1/groups", "{\"groups\":[]}", "{\"index\":7}");
     assertThat(dchat("group paging @oncall --then @backup --every " + typed)).isZero();
     assertThat(node.requests().getLast().body())
         .isEqualTo("{\"every\":" + seconds + ",\"then\":\"backup\"}");
     assertThat(out.toString()).contains("@backup", "pauses and quiet hours");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          OnCall --every 10m  | {"every":600,"then":"backup"}
+          oncall --then dba   | {"every":90,"then":"dba"}
+          oncall --then none  | {"every":90}
+          oncall --then @none | {"every":90,"then":"none"}
+          oncall              | {"every":90,"then":"backup"}
+          crew                | {"every":300}
+          """)
+  void paging_keeps_the_settings_that_are_left_out(String typed, String sent) {
+    node.respond(
+        "/v1/groups",
+        """
+        {"groups":[{"name":"oncall","members":[],"paging":{"every":90,"then":"backup"}}]}\
+        """,
+        "{\"index\":7}");
+    assertThat(dchat("group paging " + typed)).isZero();
+    assertThat(node.requests().getLast().body()).isEqualTo(sent);
   }
 
   @ParameterizedTest
