@@ -9,6 +9,7 @@ import { questionFor } from './composer/audience.js';
 import { offerFor } from './composer/offers.js';
 import { run } from './composer/slash.js';
 import { parse } from './composer/writing.js';
+import { drawLine } from './messages/row.js';
 import { isObsolete } from './notifications/shown.js';
 import { requests } from './page/requests.js';
 import { takenWords } from './paging/commands.js';
@@ -18,6 +19,8 @@ import { AT, MEMBER, after, line, opened, receive, snapshot, withLoader, wordsIn
 import { withChat } from './state/model.js';
 import { withThread } from './state/panes.js';
 import { hasNew, isFollowing } from './threads/threads.js';
+
+globalThis.location = { origin: 'https://chat.test' };
 
 const ONCALL = { name: 'oncall', members: ['ann'], paging: { every: 300, then: 'backup' } };
 const loaded = (path, data, applied) => ({ type: 'loaded', path, answer: { ok: true, data, applied } });
@@ -69,6 +72,18 @@ test('of rounds and notices, only the notice in the room notifies others, and on
     done('notify', withChat(member(), '#general', { level }), ...inThread, inRoom).map(({ id }) => id);
   assert.deepEqual(notified('all'), ['m8']);
   assert.deepEqual(notified('mentions'), []);
+});
+
+test('an alarm has its own header, and so has what follows a page’s badges', () => {
+  const own = (index, more) => line(index, { user: 'dchat', member: true, ...more });
+  const notice = reply(6, 'taken', { pageNotice: true, alsoInRoom: true })[1];
+  const round = (index) => reply(index, 'waiting', { round: true })[1];
+  const follows = (before, next) =>
+    drawLine(next, before, MEMBER, { model: member() }, { current: () => '#general' }).props.class.includes('follows');
+  assert.equal(follows(own(6), own(7, { state: 'firing' })), false);
+  assert.equal(follows(notice, own(7)), false);
+  assert.equal(follows(own(6), own(7)), true);
+  assert.equal(follows(round(6), round(7)), true);
 });
 
 test('rounds and notices aren’t new replies', () => {

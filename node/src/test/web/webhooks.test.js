@@ -64,6 +64,9 @@ test('the list says whom a webhook pages, when it was last heard, and whether it
     const model = { ...opened({ me: MEMBER }), now: Date.parse(AT), data: { [api.hooks().path]: { hooks: [hook] } } };
     return wordsIn(Webhooks({ model, actions: {}, revision: 0 }));
   }
-  assert.match(listed(NIGHTLY), /nightly Posts in #ops\. Pages @oncall\..* every 25 hours, never heard\./);
-  assert.match(listed({ ...NIGHTLY, lastHeard: AT, silent: true }), /nightly silent .*last heard today/);
+  assert.match(
+    listed(NIGHTLY),
+    /nightly Posts in #ops\. Pages @oncall\..* \(an empty request\) every 25 hours; none has come yet\./,
+  );
+  assert.match(listed({ ...NIGHTLY, lastHeard: AT, silent: true }), /nightly silent .*the last came today/);
 });

@@ -15,6 +15,7 @@ import dchat.chat.command.WebhookCommand.SignOfLife;
 import dchat.chat.conversation.Room;
 import dchat.chat.webhook.Hook;
 import dchat.chat.webhook.HookQueries;
+import dchat.chat.webhook.OversizedRequests;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -45,10 +46,6 @@ import org.apache.pekko.http.javadsl.server.Route;
 public final class HookDeliveries extends Endpoint {
   /** The body of the answer is taken: Grafana and others take all but "ok" for a failure. */
   private static final String THREAD_HEADER = "X-DChat-Thread";
-
-  private static final String TOO_LARGE =
-      "🔴 A request was too large to read. Look at its sender for a large outage, and lower its"
-          + " `max_alerts`.";
 
   private final LargeBodies bodies;
   private final HookFiles files;
@@ -85,31 +82,16 @@ public final class HookDeliveries extends Endpoint {
             hook ->
                 bodies
                     .read(request, body -> publish(request, url, hook, body))
-                    .whenComplete((response, failure) -> reportIfTooLarge(hook, failure)));
+                    .whenComplete((response, failure) -> reportIfTooLarge(request, hook, failure)));
   }
 
-  /** The largest outages have the largest requests, and only the sender's log would know. */
-  private void reportIfTooLarge(Hook hook, Throwable failure) {
+  private void reportIfTooLarge(Request request, Hook hook, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof ProblemException refused
-        && refused.problem().type() == ProblemType.BODY_TOO_LARGE
-        && !hook.alarm().pages().isEmpty()) {
-      String key = Tokens.hash(TOO_LARGE);
-      var thread =
-          new NamedThread(
-              key, Optional.empty(), Optional.of(NamedThread.State.FIRING), List.of(), false);
+        && refused.problem().type() == ProblemType.BODY_TOO_LARGE) {
       services
           .consensus()
-          .submitUntilKnown(
-              new PostByHook(
-                  hook.tokenHash(),
-                  Request.newId(),
-                  Optional.empty(),
-                  TOO_LARGE,
-                  Delivery.of(key, key),
-                  Optional.empty(),
-                  Optional.empty(),
-                  Optional.of(thread)));
+          .submitUntilKnown(OversizedRequests.report(hook, Request.newId(), request.bodyLength()));
     }
   }
 

@@ -45,14 +45,21 @@ public final class AuditSentences {
           entry("revoke-invitation", e -> e.did("revoked an invitation")),
           entry("group-add", e -> e.didTo("created the group") + ": " + e.reason),
           entry("group-change", e -> e.didTo("changed the group") + ": " + e.reason),
-          entry("group-paging-on", e -> e.didTo("turned on paging for") + ": " + e.reason),
+          entry(
+              "group-paging-on",
+              e ->
+                  e.didTo(
+                          e.reason.contains("(was ")
+                              ? "changed the paging of"
+                              : "turned on paging for")
+                      + e.values()),
           entry("group-paging-off", e -> e.didTo("turned off paging for")),
           entry("group-delete", e -> e.didTo("deleted the group")),
           entry("bot-add", e -> e.didTo("created the bot")),
           entry("bot-renew", e -> e.didTo("renewed the token of the bot")),
           entry("bot-stop", e -> "the bot " + e.target + " stopped until an owner renews it"),
           entry("bot-exposed", e -> "the bot " + e.target + " needs a new token" + e.because()),
-          entry("hook-add", e -> e.did("created the webhook ") + e.withRoom(" for ")),
+          entry("hook-add", e -> e.did("created the webhook ") + e.withRoom(" for ") + e.values()),
           entry("hook-renew", e -> e.did("renewed the webhook ") + e.withRoom(" for ")),
           entry(
               "hook-allow-limited",
@@ -65,8 +72,10 @@ public final class AuditSentences {
           entry(
               "hook-alarm",
               e ->
-                  e.did("changed the paging or the interval of the webhook ")
-                      + e.withRoom(" for ")),
+                  e.did(e.reason.isEmpty() ? "changed the paging or the interval of" : "changed")
+                      + " the webhook "
+                      + e.withRoom(" for ")
+                      + e.values()),
           entry("hook-remove", e -> e.did("removed the webhook ") + e.withRoom(" for ")),
           entry(
               "hook-stop",
@@ -114,6 +123,10 @@ public final class AuditSentences {
       return reason.isEmpty()
           ? ""
           : (reason.matches("\\([^()]*\\)") ? " " : ", because: ") + reason;
+    }
+
+    String values() {
+      return reason.isEmpty() ? "" : ": " + reason;
     }
 
     String remark() {

@@ -21,7 +21,7 @@ class AuditSentencesTest {
 
   /** Strings in the rules that look like the code of an action, but are none. */
   private static final Set<String> OTHER_WORDS =
-      Set.of("everybody", "files", "some", "d", "h", "m");
+      Set.of("everybody", "files", "some", "d", "h", "m", "added", "removed");
 
   /** Actions reach the log through parameters, so every string in such a rule is a suspect. */
   @Test

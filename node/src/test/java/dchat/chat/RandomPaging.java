@@ -23,12 +23,15 @@ import dchat.chat.command.SessionRef;
 import dchat.chat.command.ThreadRef;
 import dchat.chat.command.WebhookCommand.AddHook;
 import dchat.chat.command.WebhookCommand.AlarmChange;
+import dchat.chat.command.WebhookCommand.AllowLimitedCalls;
 import dchat.chat.command.WebhookCommand.CheckSilence;
 import dchat.chat.command.WebhookCommand.PostByHook;
+import dchat.chat.command.WebhookCommand.RemoveHook;
 import dchat.chat.command.WebhookCommand.SetHookAlarm;
 import dchat.chat.command.WebhookCommand.SignOfLife;
 import dchat.chat.conversation.Room;
 import dchat.chat.webhook.Hook;
+import dchat.chat.webhook.OversizedRequests;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -75,6 +78,7 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
       story.add(() -> turnOn(GROUP));
     }
     if (a.view().moderation().hooks().isEmpty()) {
+      story.addAll(outgoing());
       story.add(all.example(AddHook.class));
     }
     if (a.below(4) == 0) {
@@ -84,6 +88,9 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
     if (a.below(4) == 0) {
       story.addAll(stopped());
       return story;
+    }
+    if (a.below(4) == 0) {
+      story.addAll(Collections.<Supplier<LogCommand>>nCopies(3, this::oversized));
     }
     story.add(a.flag() ? this::mention : () -> alert(NamedThread.State.FIRING));
     story.addAll(Collections.<Supplier<LogCommand>>nCopies(a.oneOf(0, 1, 3, 8), this::advance));
@@ -216,6 +223,19 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
   private AsMember post(String room) {
     SessionRef by = a.session();
     return new AsMember(by, new Chat(a.newId(), a.account(by.account()).name(), a.text(), room));
+  }
+
+  /** Among the other commands, AllowLimitedCalls rarely finds an outgoing webhook. */
+  private List<Supplier<LogCommand>> outgoing() {
+    var target = Optional.of(new AddHook.Target("https://ci.example.org", "hi"));
+    return List.of(
+        () -> new AddHook(People.ADMINISTRATOR, a.newId(), "out", Room.GENERAL, a.newId(), target),
+        () -> new AllowLimitedCalls(People.ADMINISTRATOR, "out", true),
+        () -> new RemoveHook(People.ADMINISTRATOR, "out"));
+  }
+
+  private PostByHook oversized() {
+    return OversizedRequests.report(hook(), a.newId(), a.oneOf(2_000_000, 2_001_000, 3_000_000));
   }
 
   private Mentioning alert(NamedThread.State state) {

@@ -55,7 +55,7 @@ public final class ThreadInvariants {
           "groups of pages without a root, or that don't page",
           """
           SELECT root FROM chat_page_group WHERE root NOT IN (SELECT log_index FROM chat_event)
-            OR name NOT IN (SELECT s.name FROM chat_paging s JOIN chat_group g ON g.name = s.name)
+            OR active < 2 AND name NOT IN (SELECT s.name FROM chat_paging s JOIN chat_group g ON g.name = s.name)
           """);
 
   /** An import counts the threads that it has changed at its end. */

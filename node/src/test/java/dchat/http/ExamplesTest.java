@@ -180,6 +180,7 @@ class ExamplesTest extends HttpTest {
       recovery-codes      signed-in PUT /v1/accounts/me/totp {"code":"$OTP"}
       totp                signed-in GET /v1/accounts/me/totp
       holdings            ann GET /v1/accounts/ann/holdings
+      account-preview     ann GET /v1/accounts/ann/preview?action=ban
       deactivation        ann PUT /v1/accounts/bob/deactivation
       -                   ann DELETE /v1/accounts/bob/deactivation
       quiet-hours         ann PUT /v1/accounts/me/quiet-hours {"timeZone":"europe/berlin","hours":"daily 10pm-7am; weekends"}

@@ -7,13 +7,18 @@ import dchat.chat.command.WebhookCommand.CheckSilence;
 import dchat.http.HttpFixture.Reply;
 import dchat.process.Await;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the requests of senders mean for pages, and the alarm when they stay away. */
 @Tag("gate")
@@ -82,6 +87,152 @@ class PagingWebhooksTest extends HttpTest {
     String tooManyTokens = "{\"alerts\":[" + "1,".repeat(200_000) + "1]}";
     assertThat(chat.ask("guest", "POST", url, tooManyTokens).status()).isEqualTo(413);
     Await.until("it pages", Duration.ofSeconds(30), () -> waiting() == 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_oversized_request_is_news_unless_it_has_about_the_last_ones_length(boolean chunked) {
+    ask("PATCH /v1/hooks/alerts", "{'pages':'oncall'}");
+    refused(1_200_000, chunked);
+    take();
+    refused(1_211_000, chunked);
+    assertThat(waiting()).isZero();
+    refused(1_224_000, chunked);
+    assertThat(waiting()).isEqualTo(1);
+    take();
+    refused(1_200_000, chunked);
+    assertThat(waiting()).isEqualTo(1);
+  }
+
+  @Test
+  void a_webhook_that_pages_nobody_reports_oversized_requests_once_an_hour() {
+    refused(1_200_000, false);
+    assertThat(texts()).singleElement().asString().startsWith("A request was too large");
+    pass(3_599);
+    refused(2_000_000, false);
+    assertThat(texts()).hasSize(1);
+    pass(1);
+    refused(2_000_000, false);
+    assertThat(texts()).hasSize(2);
+    assertThat(messages().findValues("thread")).isEmpty();
+    assertThat(messages().findValues("state")).isEmpty();
+  }
+
+  @Test
+  void an_alarm_after_a_deleted_one_begins_a_thread() {
+    ask("PATCH /v1/hooks/alerts", "{'pages':'oncall','expect':60}");
+    pass(60);
+    ask("DELETE /v1/rooms/general/messages/" + messages().at("/0/id").asText(), "");
+    assertThat(audited()).isEqualTo("olga deleted a message of dchat in #general");
+    post("", "");
+    pass(60);
+    JsonNode alarm = ask("GET /v1/pages", "").at("/pages/0/message");
+    assertThat(alarm.path("text").asText()).startsWith("🔴");
+    assertThat(alarm.has("thread")).isFalse();
+  }
+
+  @Test
+  void past_pages_keep_a_group_that_has_stopped_paging() {
+    post("?thread_key=db&state=firing", "@oncall db is down");
+    take();
+    ask("DELETE /v1/groups/oncall/paging", "");
+    assertThat(pagedGroups()).containsExactly("[\"oncall\"]");
+
+    ask("PUT /v1/groups/backup/paging", "");
+    post("?thread_key=db&state=firing", "@backup db is still down");
+    assertThat(pagedGroups()).containsExactly("[\"backup\"]", "[\"oncall\"]");
+  }
+
+  @Test
+  void a_muted_person_takes_a_page_only_if_it_calls_them() {
+    post("", "@oncall db is down");
+    String page = "{\"pages\":[%s]}".formatted(ask("GET /v1/pages", "").at("/pages/0/id"));
+    for (String name : List.of("ann", "bob")) {
+      ask("PUT /v1/restrictions/" + name, "{'kind':'mute','account':'%s'}".formatted(name));
+    }
+    assertThat(chat.ask("bob", "POST", "/v1/pages/take", page).status()).isEqualTo(403);
+    assertThat(chat.ask("ann", "POST", "/v1/pages/take", page).status()).isEqualTo(200);
+    assertThat(waiting()).isZero();
+  }
+
+  @Test
+  void the_audit_log_says_what_changed() {
+    ask("PUT /v1/groups/oncall", "{'members':['bob','olga']}");
+    assertThat(audited())
+        .isEqualTo("olga changed the group @oncall: 2 added (olga, bob), 1 removed (ann)");
+    ask("DELETE /v1/accounts/ann", "");
+    assertThat(ask("GET /v1/audit", "").at("/entries/1/reason").asText())
+        .matches(".* removed \\(account \\d+\\)");
+    ask("PUT /v1/groups/oncall/paging", "{'every':600}");
+    assertThat(audited())
+        .isEqualTo(
+            "olga changed the paging of @oncall: every 600 s (was every 300 s, then @backup)");
+    ask("POST /v1/hooks", "{'name':'nightly','room':'general','pages':'oncall','expect':60}");
+    assertThat(audited())
+        .endsWith("for #general: pages @oncall, expects a sign of life every 60 s");
+    ask("PATCH /v1/hooks/nightly", "{'pages':null,'expect':null}");
+    assertThat(audited())
+        .isEqualTo(
+            "olga changed the webhook nightly for #general: pages nobody, expects no sign of life"
+                + " (was: pages @oncall, expects a sign of life every 60 s)");
+  }
+
+  @Test
+  void the_preview_names_the_webhooks_that_a_mute_then_stops() {
+    ask("PUT /v1/accounts/bob/role", "{'role':'moderator'}");
+    ask("PUT /v1/rooms/ops", "");
+    by("bob", "PUT /v1/rooms/secret", "{'private':true}");
+    by("bob", "POST /v1/hooks", "{'name':'db','room':'ops','pages':'oncall'}");
+    by("bob", "POST /v1/hooks", "{'name':'hidden','room':'secret'}");
+    String db = "The webhook db, which pages @oncall, stops until a moderator renews it.";
+    String hidden =
+        "Webhooks in private rooms that you aren't in stop until a moderator there renews them.";
+
+    assertThat(preview("bob", "mute")).containsExactly(db, hidden);
+    assertThat(preview("bob", "mute&room=ops")).containsExactly(db);
+    assertThat(preview("bob", "mute&room=general")).isEmpty();
+    assertThat(refusal("GET /v1/accounts/bob/preview?action=mute&room=secret", ""))
+        .startsWith("404");
+    assertThat(refusal("GET /v1/accounts/bob/preview?action=hug", "")).startsWith("400");
+
+    ask("PUT /v1/restrictions/r", "{'kind':'mute','account':'bob','room':'ops'}");
+    assertThat(preview("bob", "mute")).containsExactly(hidden);
+  }
+
+  @Test
+  void the_preview_says_when_nobody_else_is_on_call() {
+    for (String action : List.of("deactivate", "ban", "kick", "limit")) {
+      assertThat(preview("ann", action))
+          .singleElement()
+          .asString()
+          .startsWith("ann is the only person on call in @oncall.");
+    }
+    assertThat(preview("ann", "mute")).isEmpty();
+    assertThat(preview("bob", "ban")).singleElement().asString().contains("in @backup.");
+
+    ask("PUT /v1/groups/oncall", "{'members':['ann','bob']}");
+    assertThat(preview("ann", "deactivate")).isEmpty();
+    ask("PUT /v1/rooms/secret", "{'private':true}");
+    ask("PUT /v1/rooms/secret/members/ann", "");
+    ask("POST /v1/hooks", "{'name':'db','room':'secret','pages':'oncall'}");
+    assertThat(preview("ann", "deactivate"))
+        .singleElement()
+        .asString()
+        .contains("in @oncall for #secret.");
+    assertThat(preview("ann", "ban&room=general")).isEmpty();
+
+    ask("PUT /v1/restrictions/r", "{'kind':'ban','account':'bob'}");
+    assertThat(preview("ann", "deactivate")).singleElement().asString().contains("in @oncall.");
+  }
+
+  @Test
+  void the_owner_of_a_room_gets_a_preview_only_for_that_room() {
+    by("bob", "PUT /v1/rooms/own", "");
+    String path = "/v1/accounts/ann/preview?action=mute";
+    assertThat(
+            Stream.of("&room=own", "&room=general", "")
+                .map(room -> chat.ask("bob", "GET", path + room, "").status()))
+        .containsExactly(200, 403, 403);
   }
 
   @Test
@@ -185,6 +336,49 @@ class PagingWebhooksTest extends HttpTest {
     node.nowMillis += Duration.ofSeconds(seconds).toMillis();
     node.logMillis = node.nowMillis;
     node.apply(new CheckSilence("alerts").encoded());
+  }
+
+  /** Sends a body of this length, and waits for what the node proposes after its refusal. */
+  private void refused(int bytes, boolean chunked) {
+    long before = node.services.chat().get().appliedIndex();
+    BodyPublisher body = BodyPublishers.ofString("x".repeat(bytes));
+    Reply reply =
+        node.send(
+            node.request(url).POST(chunked ? BodyPublishers.fromPublisher(body) : body).build());
+    assertThat(reply.status()).isEqualTo(413);
+    Await.until(
+        "it is reported",
+        Duration.ofSeconds(30),
+        () -> node.services.chat().get().appliedIndex() > before);
+  }
+
+  private JsonNode messages() {
+    return ask("GET /v1/rooms/general/messages", "").path("messages");
+  }
+
+  private List<String> texts() {
+    return messages().valueStream().map(message -> message.path("text").asText()).toList();
+  }
+
+  private String audited() {
+    return ask("GET /v1/audit", "").at("/entries/0/sentence").asText();
+  }
+
+  private Stream<String> pagedGroups() {
+    return ask("GET /v1/pages/history", "").findValues("groups").stream().map(JsonNode::toString);
+  }
+
+  private Stream<String> preview(String name, String action) {
+    return ask("GET /v1/accounts/" + name + "/preview?action=" + action, "")
+        .required("warnings")
+        .valueStream()
+        .map(JsonNode::asText);
+  }
+
+  private void by(String name, String route, String body) {
+    String[] parts = route.split(" ");
+    assertThat(chat.ask(name, parts[0], parts[1], body.replace('\'', '"')).status())
+        .isBetween(200, 204);
   }
 
   private JsonNode hook() {

@@ -214,6 +214,7 @@ class RoutePermissionsTest extends HttpTest {
       POST /v1/accounts/me/totp/removal {} | 401 400 400 400 400 400 403 401 401
       DELETE /v1/accounts/{target}/totp | 401 403 403 403 200 403 403 401 401
       GET /v1/accounts/{target}/holdings | 401 403 403 403 200 403 403 401 401
+      GET /v1/accounts/{target}/preview?action=ban | 401 403 403 200 200 403 403 401 401
       DELETE /v1/accounts/{target}/sessions/1 | 401 403 403 403 200 403 403 401 401
       POST /v1/accounts/{target}/recovery | 401 401 401 401 401 401 401 401 401
       POST /v1/bots/nothing | 401 403 403 403 404 403 403 401 401

@@ -85,6 +85,7 @@ final class ValidRequests {
       PATCH /v1/files/.* | id=<upload> offset!=131072
       GET /v1/files/.* | id=<file>
       GET /v1/accounts | after=a
+      GET /v1/accounts/.name./preview | action=mute
       PUT /v1/accounts/.name./limited | rooms=<room>
       POST /v1/invitations/.code./acceptance | as=<limitedSession> code=<limitedInvitation>
       POST /v1/invitations | limited!=true rooms!=<room>

@@ -21,9 +21,12 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The rules for groups. Groups and accounts share their names, so a mention means only one. */
 public final class GroupRules {
+  private static final int MAX_AUDITED = 20;
+
   private final CommandBatch batch;
   private final GroupTables tables;
   private final PageRules paging;
@@ -140,9 +143,22 @@ public final class GroupRules {
     Set<Long> removed = without(before, members);
     tables.add(name, added);
     tables.remove(name, removed);
-    // No names, because the erasure of an account couldn't find them here.
-    String change = added.size() + " added, " + removed.size() + " removed";
+    String change = counted(added, "added") + ", " + counted(removed, "removed");
     return announce(actor, isNew ? "group-add" : "group-change", name, change, now);
+  }
+
+  /** Stores numbers, because the erasure of an account couldn't find its name here. */
+  private String counted(Set<Long> accounts, String verb) {
+    String count = accounts.size() + " " + verb;
+    return accounts.isEmpty() || !batch.ruleSet().auditsValues()
+        ? count
+        : accounts.stream()
+            .sorted()
+            .limit(MAX_AUDITED)
+            .map(id -> "account " + id)
+            .collect(
+                Collectors.joining(
+                    ", ", count + " (", accounts.size() > MAX_AUDITED ? ", …)" : ")"));
   }
 
   /** Accepts a change of a group, audits it, and makes clients read the groups again. */

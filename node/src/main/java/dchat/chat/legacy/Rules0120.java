@@ -10,7 +10,17 @@ public class Rules0120 extends RuleSet {
   }
 
   @Override
+  public boolean pagesWithoutSurprises() {
+    return false;
+  }
+
+  @Override
   public boolean keepsLapsedDevices() {
+    return false;
+  }
+
+  @Override
+  public boolean auditsValues() {
     return false;
   }
 }

@@ -7,6 +7,7 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.MessageCommand.DeleteMessage;
@@ -84,10 +85,18 @@ public class MessageRules {
     boolean isSecret =
         room.isPrivate() || batch.tables().rooms().isSecret(Place.of(room), message.index());
     boolean isLost = message.account() != 0 && !Place.of(room).isReadBy(message.account());
+    boolean isOwn =
+        batch.ruleSet().auditsValues()
+            && batch
+                .tables()
+                .accounts()
+                .placeholder(ChatSyntax.CLUSTER_SENDER)
+                .equals(Optional.of(message.account()));
+    String account = isOwn ? ChatSyntax.CLUSTER_SENDER : batch.auditedName(message.account());
     return new AuditLog.Act(
         "delete-message",
         message.account(),
-        message.account() == 0 ? "~" + message.author() : batch.auditedName(message.account()),
+        message.account() == 0 ? "~" + message.author() : account,
         isLost ? tables.roomThen(message.index()) : room.name(),
         Optional.of(room).filter(any -> isSecret));
   }

@@ -24,7 +24,7 @@ public final class PageHistory {
       FROM (SELECT message, state, rounds, changed_at, resolved_at, taker, names, 1 AS is_past
           FROM chat_past_page
         UNION ALL SELECT message, state, rounds, changed_at, resolved_at, taker,
-          (SELECT string_agg(name, ',') FROM chat_page_group g WHERE g.root = l.root AND g.active = 1), 0
+          (SELECT string_agg(name, ',') FROM chat_page_group g WHERE g.root = l.root AND g.active > 0), 0
           FROM chat_page l) p
       JOIN chat_event ON chat_event.log_index = p.message
       WHERE p.message < :before AND chat_event.at >= :since AND %s ORDER BY 1 DESC LIMIT :max

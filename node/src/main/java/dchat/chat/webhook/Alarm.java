@@ -27,6 +27,14 @@ public record Alarm(
     return expects() && (sinceMillis == 0 || LogTime.wentBack(sinceMillis, clockMillis));
   }
 
+  /** Returns its settings for the audit log. */
+  String settings() {
+    return (pages.isEmpty() ? "pages nobody" : "pages @" + pages)
+        + (expects()
+            ? ", expects a sign of life every " + expectMillis / 1_000 + " s"
+            : ", expects no sign of life");
+  }
+
   Alarm paging(String group) {
     return new Alarm(group, expectMillis, sinceMillis, heardAtMillis, isSilent);
   }

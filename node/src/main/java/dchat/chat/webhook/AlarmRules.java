@@ -108,6 +108,10 @@ final class AlarmRules {
         state == State.FIRING ? List.of(HexFormat.of().toHexDigits((int) now.index())) : List.of();
     var thread = new NamedThread(KEY, Optional.empty(), Optional.of(state), alerts, false);
     threads.posted(hook, room, Optional.of(thread), Beyond.NOTHING, now.index());
+    if (state == State.RESOLVED && batch.ruleSet().pagesWithoutSurprises()) {
+      // If the alarm was deleted, this message has begun a thread, which the next must not join.
+      batch.tables().hooks().forgetThread(now.index());
+    }
     new ActivityRules(batch).alarmPosted(now);
   }
 

@@ -1,6 +1,7 @@
 package dchat.chat.webhook;
 
 import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
 import dchat.chat.command.NamedThread;
 import dchat.chat.command.WebhookCommand.PostByHook.Beyond;
 import dchat.chat.conversation.Place;
@@ -37,6 +38,17 @@ final class HookThreadRules {
     replies = new ReplyRules(batch);
   }
 
+  /**
+   * Returns whether this is the plain notice of an oversized request, and the room just had one.
+   */
+  boolean isRecentNotice(Hook hook, Optional<NamedThread> thread, Moment now) throws SQLException {
+    return batch.ruleSet().pagesWithoutSurprises()
+        && thread.filter(OversizedRequests::isNotice).isPresent()
+        && keys.begunAt(hook, thread.get().key())
+            .filter(at -> OversizedRequests.isRecent(at, now.atMillis()))
+            .isPresent();
+  }
+
   /** Makes the message that was just stored a reply or the root of a thread, if it names one. */
   void posted(Hook hook, Room room, Optional<NamedThread> thread, Beyond beyond, long index)
       throws SQLException {
@@ -45,7 +57,9 @@ final class HookThreadRules {
     if (thread.isPresent()) {
       // A sender cuts off only a group in which something fires, or has just been firing.
       NamedThread named = beyond.truncated() > 0 ? thread.get().firingUnlessStated() : thread.get();
-      Optional<Message> root = root(hook, place, named);
+      boolean isNotice =
+          batch.ruleSet().pagesWithoutSurprises() && OversizedRequests.isNotice(named);
+      Optional<Message> root = isNotice ? Optional.empty() : root(hook, place, named);
       isNew =
           root.isPresent()
               ? reply(hook, place, root.get(), named, beyond.truncated(), index)
@@ -132,7 +146,11 @@ final class HookThreadRules {
         setState(root.index(), place, named.state().get(), index);
       }
     }
-    boolean isNew = before.orElse(Reported.NOTHING).lacks(named, truncated);
+    Reported known = before.orElse(Reported.NOTHING);
+    boolean isNew =
+        batch.ruleSet().pagesWithoutSurprises() && OversizedRequests.isAlert(named)
+            ? OversizedRequests.isNews(named, known)
+            : known.lacks(named, truncated);
     replies.posted(root, isNew || named.alsoInRoom(), index);
     return isNew;
   }

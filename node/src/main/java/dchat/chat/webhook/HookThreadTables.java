@@ -21,6 +21,16 @@ record HookThreadTables(Statements sql) {
         key);
   }
 
+  /** Returns the time of a key's root. */
+  Optional<Long> begunAt(Hook hook, String key) throws SQLException {
+    return sql.first(
+        "SELECT at FROM chat_hook_thread JOIN chat_event ON log_index = root WHERE hook = ? AND key"
+            + " = ?",
+        row -> row.getLong(1),
+        hook.key(),
+        key);
+  }
+
   /** Returns empty unless this webhook has begun the thread under a key. */
   Optional<Reported> reported(Hook hook, long root) throws SQLException {
     return sql.first(

@@ -32,6 +32,7 @@ public final class Request {
   private volatile boolean bodyRead;
   private volatile boolean parametersRead;
   private volatile long readIndex;
+  private volatile long receivedBytes;
 
   Request(HttpRequest http, RequestBody bodies, ClientAddress addresses) {
     this.http = http;
@@ -83,7 +84,12 @@ public final class Request {
   /** Reads a body that may be larger than a command; see {@link RequestBody}. Call it once. */
   public CompletionStage<byte[]> body(int maxBytes) {
     bodyRead = true;
-    return bodies.read(http, maxBytes, exchange()::borrowForBody);
+    return bodies.read(http, maxBytes, exchange()::borrowForBody, bytes -> receivedBytes = bytes);
+  }
+
+  /** Returns the body's declared length, or for a chunked one, how much {@link #body} has read. */
+  public long bodyLength() {
+    return http.entity().getContentLengthOption().orElse(receivedBytes);
   }
 
   /** Returns the body as it arrives, whatever its length. Call it once. */

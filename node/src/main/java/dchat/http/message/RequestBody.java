@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -43,9 +44,13 @@ public final class RequestBody {
    * Fails with a {@link ProblemException} if the body is too large or too slow, or is refused.
    *
    * @param refusal is asked for each size that the body reaches
+   * @param progress gets each size, also beyond the limit
    */
   public CompletionStage<byte[]> read(
-      HttpRequest request, int limit, IntFunction<Optional<Problem>> refusal) {
+      HttpRequest request,
+      int limit,
+      IntFunction<Optional<Problem>> refusal,
+      LongConsumer progress) {
     var received = new Received(limit, refusal);
     if (request.entity() instanceof HttpEntity.Strict strict) {
       return received.admits(strict.getData())
@@ -58,7 +63,7 @@ public final class RequestBody {
         .getDataBytes()
         .completionTimeout(timeout)
         .limitWeighted(Math.max(limit, MAX_DRAINED_BYTES), part -> (long) part.size())
-        .runForeach(received::add, system)
+        .runForeach(part -> progress.accept(received.add(part)), system)
         .thenApply(_ -> received.whole())
         .exceptionally(
             failure -> {
@@ -93,12 +98,14 @@ public final class RequestBody {
       return bytes <= limit && refused.isEmpty();
     }
 
-    void add(ByteString part) {
+    /** Returns the size so far. */
+    long add(ByteString part) {
       if (admits(part)) {
         kept.writeBytes(part.toArrayUnsafe());
       } else {
         kept = new ByteArrayOutputStream(0);
       }
+      return bytes;
     }
 
     byte[] whole() {

@@ -8,6 +8,7 @@ import { PeoplePicker } from './people-picker.js';
 import { Eagerly, Pages, Remote, advanced, choice, field, form, readFrom } from '../page/forms.js';
 import { listButtons } from '../page/listing.js';
 import { chatOf, isModerator } from '../state/model.js';
+import { consequences } from '../moderation/consequences.js';
 import { restrictionWords, subjectOf } from '../moderation/restrictions.js';
 import { dayIn, momentOf } from '../messages/text.js';
 import { directKey, roomKey } from '../state/conversation.js';
@@ -116,7 +117,8 @@ export const PERSON_DIALOG = {
     };
     return form({ title: `${verb} ${subjectOf(restriction)}?`, done: verb, submit, ...state },
       h('p', null, `${subjectOf(restriction)} will be `, h('b', null, restrictionWords(restriction)), '.'),
-      h('p', { class: 'faint' }, restriction.reason ? `Reason: ${restriction.reason}` : 'No reason is given.'));
+      h('p', { class: 'faint' }, restriction.reason ? `Reason: ${restriction.reason}` : 'No reason is given.'),
+      consequences(actions, () => restriction.member && { name: restriction.name, action: restriction.kind, room: restriction.room }));
   },
 };
 
@@ -168,7 +170,8 @@ function ForModerators({ actions, model, name, member, state }) {
         choice('What', 'kind', [['mute', 'Mute: can read, but not write'], ['ban', 'Ban: no access']]),
         choice('How long', 'duration', [['1h', 'an hour'], ['1d', 'a day'], ['7d', 'a week'], ['', 'permanently']]),
         choice('Where', 'room', [['', 'Everywhere'], ...(here.kind === 'room' ? [[here.name, `Only in ${here.key}${here.private ? '' : ', which everyone can still read'}`]] : [])]),
-        field('Reason', { name: 'reason', required: false, autocomplete: 'off' }))),
+        field('Reason', { name: 'reason', required: false, autocomplete: 'off' }),
+        consequences(actions, ({ kind, room }) => member && { name, action: kind, room }))),
     advanced(h('p', { class: 'buttons' },
       h('button', { onClick: () => actions.dialog({ kind: 'restrict', restriction: { kind: 'kick', name, member } }) }, 'Kick …'),
       member && pictureOf(model, name) && h('button', { onClick: () => actions.change(api.removePicture(name), api.people()) }, 'Remove the picture'),

@@ -9,6 +9,7 @@
 import { h } from '../preact.js';
 import { api } from '../api/calls.js';
 import { newId } from '../composer/outbox.js';
+import { consequences } from '../moderation/consequences.js';
 import { ADDRESS } from '../moderation/restrictions.js';
 import { choice, field } from '../page/forms.js';
 import { changeButton, changeForm } from './changes.js';
@@ -56,10 +57,21 @@ export const Bans = (props) => [
   ),
 ];
 
+/** @param {string} who as it was typed */
+function parseSubject(who) {
+  const subject = who.trim().replace(/^@/, '');
+  return { subject, type: ADDRESS.test(subject) ? 'address' : subject.startsWith('~') ? 'guest' : 'account' };
+}
+
+/** @param {Record<string, string>} given */
+function intentOf({ who, kind, room }) {
+  const { subject, type } = parseSubject(who);
+  return type === 'account' && subject !== '' && { name: subject, action: kind, room };
+}
+
 /** @param {import('./changes.js').Send} send @param {Record<string, string>} given */
 async function restrict(send, { who, ...given }) {
-  const subject = who.trim().replace(/^@/, '');
-  const type = ADDRESS.test(subject) ? 'address' : subject.startsWith('~') ? 'guest' : 'account';
+  const { subject, type } = parseSubject(who);
   const present = await send(api.restrictions());
   if (!present.ok) return present;
   // Under a new id, an earlier and longer one would stay in force.
@@ -89,5 +101,6 @@ export const BAN_DIALOGS = {
       choice('How long', 'duration', DURATIONS),
       roomChoice(props.model, 'Where', ['', 'Everywhere']),
       field('Reason', { name: 'reason', required: false, maxLength: 256, autocomplete: 'off' }),
+      consequences(props.actions, intentOf),
     ),
 };

@@ -196,11 +196,12 @@ function deactivationRow(props, { name, deactivated }) {
       'All devices are signed out, and nobody can sign in to the account or send it direct messages. Its messages stay, and colleagues see that it is deactivated. Its invitations are revoked, and its bots and webhooks stop until somebody takes them over on this page. You can reactivate it at any time.',
     done: 'Deactivate',
   };
+  const intent = { name, action: 'deactivate' };
   return row(
     'active',
     'Left the company?',
     'Deactivating ends all access and keeps the messages. You can undo it.',
-    opener(props, 'Deactivate …', { kind: 'confirm', question, call: adminApi.setDeactivated(name, true) }),
+    opener(props, 'Deactivate …', { kind: 'confirm', question, intent, call: adminApi.setDeactivated(name, true) }),
   );
 }
 

@@ -66,7 +66,9 @@ function alertingFields(props, hook) {
     const choices = groups
       .filter(({ name, paging }) => paging || name === hook.pages)
       .map(({ name }) => [name, `@${name}`]);
-    return choices[0] && choice('Its messages page', 'pages', [['', 'nobody'], ...choices], hook.pages);
+    return choices[0]
+      ? choice('Group to page for its messages and its alarm', 'pages', [['', 'nobody'], ...choices], hook.pages)
+      : note('No group pages yet. Once paging is on for a group under Groups, this webhook and its alarm can page it.');
   }
   return [
     loaded(props, api.groups(), groupChoice),
@@ -76,7 +78,11 @@ function alertingFields(props, hook) {
       value: typedInterval(hook),
       placeholder: 'optional, such as 25h',
     }),
-    note('If none arrives, the room gets an alert. Send one with ', h('code', { translate: false }, signOfLife('URL'))),
+    note(
+      'Only an empty request counts, such as ',
+      h('code', { translate: false }, signOfLife('URL')),
+      ', or Alertmanager’s Watchdog. A message doesn’t. If none arrives in time, the room gets an alarm.',
+    ),
   ];
 }
 
@@ -97,10 +103,10 @@ async function withAlerting(hook, { pages = hook.pages, expect = '' }, save) {
 
 /** @param {Hook} hook @param {number} now */
 function alertingWords({ pages, expect, lastHeard }, now) {
-  const heard = lastHeard ? `last heard ${dayAndTime(lastHeard, now)}` : 'never heard';
+  const heard = lastHeard ? `the last came ${dayAndTime(lastHeard, now)}` : 'none has come yet';
   return (
     (pages ? ` Pages @${pages}.` : '') +
-    (expect ? ` Expects a sign of life every ${intervalWords(expect)}, ${heard}.` : '')
+    (expect ? ` Expects a sign of life (an empty request) every ${intervalWords(expect)}; ${heard}.` : '')
   );
 }
 
@@ -119,7 +125,7 @@ function entry(props, hook) {
   const job = to
     ? `Sends ${word} from ${place} to ${to}, ${limited ? 'also' : 'except'} for limited accounts`
     : `Posts in ${place}`;
-  const use = lastUsed ? `last used ${dayAndTime(lastUsed, model.now)}` : 'never used';
+  const use = lastUsed ? `last message ${dayAndTime(lastUsed, model.now)}` : 'no messages yet';
   const renew = () => actions.dialog({ kind: 'renew-webhook', name, to, pages, expect, token: newToken() });
   const allow = `${limited ? 'Deny' : 'Allow'} limited accounts`;
   return row(

@@ -8,6 +8,7 @@ import { EXTERNAL_DIALOGS } from '../accounts/external-dialogs.js';
 import { PROVIDER_DIALOGS } from '../accounts/provider-dialogs.js';
 import { TWO_FACTOR_DIALOGS } from '../accounts/two-factor-dialogs.js';
 import { form } from '../page/forms.js';
+import { consequences } from '../moderation/consequences.js';
 import { GROUP_DIALOGS } from '../moderation/groups.js';
 import { Dialog } from '../page/dialog-frame.js';
 import { Switcher } from '../page/switcher.js';
@@ -38,8 +39,9 @@ const KINDS = {
   ...MESSAGE_DIALOGS,
   ...FORWARD_DIALOGS,
   ...REMINDER_DIALOG,
-  confirm: ({ actions, question: { title, words, done }, call, stale = [], change = {}, ...state }) =>
-    form({ title, done, careful: true, submit: async () => (await actions.submit(call, ...stale)).ok && actions.set(change), ...state }, h('p', null, words)),
+  confirm: ({ actions, question: { title, words, done }, call, intent, stale = [], change = {}, ...state }) =>
+    form({ title, done, careful: true, submit: async () => (await actions.submit(call, ...stale)).ok && actions.set(change), ...state }, h('p', null, words),
+      intent && consequences(actions, () => intent)),
   save: ({ file, submit }) => form({ title: 'Your download is ready', done: 'Save', submit }, h('p', null, file.name)),
   help: Help,
   menu: ({ actions, title, items }) => [

@@ -51,13 +51,23 @@ const isBeingEdited = (line, model) =>
   line.user === model.me?.name &&
   Object.values(model.drafts).some(({ about }) => about?.act === 'edit' && about.line.id === line.id);
 
-/** Alerts of several lines would run together. @param {Line} line @param {Line} before */
-const continues = (line, before) =>
+/** Whether a row has the badges of an alert or a page. @param {Line} line @param {Model} model */
+const hasBadges = (line, model) =>
+  Boolean((!line.thread || line.alsoInRoom) && (alertState(model, line) || pageOf(model, line)));
+
+/**
+ * Alerts of several lines would run together, and one alert's badges would seem to be the next one's.
+ *
+ * @param {Line} line @param {Line} before @param {Model} model
+ */
+const continues = (line, before, model) =>
   before.user === line.user &&
   before.member === line.member &&
   before.authorKind === line.authorKind &&
   Date.parse(line.at) - Date.parse(before.at) < TOGETHER &&
-  (line.member || !(before.text + line.text).includes('\n'));
+  (line.member || !(before.text + line.text).includes('\n')) &&
+  !hasBadges(line, model) &&
+  !hasBadges(before, model);
 
 /** Nodes don't know the names of guests. @param {Line} line @param {Model['me']} me */
 const reaches = (line, me) =>
@@ -71,7 +81,7 @@ const reaches = (line, me) =>
  * @param {{active: boolean, found: boolean, pending: boolean, model: Model}} state @param {Actions} actions
  */
 export function drawLine(line, before, me, { active, found, pending, model }, actions) {
-  const follows = Boolean(before && continues(line, before));
+  const follows = Boolean(before && continues(line, before, model));
   const saved = !line.deleted && isSaved(model, line);
   const root = line.id === actions.thread;
   const opened = !root && line.id === openThread(model)?.id;

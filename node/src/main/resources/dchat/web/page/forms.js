@@ -6,7 +6,7 @@ import { saveFile } from '../files/save.js';
 import { copy, submitTo } from './input.js';
 
 /** The Enter that opened a dialog mustn't also confirm it. @param {KeyboardEvent} event */
-const ignoreHeldEnter = (event) => event.repeat && event.key === 'Enter' && event.preventDefault();
+export const ignoreHeldEnter = (event) => event.repeat && event.key === 'Enter' && event.preventDefault();
 
 /**
  * A form in a dialog.

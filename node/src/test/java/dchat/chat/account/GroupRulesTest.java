@@ -91,8 +91,17 @@ class GroupRulesTest {
 
     assertThat(node.rows("chat_audit").stream().filter(row -> row.contains("@oncall")))
         .satisfiesExactlyInAnyOrder(
-            row -> assertThat(row).contains("|group-add|", "|1 added, 0 removed|"),
-            row -> assertThat(row).contains("|group-change|", "|2 added, 1 removed|"),
+            row ->
+                assertThat(row)
+                    .contains(
+                        "|group-add|",
+                        "|1 added (account " + ids("carl").getFirst() + "), 0 removed|"),
+            row ->
+                assertThat(row)
+                    .contains("|group-change|")
+                    .containsPattern(
+                        "\\|2 added \\(account \\d+, account \\d+\\), 1 removed \\(account"
+                            + " \\d+\\)\\|"),
             row -> assertThat(row).contains("|administrator|group-delete|"));
     assertThat(node.rows("chat_group_member")).isEmpty();
   }

@@ -48,6 +48,7 @@ final class LeakReads {
           "/v1/rooms/{room}/pinning",
           "/v1/policy/preview",
           "/v1/accounts/{name}/holdings",
+          "/v1/accounts/{name}/preview",
           "/v1/accounts/{name}/export");
 
   /** Each reader calls these. Any other route is called once in a history. */
@@ -77,6 +78,7 @@ final class LeakReads {
           "/v1/threads", List.of("", "", "?unread=true"),
           "/v1/unread", List.of("", "?scope=joined"),
           "/v1/activity", List.of("", "", "?unread=true"),
+          "/v1/accounts/{name}/preview", List.of("?action=ban"),
           "/v1/rooms/{room}/preview", List.of("?retention=1d"),
           "/v1/policy/preview", List.of("?retention=1d"));
 

@@ -23,6 +23,7 @@ import java.util.Map;
 /** Olivia sets paging up on her phone, and Omar answers on his laptop. */
 final class PagingWithClicks {
   private static final Path PICTURES = Path.of("target", "paging");
+  private static final String PAGES = "Group to page for its messages and its alarm";
   private static final String INTERVAL = "Expect a sign of life";
 
   private final Company company;
@@ -42,6 +43,7 @@ final class PagingWithClicks {
     aLateTakeLeavesAnotherGroupsPage();
     aSilentWebhookPagesUntilItIsHeard();
     aGroupInUseStays();
+    dialogsSayWhatAnActionStops();
     theWebhookStopsPaging();
     aCallInAnUnfollowedThreadIsReadThere();
     aLimitedAccountGetsNoButton();
@@ -78,7 +80,8 @@ final class PagingWithClicks {
     Page admin = admin("webhooks");
     press(admin, "New webhook");
     admin.getByLabel("Name, shown as").fill("nightly");
-    admin.getByLabel("Its messages page").selectOption("oncall");
+    assertThat(admin.locator("dialog")).containsText("Only an empty request counts");
+    admin.getByLabel(PAGES).selectOption("oncall");
     admin.getByLabel(INTERVAL).fill("5s");
     press(admin, "Create webhook");
     assertThat(admin.locator("dialog .problem")).containsText("10");
@@ -92,6 +95,7 @@ final class PagingWithClicks {
 
     assertThat(bar()).containsText("nightly");
     assertThat(admin.locator(".entries .tag")).hasText("silent");
+    assertThat(admin.locator(".entries")).containsText("none has come yet");
     picture(olivia, "silent");
     picture(omar, "alarm");
     press(admin, "Change nightly");
@@ -99,7 +103,7 @@ final class PagingWithClicks {
     press(admin, "Save");
     assertThat(admin.locator(".entries")).containsText("every 25 hours");
     company.http.post(url, "");
-    assertThat(admin.locator(".entries")).containsText("last heard");
+    assertThat(admin.locator(".entries")).containsText("the last came");
     assertThat(admin.locator(".entries .tag")).hasCount(0);
     assertThat(bar()).hasCount(0);
   }
@@ -118,12 +122,52 @@ final class PagingWithClicks {
     press(admin, "Cancel");
   }
 
+  private void dialogsSayWhatAnActionStops() {
+    company.send("PUT", "/v1/accounts/" + SUPPORT + "/role", OWNER, Map.of("role", "moderator"));
+    company.send(
+        "POST", "/v1/hooks", SUPPORT, Map.of("name", "shop", "room", "general", "pages", "oncall"));
+    Locator said = olivia.page().locator("dialog .consequences");
+
+    Page admin = admin("people/" + ON_CALL);
+    for (String action : List.of("Deactivate", "Limit")) {
+      press(admin, action + " …");
+      assertThat(said).containsText(ON_CALL + " is the only person on call in @oncall");
+      picture(olivia, action);
+      press(admin, "Cancel");
+    }
+
+    olivia.page().navigate(company.working().resolve("/#/general").toString());
+    olivia.say("/ban " + SUPPORT + " 1h");
+    assertThat(said).containsText("The webhook shop, which pages @oncall, stops");
+    picture(olivia, "ban");
+    press(admin, "Cancel");
+
+    admin("bans");
+    press(admin, "Ban or mute …");
+    admin.getByLabel("Account, ~guest").fill(SUPPORT);
+    admin.keyboard().press("Enter");
+    assertThat(said).containsText("The webhook shop");
+    assertThat(get("/v1/restrictions", OWNER).path("restrictions")).isEmpty();
+    picture(olivia, "mute");
+    press(admin, "Apply");
+    assertThat(admin.locator(".entries")).containsText(SUPPORT + " is muted");
+    press(admin, "Lift");
+    assertThat(admin.getByText("Nobody is banned or muted")).isVisible();
+
+    // Her webhook has stopped, so there is nothing left to say.
+    press(admin, "Ban or mute …");
+    admin.getByLabel("Account, ~guest").fill(SUPPORT);
+    press(admin, "Apply");
+    press(admin, "Lift");
+    company.send("DELETE", "/v1/hooks/shop", OWNER, Map.of());
+  }
+
   private void theWebhookStopsPaging() {
     Page admin = admin("webhooks");
     press(admin, "Change nightly");
-    assertThat(admin.getByLabel("Its messages page")).hasValue("oncall");
+    assertThat(admin.getByLabel(PAGES)).hasValue("oncall");
     assertThat(admin.getByLabel(INTERVAL)).hasValue("25 hours");
-    admin.getByLabel("Its messages page").selectOption("");
+    admin.getByLabel(PAGES).selectOption("");
     admin.getByLabel(INTERVAL).clear();
     press(admin, "Save");
     assertThat(admin.locator(".entries")).containsText("Posts in #general. Added by");

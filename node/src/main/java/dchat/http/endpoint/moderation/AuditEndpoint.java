@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.audit.AuditSentences;
 import dchat.chat.Page;
+import dchat.chat.account.Account;
 import dchat.chat.command.Role;
 import dchat.chat.moderation.ModerationHistory;
 import dchat.chat.moderation.ModerationHistory.AuditEntry;
@@ -14,12 +15,19 @@ import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code GET /v1/audit}: who did what to whom, newest first. */
 public final class AuditEndpoint extends Endpoint {
   private static final int MAX_ENTRIES = 1_000;
+
+  /** How an entry about a group stores a member. */
+  private static final Pattern MEMBER = Pattern.compile("account (\\d+)");
 
   private final ModerationHistory history;
 
@@ -41,17 +49,27 @@ public final class AuditEndpoint extends Endpoint {
     return answerFromDatabase(() -> page(history.audit(by.id(), before, limit)));
   }
 
-  private static ObjectNode page(Page<AuditEntry> page) {
+  private ObjectNode page(Page<AuditEntry> page) {
     return Json.object()
-        .putPOJO("entries", page.items().stream().map(AuditEndpoint::withSentence).toList())
+        .putPOJO("entries", page.items().stream().map(this::withSentence).toList())
         .put("more", page.more())
         .put("prev", page.items().isEmpty() ? null : page.items().getLast().index());
   }
 
-  private static ObjectNode withSentence(AuditEntry entry) {
-    String sentence =
-        AuditSentences.of(entry.actor(), entry.action(), entry.target(), entry.reason());
-    return json(entry).put("sentence", sentence);
+  private ObjectNode withSentence(AuditEntry entry) {
+    ObjectNode json = json(entry);
+    if (entry.action().startsWith("group-") && json.has("reason")) {
+      json.put("reason", MEMBER.matcher(entry.reason()).replaceAll(this::name));
+    }
+    String reason = json.path("reason").asText();
+    return json.put(
+        "sentence", AuditSentences.of(entry.actor(), entry.action(), entry.target(), reason));
+  }
+
+  /** A deleted account keeps its number. */
+  private String name(MatchResult member) {
+    Optional<Account> account = services.accounts().withId(Long.parseLong(member.group(1)));
+    return Matcher.quoteReplacement(account.map(Account::name).orElse(member.group()));
   }
 
   /** Omits empty fields. */

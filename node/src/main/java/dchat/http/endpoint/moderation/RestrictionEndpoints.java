@@ -13,16 +13,19 @@ import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Restriction.Subject;
 import dchat.chat.command.Role;
+import dchat.chat.conversation.Room;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.endpoint.Periods;
+import dchat.http.endpoint.moderation.Consequences.Action;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
+import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Services;
@@ -33,7 +36,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
-/** {@code /v1/restrictions}: bans and mutes. */
+/** {@code /v1/restrictions}: bans and mutes, and the preview of what they would stop. */
 public final class RestrictionEndpoints extends Endpoint {
   private static final int MAX_REASON_LENGTH = 256;
 
@@ -49,6 +52,9 @@ public final class RestrictionEndpoints extends Endpoint {
     return concat(
         api.resource("/v1/restrictions", () -> get(() -> asAuthority(this::list))),
         api.resource(
+            "/v1/accounts/{name}/preview",
+            name -> get(() -> asAuthority((request, by) -> preview(request, by, name)))),
+        api.resource(
             "/v1/restrictions/{id}",
             id ->
                 concat(
@@ -62,6 +68,26 @@ public final class RestrictionEndpoints extends Endpoint {
     ArrayNode list = body.putArray("restrictions");
     shownTo(by, services).forEach(restriction -> write(list.addObject(), restriction));
     return Json.response(body);
+  }
+
+  private HttpResponse preview(Request request, Authority by, String name) {
+    QueryParameters parameters = request.parameters("action", "room");
+    Action action =
+        Stream.of(Action.values())
+            .filter(one -> one.name().equalsIgnoreCase(parameters.text("action").orElse("")))
+            .findAny()
+            .orElseThrow(
+                () ->
+                    QueryParameters.invalid(
+                        "action", "action must be mute, ban, kick, deactivate or limit."));
+    await(consensus.awaitLatest());
+    Optional<Room> room =
+        parameters.text("room").map(one -> await(lookups.room(one, by.account())));
+    if (room.filter(one -> by.moderates(one, services.moderation())).isEmpty()) {
+      require(Role.MODERATOR, by);
+    }
+    var consequences = new Consequences(services, await(lookups.account(name)), room, by.account());
+    return answerFromDatabase(() -> Json.object().putPOJO("warnings", consequences.of(action)));
   }
 
   /** Returns the restrictions that are in force now and that this person may see. */

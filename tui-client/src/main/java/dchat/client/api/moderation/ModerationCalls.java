@@ -46,6 +46,9 @@ public final class ModerationCalls {
 
   public record AuditLog(List<AuditEntry> entries) {}
 
+  /** What an action against an account would stop, in sentences. */
+  public record Preview(List<String> warnings) {}
+
   private ModerationCalls() {}
 
   /** Bans, mutes or kicks someone. */
@@ -55,6 +58,13 @@ public final class ModerationCalls {
     restriction.room().ifPresent(room -> body.put("room", room));
     restriction.duration().ifPresent(time -> body.put("duration", time));
     return put("/v1/restrictions/" + restriction.id(), body, restriction.reason());
+  }
+
+  /** Asks what a mute, ban, kick, deactivation or limit would stop. */
+  public static Call<Preview> preview(String account, String action, Optional<String> room) {
+    String where = room.map(name -> "&room=" + encoded(name)).orElse("");
+    return Call.get(
+        "/v1/accounts/" + encoded(account) + "/preview?action=" + action + where, Preview.class);
   }
 
   public static Call<Reply> lift(String id) {

@@ -41,9 +41,14 @@ final class Deactivation {
 
     @Override
     public Integer call() {
-      return agreement.givenIfAsked(List.of(AccountText.deactivating(name)))
-          ? api.run(OffboardingCalls.deactivate(name), done -> HoldingsText.deactivated(name, done))
-          : ExitCode.FAILED;
+      return agreement.afterPreview(
+          api,
+          name,
+          "deactivate",
+          List.of(AccountText.deactivating(name)),
+          () ->
+              api.run(
+                  OffboardingCalls.deactivate(name), done -> HoldingsText.deactivated(name, done)));
     }
   }
 

@@ -27,6 +27,7 @@ final class Limits {
       footer = {"", "Example:", "  dchat account limit gus --rooms design,launch"})
   static final class Limit implements Callable<Integer> {
     @Mixin private ApiOptions api;
+    @Mixin private Agreement agreement;
 
     @Parameters(paramLabel = "NAME", description = "The name of the account.")
     private String name;
@@ -41,8 +42,15 @@ final class Limits {
 
     @Override
     public Integer call() {
-      return api.run(
-          LimitCalls.limit(name, Optional.of(rooms)), done -> AccountText.limited(name, done));
+      return agreement.afterPreview(
+          api,
+          name,
+          "limit",
+          List.of(),
+          () ->
+              api.run(
+                  LimitCalls.limit(name, Optional.of(rooms)),
+                  done -> AccountText.limited(name, done)));
     }
   }
 

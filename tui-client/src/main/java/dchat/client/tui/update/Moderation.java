@@ -95,13 +95,20 @@ final class Moderation {
     return restriction
         .unknownDuration()
         .map(word -> error(model, word + " can't be the duration: write 30m, 2h, 3d or 1w"))
-        .orElseGet(
-            () ->
-                Actions.ask(
-                    model,
-                    ApiAction.of(
-                        ModerationCalls.restrict(restriction),
-                        ModerationText.restricted(restriction))));
+        .orElseGet(() -> impose(model, restriction));
+  }
+
+  private static Step impose(Model model, Restriction restriction) {
+    ApiAction<?> change =
+        ApiAction.of(ModerationCalls.restrict(restriction), ModerationText.restricted(restriction));
+    return restriction.subject() == Restriction.Subject.ACCOUNT
+        ? Actions.weigh(
+            model,
+            new ApiAction<>(
+                ModerationCalls.preview(restriction.name(), restriction.kind(), restriction.room()),
+                ModerationCalls.Preview::warnings),
+            change)
+        : Actions.ask(model, change);
   }
 
   static Step lift(Model model, String kind, String argument) {
@@ -161,9 +168,12 @@ final class Moderation {
   static Step deactivate(Model model, String argument) {
     String name = DirectMessages.bare(argument);
     return Names.isValid(name)
-        ? Actions.confirm(
+        ? Actions.weigh(
             model,
-            List.of(AccountText.deactivating(name)),
+            new ApiAction<>(
+                ModerationCalls.preview(name, "deactivate", Optional.empty()),
+                preview ->
+                    Formats.join(List.of(AccountText.deactivating(name)), preview.warnings())),
             new ApiAction<>(
                 OffboardingCalls.deactivate(name), done -> HoldingsText.deactivated(name, done)))
         : error(model, "/deactivate NAME ends the access of somebody who has left");

@@ -8,6 +8,7 @@ import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Reply;
 import dchat.client.api.common.Session;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.moderation.ModerationCalls;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.input.Enrolment;
@@ -27,6 +28,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ModerationTest {
   private final TestClient c = TestClient.live(80, 24, "ops").signedIn(new Session("ann", "token"));
+
+  /** Answers the preview, if the last request is one. */
+  private void previewed(String... warnings) {
+    if (c.actions().getLast().path().contains("/preview?action=")) {
+      c.reply(c.query(c.requests().getLast()), new ModerationCalls.Preview(List.of(warnings)));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/mute bob 1h here, /v1/accounts/bob/preview?action=mute&room=general",
+    "/kick bob, /v1/accounts/bob/preview?action=kick",
+    "/deactivate bob, /v1/accounts/bob/preview?action=deactivate"
+  })
+  void what_an_action_would_stop_is_shown_first(String typed, String preview) {
+    c.enter(typed);
+    assertThat(c.actions()).map(Call::path).containsExactly(preview);
+    previewed("The webhook db stops.");
+    assertThat(c.screen()).contains("The webhook db stops.", "go on? y/n");
+    assertThat(c.actions()).hasSize(1);
+    c.enter("y");
+    assertThat(c.actions()).map(Call::method).containsExactly("GET", "PUT");
+  }
 
   /** Returns what the last action shows when it is done. */
   private String confirmation() {
@@ -62,7 +86,9 @@ class ModerationTest {
       })
   void a_command_sends_one_request(String typed, String method, String path, String body) {
     c.enter(typed);
+    previewed();
     assertThat(c.actions())
+        .filteredOn(call -> !call.path().contains("/preview?action="))
         .singleElement()
         .returns(method, Call::method)
         .returns(
@@ -103,8 +129,9 @@ class ModerationTest {
   void duration_and_place_come_in_any_order_and_are_confirmed(
       String typed, String done, String duration, String room, String reason) {
     c.enter(typed);
+    previewed();
     assertThat(confirmation()).isEqualTo(done);
-    var body = c.actions().getFirst().body().orElseThrow();
+    var body = c.actions().getLast().body().orElseThrow();
     assertThat(Stream.of("duration", "room", "reason").map(field -> body.path(field).textValue()))
         .containsExactly(duration, room, reason);
   }
