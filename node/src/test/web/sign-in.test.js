@@ -165,6 +165,8 @@ test('signing in again replaces the present session, which a failure leaves alon
   await tab.signIn({ name: 'ann', password: 'wrong' });
   assert.deepEqual([tab.sent.length, tab.became], [1, []]);
   await tab.signIn({ name: 'ann', password: 'right' });
+  // The former session ends after the push subscription has moved.
+  await new Promise(setImmediate);
   assert.deepEqual([tab.sent[1].takeover, tab.became[0].me.token, tab.sent.length], [true, 'secret', 3]);
 });
 

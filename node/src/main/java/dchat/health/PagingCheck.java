@@ -65,10 +65,7 @@ final class PagingCheck implements Check {
         (group, names) ->
             Collections.disjoint(read.members().getOrDefault(group, List.of()), names);
     Stream<Finding> unreachable =
-        read.paging().entrySet().stream()
-            .flatMap(one -> Stream.concat(Stream.of(one.getKey()), one.getValue().then().stream()))
-            .distinct()
-            .sorted()
+        Paging.calledGroups(read.paging())
             .filter(group -> hasNoneOf.test(group, reached))
             .map(group -> hasNoneOf.test(group, subscribed) ? unreachable(group) : untested(group));
     return Stream.of(
@@ -76,7 +73,8 @@ final class PagingCheck implements Check {
             recent(read.unanswered(), facts).map(one -> unanswered(one.getKey(), one.getValue())),
             read.withoutReaders().stream().map(this::withoutReader),
             unreachable,
-            closedRoom().stream())
+            closedRoom().stream(),
+            stoppedHook().stream())
         .flatMap(findings -> findings.limit(MAX_GROUPS))
         .toList();
   }
@@ -132,6 +130,20 @@ final class PagingCheck implements Check {
                         + " is archived or deleted.",
                     "Restore the room, or remove the webhook. Its room's members find it with"
                         + " `dchat hook list`.",
+                    true));
+  }
+
+  private Optional<Finding> stoppedHook() {
+    return services.moderation().hooks().values().stream()
+        .filter(hook -> hook.isStopped() && !hook.alarm().pages().isEmpty())
+        .findAny()
+        .map(
+            _ ->
+                Finding.of(
+                    kind() + "/stopped-webhook",
+                    "A webhook that pages has stopped, so its alerts reach nobody.",
+                    "Run `dchat hook renew NAME` and give the sender the new URL, or remove the"
+                        + " webhook. Its room's members find it with `dchat hook list`.",
                     true));
   }
 

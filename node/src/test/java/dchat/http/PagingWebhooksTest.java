@@ -91,7 +91,7 @@ class PagingWebhooksTest extends HttpTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void an_oversized_request_is_news_unless_it_has_about_the_last_ones_length(boolean chunked) {
+  void an_oversized_request_is_news_unless_it_has_about_a_recent_ones_length(boolean chunked) {
     ask("PATCH /v1/hooks/alerts", "{'pages':'oncall'}");
     refused(1_200_000, chunked);
     take();
@@ -101,7 +101,26 @@ class PagingWebhooksTest extends HttpTest {
     assertThat(waiting()).isEqualTo(1);
     take();
     refused(1_200_000, chunked);
+    assertThat(waiting()).as("two senders take turns").isZero();
+    pass(3_600);
+    refused(1_200_000, chunked);
     assertThat(waiting()).isEqualTo(1);
+  }
+
+  @Test
+  void the_health_reports_a_stopped_paging_webhook_until_it_is_renewed() {
+    ask("PUT /v1/accounts/bob/role", "{'role':'moderator'}");
+    by("bob", "POST /v1/hooks", "{'name':'db','room':'general','pages':'oncall'}");
+    ask("PUT /v1/restrictions/r", "{'kind':'mute','account':'bob'}");
+    pass(8 * 24 * 3_600);
+    String stopped = "A webhook that pages has stopped";
+    assertThat(health()).contains(stopped);
+    by("administrator", "POST /v1/hooks/db", "");
+    assertThat(health()).doesNotContain(stopped);
+  }
+
+  private String health() {
+    return chat.ask("administrator", "GET", "/v1/cluster/health", "").body();
   }
 
   @Test
@@ -208,6 +227,8 @@ class PagingWebhooksTest extends HttpTest {
           .startsWith("ann is the only person on call in @oncall.");
     }
     assertThat(preview("ann", "mute")).isEmpty();
+    ask("PUT /v1/rooms/random", "");
+    assertThat(preview("ann", "kick&room=random")).isEmpty();
     assertThat(preview("bob", "ban")).singleElement().asString().contains("in @backup.");
 
     ask("PUT /v1/groups/oncall", "{'members':['ann','bob']}");

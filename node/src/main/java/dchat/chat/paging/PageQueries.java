@@ -56,7 +56,13 @@ public final class PageQueries {
    *
    * @param then its second group
    */
-  public record Paging(long everySeconds, Optional<String> then) {}
+  public record Paging(long everySeconds, Optional<String> then) {
+    /** Returns these paging groups and their second groups, sorted by name. */
+    public static Stream<String> calledGroups(Map<String, Paging> groups) {
+      Stream<String> second = groups.values().stream().flatMap(one -> one.then().stream());
+      return Stream.concat(groups.keySet().stream(), second).distinct().sorted();
+    }
+  }
 
   /** Returns the paging groups by name. */
   public Map<String, Paging> groups() {

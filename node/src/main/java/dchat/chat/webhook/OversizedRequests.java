@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /**
  * The messages about requests that were too large to read. The largest outages have the largest
@@ -18,6 +19,9 @@ public final class OversizedRequests {
   private static final String NOTICE = "too-large-notice";
 
   private static final Duration BETWEEN_NOTICES = Duration.ofHours(1);
+
+  /** In a large outage, several groups of alerts take turns. */
+  private static final int RECENT_LENGTHS = 5;
 
   private static final String TEXT =
       "A request was too large to read. Look at its sender for a large outage, and lower its"
@@ -59,11 +63,11 @@ public final class OversizedRequests {
 
   /** Senders repeat a refused request with new times and values, so its length may differ by 1%. */
   static boolean isNews(NamedThread alert, Reported before) {
-    long previous = length(before.alerts());
-    return Math.abs(length(alert.alerts()) - previous) * 100 > previous;
+    long length = lengths(alert.alerts()).sum();
+    return lengths(before.alerts()).noneMatch(known -> Math.abs(length - known) * 100 <= known);
   }
 
-  private static long length(List<String> alerts) {
-    return alerts.isEmpty() ? 0 : HexFormat.fromHexDigitsToLong(alerts.getFirst());
+  private static LongStream lengths(List<String> newestFirst) {
+    return newestFirst.stream().limit(RECENT_LENGTHS).mapToLong(HexFormat::fromHexDigitsToLong);
   }
 }

@@ -24,6 +24,13 @@ export const chosen = () => recall('push', {});
 export const isSilent = () => Boolean(chosen().off);
 
 /**
+ * Moves this device's subscription to a new session. End the former one only afterwards, or the device may get no pages.
+ *
+ * @param {import('../api/nodes.js').Nodes} nodes @param {import('../state/model.js').Model} model
+ */
+export const moveSubscription = (nodes, model) => renew(nodes, model, chosen()).catch(() => {});
+
+/**
  * @param {{
  *   nodes: import('../api/nodes.js').Nodes,
  *   model: () => import('../state/model.js').Model,
@@ -57,7 +64,7 @@ export function pushes({ nodes, model, dispatch }) {
         leave().catch(() => {});
       } else if (now.me?.token && before.me?.token !== now.me.token) {
         // A subscription belongs to its session, and the reader may close the page right after signing in.
-        renew(nodes, now, chosen()).catch(() => {});
+        moveSubscription(nodes, now);
       } else if (now.started && !before.started) {
         setTimeout(() => renew(nodes, model(), chosen()).catch(() => {}), SOON);
       }

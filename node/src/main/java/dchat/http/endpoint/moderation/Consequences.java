@@ -41,7 +41,7 @@ record Consequences(Services services, Account account, Optional<Room> room, Opt
     Stream<String> hooks =
         held.hooks().stream()
             .filter(hook -> !hook.isStopped())
-            .filter(hook -> room.map(Room::createdIndex).orElse(hook.room()) == hook.room())
+            .filter(hook -> isAffected(hook.room()))
             .map(hook -> describe(hook, chat));
     Stream<String> bots =
         held.bots().stream()
@@ -68,22 +68,17 @@ record Consequences(Services services, Account account, Optional<Room> room, Opt
         action == Action.LIMIT
             ? "A limited account gets only the pages of its rooms."
             : "Nobody else in that group can take a page.";
-    return new PageQueries(services.history())
-        .groups().entrySet().stream()
-            .flatMap(one -> Stream.concat(Stream.of(one.getKey()), one.getValue().then().stream()))
-            .distinct()
-            .sorted()
-            .flatMap(
-                group ->
-                    places(group, chat)
-                        .filter(
-                            place -> isAlone(members.getOrDefault(group, List.of()), place, chat))
-                        .limit(1)
-                        .map(place -> place.map(one -> " for #" + one.name()).orElse(""))
-                        .map(
-                            place ->
-                                "%s is the only person on call in @%s%s. %s"
-                                    .formatted(account.name(), group, place, result)));
+    return PageQueries.Paging.calledGroups(new PageQueries(services.history()).groups())
+        .flatMap(
+            group ->
+                places(group, chat)
+                    .filter(place -> isAlone(members.getOrDefault(group, List.of()), place, chat))
+                    .limit(1)
+                    .map(place -> place.map(one -> " for #" + one.name()).orElse(""))
+                    .map(
+                        place ->
+                            "%s is the only person on call in @%s%s. %s"
+                                .formatted(account.name(), group, place, result)));
   }
 
   /** The group's other members may be unable to read the room in which a webhook pages it. */
@@ -91,10 +86,14 @@ record Consequences(Services services, Account account, Optional<Room> room, Opt
     Stream<Optional<Room>> ofHooks =
         chat.moderation().hooksPaging(group).stream()
             .flatMap(hook -> chat.room(hook.room()).stream())
-            .filter(one -> room.isEmpty() && one.isVisibleTo(reader))
+            .filter(one -> isAffected(one.createdIndex()) && one.isVisibleTo(reader))
             .sorted(Room.BY_AGE)
             .map(Optional::of);
-    return Stream.concat(Stream.of(room), ofHooks);
+    return room.isEmpty() ? Stream.concat(Stream.of(room), ofHooks) : ofHooks;
+  }
+
+  private boolean isAffected(long roomIndex) {
+    return room.stream().allMatch(one -> one.createdIndex() == roomIndex);
   }
 
   /** Returns whether no other member could take a page there. */
