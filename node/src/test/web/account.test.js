@@ -54,7 +54,9 @@ test('the last use of a session has no time of day, which nodes know only roughl
   const tab = page(MEMBER);
   tab.model = { ...tab.model, now: Date.parse(AT) };
   tab.dialog({ kind: 'account' });
-  const list = Devices(partOf(tab, ({ type }) => type === Devices).props).props.show({ sessions: [{ createdAt: AT, lastUsed: AT }] });
+  const list = Devices(partOf(tab, ({ type }) => type === Devices).props).props.show({
+    sessions: [{ createdAt: AT, lastUsed: AT }],
+  });
   assert.match(wordsIn(list), /last used today(?!,)/);
 });
 

@@ -61,7 +61,8 @@ export function accountActions(world, become) {
       if (!answer.ok) return;
       if (isFirst) {
         // COMPAT(0.12.0): its nodes end all sessions for a first password too.
-        if (answer.data.token && answer.data.token !== world.model().me?.token) become({ name, token: answer.data.token });
+        if (answer.data.token && answer.data.token !== world.model().me?.token)
+          become({ name, token: answer.data.token });
         // The account's dialog now offers a second factor.
         dialog({ kind: 'account' });
         return confirm('Your password is saved. Protect it with two-factor authentication.');

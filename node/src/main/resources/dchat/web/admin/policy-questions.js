@@ -57,7 +57,9 @@ async function checkAdmittedGroups(send, wanted) {
   // COMPAT(0.12.0): its nodes refuse this parameter. The change itself gets a 400 too if the value is wrong.
   if (!ok) return status === 400 ? {} : { reason };
   if (!data.admitted) return {};
-  const title = data.removedGroups.length ? `Stop admitting ${data.removedGroups.join(', ')}?` : `Admit only ${wanted}?`;
+  const title = data.removedGroups.length
+    ? `Stop admitting ${data.removedGroups.join(', ')}?`
+    : `Admit only ${wanted}?`;
   const words =
     `Groups have admitted ${count(data.admitted, 'person', 'people')}. Those who aren’t in ${wanted} will be signed out, ` +
     'and their bots will stop. Everybody who is listed there can get an account.';
