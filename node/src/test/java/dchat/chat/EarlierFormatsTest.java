@@ -46,12 +46,14 @@ class EarlierFormatsTest {
   }
 
   /**
-   * The hashes lack later columns: every old room is a default room, and no event is in a thread.
+   * The hashes lack later columns: every old room is a default room, no event is in a thread, and
+   * no password is a fallback.
    */
   private static String withoutLaterColumns(String table, String row) {
     return switch (table) {
       case "chat_conversation" -> row.replaceFirst("\\|1$", "");
       case "chat_event" -> row.replaceFirst("\\|null\\|null$", "");
+      case "chat_password" -> row.replaceFirst("\\|0$", "");
       default -> row;
     };
   }

@@ -157,7 +157,14 @@ class RoomCommandsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"pin ops", "pin ops m1", "pin ops --allow members"})
+  @ValueSource(
+      strings = {
+        "room list",
+        "room list --archived",
+        "pin ops",
+        "pin ops m1",
+        "pin ops --allow members"
+      })
   void routes_for_people_get_no_admin_token(String words, @TempDir Path folder) throws IOException {
     Path token = Files.writeString(folder.resolve("admin-token"), "secret");
     node.respond("/v1/rooms", "{\"rooms\":[]}");
