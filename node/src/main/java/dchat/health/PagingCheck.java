@@ -1,6 +1,7 @@
 package dchat.health;
 
 import dchat.chat.ChatView;
+import dchat.chat.account.Account;
 import dchat.chat.account.PeopleQueries;
 import dchat.chat.command.Role;
 import dchat.chat.health.StoredMatter;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A page got no answer or calls nobody, or a future one would reach nobody. */
@@ -30,13 +32,16 @@ final class PagingCheck implements Check {
   /** Begins the name of the matters that can't wait. */
   static final String URGENT = "paging/unreached/";
 
+  /** The people whom a webhook's page calls at once. */
+  private record Call(String group, List<String> people) {}
+
   /** What the tables said at an applied index, so that an idle node runs no query. */
   private record Read(
       long index,
       Map<String, Paging> paging,
       Map<String, Long> unanswered,
       Map<String, Long> unreached,
-      List<String> withoutReaders,
+      List<Call> calls,
       Map<String, List<String>> members,
       List<Subscriber> devices) {
     static Read nothing(long index) {
@@ -71,7 +76,13 @@ final class PagingCheck implements Check {
     return Stream.of(
             recent(read.unreached(), facts).map(one -> unreached(one.getKey(), one.getValue())),
             recent(read.unanswered(), facts).map(one -> unanswered(one.getKey(), one.getValue())),
-            read.withoutReaders().stream().map(this::withoutReader),
+            groups(read, call -> call.people().isEmpty()).map(this::withoutReader),
+            groups(
+                    read,
+                    call ->
+                        !call.people().isEmpty() && Collections.disjoint(call.people(), reached))
+                .filter(group -> !hasNoneOf.test(group, reached))
+                .map(this::withoutDeviceInRoom),
             unreachable,
             closedRoom().stream(),
             stoppedHook().stream())
@@ -85,25 +96,40 @@ final class PagingCheck implements Check {
         .sorted(Map.Entry.comparingByKey());
   }
 
-  /** Returns the groups that a webhook pages in a room where they can call nobody. */
-  private List<String> withoutReaders(PageQueries pages) {
+  /** Returns whom each paging webhook would call in its room. */
+  private List<Call> calls(PageQueries pages) {
     ChatView chat = services.chat().get();
     return chat.moderation().hooks().values().stream()
         .filter(hook -> !hook.alarm().pages().isEmpty())
         .map(hook -> Map.entry(hook.alarm().pages(), hook.room()))
         .distinct()
-        .filter(
+        .flatMap(
             one ->
-                chat.room(one.getValue())
-                    .filter(
-                        room ->
-                            pages.calledAtOnce(one.getKey(), room, 0, chat.moderation()).stream()
-                                .allMatch(id -> chat.moderation().role(id) == Role.BOT))
-                    .isPresent())
-        .map(Map.Entry::getKey)
-        .distinct()
-        .sorted()
+                chat.room(one.getValue()).stream()
+                    .map(room -> pages.calledAtOnce(one.getKey(), room, 0, chat.moderation()))
+                    .map(called -> new Call(one.getKey(), people(called))))
         .toList();
+  }
+
+  private List<String> people(List<Long> accounts) {
+    return accounts.stream()
+        .filter(id -> services.moderation().role(id) != Role.BOT)
+        .flatMap(id -> services.accounts().withId(id).stream())
+        .map(Account::name)
+        .toList();
+  }
+
+  private static Stream<String> groups(Read read, Predicate<Call> which) {
+    return read.calls().stream().filter(which).map(Call::group).distinct().sorted();
+  }
+
+  private Finding withoutDeviceInRoom(String group) {
+    return Finding.of(
+        kind() + "/unreachable/" + group + "/room",
+        "A webhook pages @%s in a room where nobody on call has a device that gets notifications."
+            .formatted(group),
+        "Add the others on call to the room. `dchat group list` shows who has no device.",
+        true);
   }
 
   /** Names no webhook and no room, because owners may not know of a private one. */
@@ -170,7 +196,7 @@ final class PagingCheck implements Check {
                   paging,
                   pages.unanswered(),
                   pages.unreached(),
-                  withoutReaders(pages),
+                  calls(pages),
                   new PeopleQueries(services.history()).groups(),
                   new PushHistory(services.history()).subscribers());
     }
@@ -182,8 +208,10 @@ final class PagingCheck implements Check {
         kind() + "/unreachable/" + group,
         "Nobody in @%s has a device that gets notifications, so a page reaches them only while the chat is open."
             .formatted(group),
-        "Ask the people on call to turn notifications on. `dchat group list` shows who has no"
-            + " device.",
+        services.policy().sendsPush()
+            ? "Ask the people on call to turn notifications on. `dchat group list` shows who has no"
+                + " device."
+            : "The policy has turned notifications off. Run `dchat policy set push=names`.",
         true);
   }
 

@@ -254,6 +254,7 @@ public final class HttpFixture implements AutoCloseable {
                 () -> TimeUnit.MILLISECONDS.toNanos(nowMillis),
                 () -> isStopping),
             new Overload(),
+            url -> settings.pushServices().refusal(url).isEmpty(),
             new PushOutcomes(clock),
             new MailOutcomes(clock),
             Optional::empty,

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.People;
+import dchat.chat.account.Account;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.PagingCommand.AdvancePage;
+import dchat.chat.command.PushCommand.SetPush;
 import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.SessionRef;
 import dchat.http.HttpFixture.Reply;
 import dchat.process.Await;
 import dchat.push.FakePushService;
@@ -36,7 +39,6 @@ class StandbyTest extends HttpTest {
     chat = new PopulatedChat(node);
     chat.join("olga", Duration.ofDays(900).toMillis());
     chat.join("ann", SESSION);
-    ask("ann", "GET /v1/session/push", "");
     ask("ann", "PUT /v1/session/push", service.subscribe("phone"));
     ask("olga", "PUT /v1/groups/oncall", "{'members':['ann']}");
     ask("olga", "PUT /v1/groups/oncall/paging", "{'every':10}");
@@ -91,6 +93,28 @@ class StandbyTest extends HttpTest {
     JsonNode devices = ask("ann", "GET /v1/sessions", "");
     assertThat(devices.path("pagesOnly")).isEmpty();
     assertThat(devices.at("/sessions/0/push").asBoolean()).isTrue();
+  }
+
+  @Test
+  void a_phone_counts_only_where_its_owner_can_read_the_page() {
+    chat.join("bob", SESSION);
+    ask("olga", "PUT /v1/groups/oncall", "{'members':['ann','bob']}");
+    ask("olga", "PUT /v1/rooms/secret", "{'private':true}");
+    ask("olga", "PUT /v1/rooms/secret/members/bob", "");
+    ask("olga", "POST /v1/hooks", "{'name':'db','room':'secret','pages':'oncall'}");
+    assertThat(health()).contains("A webhook pages @oncall in a room", "has a device");
+
+    ask("olga", "PUT /v1/rooms/secret/members/ann", "");
+    assertThat(health()).doesNotContain("@oncall");
+  }
+
+  @Test
+  void a_phone_does_not_count_if_its_push_service_is_no_longer_allowed() {
+    Account ann = node.chat.accounts().named("ann").orElseThrow();
+    var session = new SessionRef(ann.id(), ann.sessions().getFirst().index());
+    node.apply(new SetPush(session, List.of(), "http://127.0.0.1:1/former", "k", "s").encoded());
+    assertThat(health()).contains("Nobody in @oncall has a device");
+    assertThat(withoutPush()).hasToString("[\"ann\"]");
   }
 
   @Test

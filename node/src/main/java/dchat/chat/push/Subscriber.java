@@ -13,7 +13,13 @@ import java.time.Duration;
  * @param isRefused whether single sign-on refuses the account
  */
 public record Subscriber(
-    long session, long account, String name, long endMillis, boolean isLapsed, boolean isRefused) {
+    long session,
+    long account,
+    String address,
+    String name,
+    long endMillis,
+    boolean isLapsed,
+    boolean isRefused) {
 
   /** After this time without a session, only a drill shows whether a device still exists. */
   public static final Duration TRUSTED_FOR = Duration.ofDays(90);
@@ -21,7 +27,7 @@ public record Subscriber(
   /** The account's row holds the session of the first formats. */
   static final String SELECT =
       """
-      SELECT p.session, p.account, coalesce(s.device, '') AS name, p.device, p.lapsed_at,
+      SELECT p.session, p.account, p.address, coalesce(s.device, '') AS name, p.device, p.lapsed_at,
         coalesce(s.made_at + s.total_ms, a.session_made_at + a.session_total_ms) AS total_end,
         coalesce(s.used_at + s.idle_ms, a.session_used_at + a.session_idle_ms) AS idle_end,
         coalesce(l.refused, 0) AS refused
@@ -35,6 +41,7 @@ public record Subscriber(
     return new Subscriber(
         row.getLong("session"),
         row.getLong("account"),
+        row.getString("address"),
         row.getString(lapsedAt > 0 ? "device" : "name"),
         lapsedAt > 0 ? lapsedAt : Math.min(row.getLong("total_end"), row.getLong("idle_end")),
         lapsedAt > 0,
