@@ -95,13 +95,20 @@ public final class GroupCommand implements Runnable {
       return api.run(
           GroupCalls.list(),
           all -> Formats.list(all.groups(), GroupCommand::line, NONE),
-          all -> api.remark(all.groups().stream().flatMap(All::notes).toList()));
+          all -> api.remark(notes(all.groups())));
     }
 
-    /** Cron mails standard error, so a group that doesn't page has notes only on a terminal. */
-    private static Stream<String> notes(Group group) {
-      return GroupText.notes(group).stream()
-          .filter(any -> group.paging().isPresent() || Shell.isTerminal(2));
+    /** Cron mails standard error, so a group that no page calls has notes only on a terminal. */
+    private static List<String> notes(List<Group> groups) {
+      List<String> second =
+          groups.stream()
+              .flatMap(one -> one.paging().flatMap(GroupCalls.Paging::then).stream())
+              .toList();
+      return groups.stream()
+          .filter(
+              one -> one.paging().isPresent() || second.contains(one.name()) || Shell.isTerminal(2))
+          .flatMap(one -> GroupText.notes(one).stream())
+          .toList();
     }
   }
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Mixin;
@@ -26,6 +27,9 @@ import picocli.CommandLine.Spec;
  * behalf of the signed-in user, or as administrator if the admin token is given.
  */
 public final class ApiOptions {
+  private static final Set<String> NEEDS_SIGN_IN =
+      Set.of("sign-in-required", "session-ended", "session-superseded");
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
@@ -36,6 +40,7 @@ public final class ApiOptions {
   @Mixin private OutputOption output;
 
   private boolean sendsAdminToken = true;
+  private boolean fallsBackToAdminToken;
 
   /**
    * Leaves out the admin token, for routes that accept only sessions. Root on a server has that
@@ -46,10 +51,13 @@ public final class ApiOptions {
     return this;
   }
 
-  /** Sends the admin token only without a session, for routes on which a session can do more. */
+  /**
+   * Sends the admin token only if a node asks for a sign-in, for routes on which a session can do
+   * more. A command that names its user never falls back to it.
+   */
   public ApiOptions preferringUser() {
-    sendsAdminToken = reader().isEmpty();
-    return this;
+    fallsBackToAdminToken = name.given().isEmpty();
+    return asUser();
   }
 
   /** Sends a call, confirms it with one line, and returns the exit code. */
@@ -97,6 +105,19 @@ public final class ApiOptions {
   }
 
   public <T> Outcome<T> send(Call<T> call) {
+    Outcome<T> outcome = sendOnce(call);
+    if (!sendsAdminToken
+        && fallsBackToAdminToken
+        && outcome instanceof Outcome.Rejected(String code, _)
+        && NEEDS_SIGN_IN.contains(code)
+        && adminToken.token().isPresent()) {
+      sendsAdminToken = true;
+      return sendOnce(call);
+    }
+    return outcome;
+  }
+
+  private <T> Outcome<T> sendOnce(Call<T> call) {
     try (ClusterClient client = connect()) {
       return client.call(call, timeout.value(), new ProgressNotes(spec));
     }

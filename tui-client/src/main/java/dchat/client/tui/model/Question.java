@@ -31,8 +31,16 @@ public sealed interface Question {
   /** Asks whether to delete a room for everyone. */
   record DeleteRoom(ConversationId room) implements Question {}
 
-  /** Asks whether to send a request although somebody loses something. */
-  record GoOn(ApiAction<?> change) implements Question {}
+  /**
+   * Asks whether to send a request although somebody loses something.
+   *
+   * @param isOnlyForPeople whether a script goes on without an answer
+   */
+  record GoOn(ApiAction<?> change, boolean isOnlyForPeople) implements Question {
+    public GoOn(ApiAction<?> change) {
+      this(change, false);
+    }
+  }
 
   /** Asks whether to send a long paste as several messages. */
   record Paste(String text, String warning) implements Question {}
@@ -105,7 +113,7 @@ public sealed interface Question {
           "delete \"" + Grapheme.fit(Sanitizer.line(text), columns / 2) + "\"? y/n ";
       case DeleteRoom(ConversationId room) ->
           "delete #" + Grapheme.fit(room.name(), columns / 4) + " for everyone? Type its name: ";
-      case GoOn(ApiAction<?> change) -> "go on? y/n ";
+      case GoOn _ -> "go on? y/n ";
       case SendUnencrypted(Cmd command, String node) ->
           "send the password unencrypted to " + Grapheme.fit(node, columns / 3) + "? y/n ";
       case Notify(String id, String warning) -> warning + ". Send? y/n ";

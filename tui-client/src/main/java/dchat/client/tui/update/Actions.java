@@ -4,6 +4,7 @@ import dchat.client.api.Call;
 import dchat.client.api.common.Outcome;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Request;
@@ -30,14 +31,18 @@ final class Actions {
    * gone on typing isn't asked, because the next keys aren't meant as an answer.
    */
   static <T> Step weigh(Model model, ApiAction<T> preview, ApiAction<?> change) {
-    String request = change.call().toString();
+    return weigh(model, preview, new Question.GoOn(change));
+  }
+
+  static <T> Step weigh(Model model, ApiAction<T> preview, Question.GoOn question) {
+    String request = question.change().call().toString();
     return send(
         Moves.await(model, request),
         preview.call(),
         (m, answer) -> {
           List<String> warnings = preview.text().apply(answer);
           return warnings.isEmpty() || Moves.isAwaited(m, request)
-              ? confirm(m, warnings, change)
+              ? confirm(m, warnings, question)
               : error(
                   m, "nothing was changed, because you moved on; repeat the command to confirm");
         });
@@ -45,9 +50,21 @@ final class Actions {
 
   /** Sends a change, but asks the reader first if there are warnings. */
   static Step confirm(Model model, List<String> warnings, ApiAction<?> change) {
+    return confirm(model, warnings, new Question.GoOn(change));
+  }
+
+  private static Step confirm(Model model, List<String> warnings, Question.GoOn question) {
     return warnings.isEmpty()
-        ? ask(model, change)
-        : Step.of(Prompts.ask(show(model, warnings), new Question.GoOn(change)));
+        ? ask(model, question.change())
+        : Step.of(Prompts.ask(show(model, warnings), question));
+  }
+
+  /** Skips a question that is only for people, because a pipe's next line isn't an answer. */
+  static Step goOnInScript(Model model) {
+    return model.pane().mode() instanceof Mode.Confirming(Question.GoOn question, _)
+            && question.isOnlyForPeople()
+        ? ask(Prompts.back(model), question.change())
+        : Step.of(model);
   }
 
   /** Shows an answer if there is one, and ignores failures. */

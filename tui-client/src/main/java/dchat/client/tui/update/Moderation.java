@@ -21,6 +21,7 @@ import dchat.client.text.Warnings;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,7 +108,7 @@ final class Moderation {
             new ApiAction<>(
                 ModerationCalls.preview(restriction.name(), restriction.kind(), restriction.room()),
                 ModerationCalls.Preview::warnings),
-            change)
+            new Question.GoOn(change, true))
         : Actions.ask(model, change);
   }
 

@@ -165,7 +165,7 @@ final class Prompts {
       case Question.TakeOverWithCode takeOver -> signingIn.takeOver(model, takeOver);
       case Question.TakeBack(Command command, String text) -> Outgoing.add(model, command);
       case Question.DeleteRoom(ConversationId room) -> rooms.delete(model, room);
-      case Question.GoOn(ApiAction<?> change) -> Actions.ask(model, change);
+      case Question.GoOn(ApiAction<?> change, _) -> Actions.ask(model, change);
       case Question.Notify(String id, String warning) -> Audiences.agreed(model, id);
       case Question.Slip(Editor input) -> post.apply(model.pane(model.pane().editor(input)));
       case Question.Open(List<String> targets, int at) ->
@@ -204,7 +204,7 @@ final class Prompts {
       case Question.DeleteRoom(ConversationId room) ->
           model.note(room.label() + " was not deleted");
       case Question.SendUnencrypted s -> model.note("the password was not sent");
-      case Question.GoOn(ApiAction<?> change) -> model.note("nothing was changed");
+      case Question.GoOn _ -> model.note("nothing was changed");
       case Question.Notify(String id, String warning) -> Audiences.refused(model, id);
       case Question.Slip s -> model.note("not sent; Up brings the text back");
       case Question.Copy c -> model.note("not forwarded");

@@ -56,6 +56,7 @@ public final class Update {
   private final ReadingPosition position;
   private final Scrolling scrolling;
   private final boolean asksForPasswords;
+  private final boolean isTyped;
 
   /**
    * @param view the layout, for scrolling
@@ -90,6 +91,7 @@ public final class Update {
       boolean hasScreen) {
     this.timeline = view.timeline();
     this.asksForPasswords = asksForPasswords;
+    this.isTyped = isTyped;
     Picker picker = new Picker(timeline, newId, hasScreen);
     this.scrolling = new Scrolling(timeline, picker);
     this.position = new ReadingPosition(timeline, scrolling, isWatched, hasScreen);
@@ -108,6 +110,7 @@ public final class Update {
     Step step =
         (isKey ? attend(model, model.ui().gaze().hasFocus()) : Step.of(model))
             .then(m -> react(m, msg))
+            .then(m -> isTyped ? Step.of(m) : Actions.goOnInScript(m))
             .then(after -> Step.of(Transient.sweep(model, after)))
             .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
             .then(m -> Step.of(Audiences.askWhenDue(m)))

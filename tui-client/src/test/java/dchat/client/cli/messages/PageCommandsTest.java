@@ -131,6 +131,18 @@ class PageCommandsTest {
   }
 
   @Test
+  void the_list_names_those_without_a_device_in_a_second_group() {
+    node.respond(
+        "/v1/groups",
+        """
+        {"groups":[{"name":"oncall","members":[],"paging":{"every":90,"then":"backup"}},\
+        {"name":"backup","members":["carl"],"withoutPush":["carl"]}]}\
+        """);
+    assertThat(dchat("group list")).isZero();
+    assertThat(err.toString()).contains("in @backup, no device gets push notifications for: carl");
+  }
+
+  @Test
   void each_page_is_listed_on_one_line() {
     serve(page(8, "waiting", true), page(7, "unanswered", false));
     assertThat(dchat("page list")).isZero();

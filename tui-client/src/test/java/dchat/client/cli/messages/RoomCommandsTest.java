@@ -66,6 +66,17 @@ class RoomCommandsTest {
     assertThat(out.toString()).startsWith(printed);
   }
 
+  @ParameterizedTest
+  @CsvSource({"room create x, true", "room posting x, true", "room create x --name bob, false"})
+  void the_admin_token_follows_a_demand_to_sign_in_unless_a_user_is_named(
+      String words, boolean follows, @TempDir Path folder) throws IOException {
+    Path token = Files.writeString(folder.resolve("admin-token"), "secret");
+    node.refuse("/v1/rooms/x", "sign-in-required", "Sign in first.");
+    dchat(words + " --admin-token-file " + token);
+    assertThat(node.requests()).hasSize(follows ? 2 : 1);
+    assertThat(node.lastAuthorization().contains("secret")).isEqualTo(follows);
+  }
+
   @Test
   void a_room_is_created_unless_it_exists() {
     node.respond("/v1/rooms/pay", "{\"index\":7}", "{\"name\":\"pay\"}");

@@ -36,6 +36,15 @@ class ModerationTest {
     }
   }
 
+  @Test
+  void a_script_is_told_what_a_mute_stops_but_is_not_asked() {
+    c.unwatched();
+    c.signedIn(new Session("ann", "token")).enter("/mute bob 1h");
+    previewed("The webhook db stops.");
+    assertThat(c.actions()).map(Call::method).containsExactly("GET", "PUT");
+    assertThat(c.screen()).contains("The webhook db stops.").doesNotContain("go on?");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "/mute bob 1h here, /v1/accounts/bob/preview?action=mute&room=general",
