@@ -4,6 +4,7 @@ import dchat.chat.ChatView;
 import dchat.chat.account.Account;
 import dchat.chat.account.PeopleQueries;
 import dchat.chat.command.Role;
+import dchat.chat.conversation.Room;
 import dchat.chat.health.StoredMatter;
 import dchat.chat.paging.PageQueries;
 import dchat.chat.paging.PageQueries.Paging;
@@ -12,6 +13,7 @@ import dchat.chat.push.Subscriber;
 import dchat.health.Observations.Seen;
 import dchat.service.Services;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +34,12 @@ final class PagingCheck implements Check {
   /** Begins the name of the matters that can't wait. */
   static final String URGENT = "paging/unreached/";
 
-  /** The people whom a webhook's page calls at once. */
-  private record Call(String group, List<String> people) {}
+  /** The people whom a webhook's page calls, at once or as its second group. */
+  private record Call(String group, List<String> people, boolean isFirst) {
+    boolean reachesNobody() {
+      return isFirst && people.isEmpty();
+    }
+  }
 
   /** What the tables said at an applied index, so that an idle node runs no query. */
   private record Read(
@@ -76,11 +82,10 @@ final class PagingCheck implements Check {
     return Stream.of(
             recent(read.unreached(), facts).map(one -> unreached(one.getKey(), one.getValue())),
             recent(read.unanswered(), facts).map(one -> unanswered(one.getKey(), one.getValue())),
-            groups(read, call -> call.people().isEmpty()).map(this::withoutReader),
+            groups(read, Call::reachesNobody).map(this::withoutReader),
             groups(
                     read,
-                    call ->
-                        !call.people().isEmpty() && Collections.disjoint(call.people(), reached))
+                    call -> !call.reachesNobody() && Collections.disjoint(call.people(), reached))
                 .filter(group -> !hasNoneOf.test(group, reached))
                 .map(this::withoutDeviceInRoom),
             unreachable,
@@ -97,18 +102,23 @@ final class PagingCheck implements Check {
   }
 
   /** Returns whom each paging webhook would call in its room. */
-  private List<Call> calls(PageQueries pages) {
+  private List<Call> calls(PageQueries pages, Map<String, Paging> paging) {
     ChatView chat = services.chat().get();
-    return chat.moderation().hooks().values().stream()
-        .filter(hook -> !hook.alarm().pages().isEmpty())
-        .map(hook -> Map.entry(hook.alarm().pages(), hook.room()))
-        .distinct()
-        .flatMap(
-            one ->
-                chat.room(one.getValue()).stream()
-                    .map(room -> pages.calledAtOnce(one.getKey(), room, 0, chat.moderation()))
-                    .map(called -> new Call(one.getKey(), people(called))))
-        .toList();
+    List<Call> calls = new ArrayList<>();
+    for (String group : paging.keySet()) {
+      List<Room> rooms =
+          chat.moderation().hooksPaging(group).stream()
+              .flatMap(hook -> chat.room(hook.room()).stream())
+              .distinct()
+              .toList();
+      for (Room room : rooms) {
+        calls.add(
+            new Call(group, people(pages.calledAtOnce(group, room, 0, chat.moderation())), true));
+        List<String> later = people(pages.calledLater(group, room, chat.moderation()));
+        paging.get(group).then().ifPresent(second -> calls.add(new Call(second, later, false)));
+      }
+    }
+    return calls;
   }
 
   private List<String> people(List<Long> accounts) {
@@ -126,9 +136,9 @@ final class PagingCheck implements Check {
   private Finding withoutDeviceInRoom(String group) {
     return Finding.of(
         kind() + "/unreachable/" + group + "/room",
-        "A webhook pages @%s in a room where nobody on call has a device that gets notifications."
+        "A webhook pages @%s in a room that nobody in that group who has a device can read."
             .formatted(group),
-        "Add the others on call to the room. `dchat group list` shows who has no device.",
+        "Add the people on call to the room. `dchat group list` shows who has no device.",
         true);
   }
 
@@ -196,7 +206,7 @@ final class PagingCheck implements Check {
                   paging,
                   pages.unanswered(),
                   pages.unreached(),
-                  calls(pages),
+                  calls(pages, paging),
                   new PeopleQueries(services.history()).groups(),
                   new PushHistory(services.history()).subscribers());
     }

@@ -20,7 +20,6 @@ import dchat.service.Caller;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/session/push}: notifications for this device while the chat is closed there. */
@@ -70,12 +69,13 @@ public final class PushEndpoint extends Endpoint {
   private HttpResponse begin(Request request, Caller member) {
     JsonFields fields = await(request.fields("address", "key", "secret"));
     // A program may subscribe without asking for the keys, which every push needs.
-    if (query(history::sender).isEmpty()) {
-      HttpResponse keys = state(request, member);
-      if (!keys.status().equals(StatusCodes.OK)) {
-        return keys;
-      }
-    }
+    return query(history::sender).isPresent()
+        ? subscribe(request, member, fields)
+        : proposals.submitAsOne(
+            request, List.of(SenderKeys.create()), () -> subscribe(request, member, fields));
+  }
+
+  private HttpResponse subscribe(Request request, Caller member, JsonFields fields) {
     // Checking the browser's key takes a key agreement.
     return proposals.prepareAndSubmit(
         request,

@@ -96,7 +96,7 @@ class StandbyTest extends HttpTest {
   }
 
   @Test
-  void a_phone_counts_only_where_its_owner_can_read_the_page() {
+  void a_phone_counts_only_where_its_owner_can_read_the_page() throws Exception {
     chat.join("bob", SESSION);
     ask("olga", "PUT /v1/groups/oncall", "{'members':['ann','bob']}");
     ask("olga", "PUT /v1/rooms/secret", "{'private':true}");
@@ -106,6 +106,12 @@ class StandbyTest extends HttpTest {
 
     ask("olga", "PUT /v1/rooms/secret/members/ann", "");
     assertThat(health()).doesNotContain("@oncall");
+
+    chat.join("carl", SESSION);
+    ask("carl", "PUT /v1/session/push", service.subscribe("tablet"));
+    ask("olga", "PUT /v1/groups/backup", "{'members':['carl']}");
+    ask("olga", "PUT /v1/groups/oncall/paging", "{'every':10,'then':'backup'}");
+    assertThat(health()).contains("A webhook pages @backup in a room");
   }
 
   @Test

@@ -231,6 +231,13 @@ public final class PageQueries {
                 members(handle, "name", group), members(handle, "second_group", group), false));
   }
 
+  /** Returns the accounts of a paging group's second group that its later rounds would call. */
+  public List<Long> calledLater(String group, Room room, Moderation moderation) {
+    var onCall = new OnCall(moderation, one -> room.isVisibleTo(OptionalLong.of(one)));
+    return reading.withHandle(
+        handle -> onCall.among(List.of(), members(handle, "second_group", group), true));
+  }
+
   private static List<Long> members(Handle handle, String column, String group) {
     return handle
         .select(

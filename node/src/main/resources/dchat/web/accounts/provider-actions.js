@@ -11,8 +11,7 @@ import { signInApi } from '../api/sign-in-calls.js';
 import { requests } from '../page/requests.js';
 import { keep } from '../storage/storage.js';
 import { keepInvitation } from './invitation.js';
-import { moveSubscription } from '../notifications/push.js';
-import { endSession } from './sign-outs.js';
+import { endReplacedSession } from '../notifications/push.js';
 import { beginVisit, proofOf } from './visits.js';
 
 const NO_STORAGE = 'This browser doesn’t let the page store anything. Allow site data for this chat, then try again.';
@@ -76,7 +75,7 @@ export function providerActions(world, { become, device }) {
       { name: outcome.data.name, token: outcome.data.token },
       isUnused ? { kind: 'accept-invitation', invitation } : next,
     );
-    if (former) endSession(nodes, former, moveSubscription(nodes, model()));
+    if (former) endReplacedSession(nodes, model(), former);
     return dispatch({ type: 'set', change: { newcomer: Boolean(outcome.data.created) } });
   }
 

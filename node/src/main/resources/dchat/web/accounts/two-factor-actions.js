@@ -11,8 +11,7 @@ import { api } from '../api/calls.js';
 import { signInApi } from '../api/sign-in-calls.js';
 import { requests } from '../page/requests.js';
 import { count } from '../rooms/questions.js';
-import { moveSubscription } from '../notifications/push.js';
-import { endSession } from './sign-outs.js';
+import { endReplacedSession } from '../notifications/push.js';
 
 const FEW_RECOVERY_CODES = 3;
 
@@ -56,7 +55,7 @@ export function twoFactorActions(world, { become, device }) {
     const missedCodes = world.model().dialog?.setup && !recoveryCodes;
     const former = world.model().me?.token;
     become({ name, token }, recoveryCodes ? { kind: 'recovery-codes', codes: recoveryCodes, next } : next);
-    if (former) endSession(world.nodes, former, moveSubscription(world.nodes, world.model()));
+    if (former) endReplacedSession(world.nodes, world.model(), former);
     if (missedCodes) notify('You haven’t seen your recovery codes. Click your name to get new ones.');
     else if (recoveryCodesLeft <= FEW_RECOVERY_CODES) {
       notify(`You have ${count(recoveryCodesLeft, 'recovery code')} left. Click your name to get new ones.`);

@@ -3,6 +3,7 @@
 
 import { ONLY_OPEN, SLOW, STILL_WAITING, renew } from './subscription.js';
 import { closeNotifications } from './shown.js';
+import { endSession } from '../accounts/sign-outs.js';
 import { newId } from '../composer/outbox.js';
 import { keep, recall } from '../storage/storage.js';
 import { send } from '../api/client.js';
@@ -24,11 +25,15 @@ export const chosen = () => recall('push', {});
 export const isSilent = () => Boolean(chosen().off);
 
 /**
- * Moves this device's subscription to a new session. End the former one only afterwards, or the device may get no pages.
+ * Ends the session that a sign-in has replaced, once the subscription has moved. If it can't move, that session is left
+ * to expire, so that this device still gets pages.
  *
- * @param {import('../api/nodes.js').Nodes} nodes @param {import('../state/model.js').Model} model
+ * @param {import('../api/nodes.js').Nodes} nodes @param {import('../state/model.js').Model} model @param {string} former
  */
-export const moveSubscription = (nodes, model) => renew(nodes, model, chosen()).catch(() => {});
+export async function endReplacedSession(nodes, model, former) {
+  const problem = await renew(nodes, model, chosen()).catch(() => ONLY_OPEN);
+  if (!problem) await endSession(nodes, former);
+}
 
 /**
  * @param {{
@@ -64,7 +69,7 @@ export function pushes({ nodes, model, dispatch }) {
         leave().catch(() => {});
       } else if (now.me?.token && before.me?.token !== now.me.token) {
         // A subscription belongs to its session, and the reader may close the page right after signing in.
-        moveSubscription(nodes, now);
+        renew(nodes, now, chosen()).catch(() => {});
       } else if (now.started && !before.started) {
         setTimeout(() => renew(nodes, model(), chosen()).catch(() => {}), SOON);
       }

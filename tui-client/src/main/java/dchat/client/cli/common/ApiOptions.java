@@ -105,21 +105,17 @@ public final class ApiOptions {
   }
 
   public <T> Outcome<T> send(Call<T> call) {
-    Outcome<T> outcome = sendOnce(call);
-    if (!sendsAdminToken
-        && fallsBackToAdminToken
-        && outcome instanceof Outcome.Rejected(String code, _)
-        && NEEDS_SIGN_IN.contains(code)
-        && adminToken.token().isPresent()) {
-      sendsAdminToken = true;
-      return sendOnce(call);
-    }
-    return outcome;
-  }
-
-  private <T> Outcome<T> sendOnce(Call<T> call) {
     try (ClusterClient client = connect()) {
-      return client.call(call, timeout.value(), new ProgressNotes(spec));
+      Outcome<T> outcome = client.call(call, timeout.value(), new ProgressNotes(spec));
+      if (fallsBackToAdminToken
+          && outcome instanceof Outcome.Rejected(String code, _)
+          && NEEDS_SIGN_IN.contains(code)) {
+        // Without a session, the client also finds the token of a node on this machine.
+        try (ClusterClient administrator = nodes.connect(adminToken.token())) {
+          return administrator.call(call, timeout.value(), new ProgressNotes(spec));
+        }
+      }
+      return outcome;
     }
   }
 
@@ -179,6 +175,11 @@ public final class ApiOptions {
   public int remark(List<String> lines) {
     lines.stream().filter(line -> !output.isJson()).forEach(line -> Answers.note(spec, line));
     return ExitCode.OK;
+  }
+
+  /** Returns whether the command names a user who isn't signed in here. */
+  public boolean lacksNamedSession() {
+    return name.given().isPresent() && reader().isEmpty();
   }
 
   /** Returns the name of the signed-in user, or an empty string for a guest. */

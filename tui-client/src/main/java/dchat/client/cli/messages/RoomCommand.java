@@ -2,6 +2,7 @@ package dchat.client.cli.messages;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.rooms.RoomCalls;
+import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.text.RoomText;
 import java.util.List;
@@ -95,6 +96,7 @@ public final class RoomCommand implements Runnable {
       },
       footer = {"", "Examples:", "  dchat room create inc-42", "  dchat room create pay --private"})
   static final class Create implements Callable<Integer> {
+    @Spec private CommandSpec spec;
     @Mixin private ApiOptions api;
 
     @Parameters(paramLabel = "NAME", converter = RoomName.class, description = "Its name.")
@@ -105,14 +107,15 @@ public final class RoomCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return api.preferringUser()
-          .run(
-              RoomCalls.create(room, isPrivate),
-              reply ->
-                  List.of(
-                      "#"
-                          + room
-                          + (reply.body().has("index") ? " is created" : " already exists")));
+      if (api.preferringUser().lacksNamedSession()) {
+        // On a server, the admin token would otherwise create a room that this user doesn't own.
+        return Answers.refused(spec, "sign-in-required", "Sign in first.");
+      }
+      return api.run(
+          RoomCalls.create(room, isPrivate),
+          reply ->
+              List.of(
+                  "#" + room + (reply.body().has("index") ? " is created" : " already exists")));
     }
   }
 

@@ -67,14 +67,19 @@ class RoomCommandsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"room create x, true", "room posting x, true", "room create x --name bob, false"})
+  @CsvSource({
+    "room create x, 2",
+    "room posting x, 2",
+    "room posting x --name bob, 1",
+    "room create x --name bob, 0"
+  })
   void the_admin_token_follows_a_demand_to_sign_in_unless_a_user_is_named(
-      String words, boolean follows, @TempDir Path folder) throws IOException {
+      String words, int requests, @TempDir Path folder) throws IOException {
     Path token = Files.writeString(folder.resolve("admin-token"), "secret");
     node.refuse("/v1/rooms/x", "sign-in-required", "Sign in first.");
     dchat(words + " --admin-token-file " + token);
-    assertThat(node.requests()).hasSize(follows ? 2 : 1);
-    assertThat(node.lastAuthorization().contains("secret")).isEqualTo(follows);
+    assertThat(node.requests()).hasSize(requests);
+    assertThat(node.lastAuthorization().contains("secret")).isEqualTo(requests == 2);
   }
 
   @Test
