@@ -206,13 +206,10 @@ final class Channels {
 
   /** Older versions of Mattermost need a letter or a digit at both ends. */
   private static String valid(String name) {
-    String plain =
-        name.toLowerCase(Locale.ROOT)
-            .replaceAll("[^a-z0-9_-]", "-")
-            .replaceAll("^[_-]+|[_-]+$", "");
-    return plain.length() >= 2
-        ? plain.substring(0, Math.min(plain.length(), 56))
-        : "room" + (plain.isEmpty() ? "" : "-" + plain);
+    String whole =
+        name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", "-").replaceFirst("^[_-]+", "");
+    String plain = whole.substring(0, Math.min(whole.length(), 56)).replaceFirst("[_-]+$", "");
+    return plain.length() >= 2 ? plain : "room" + (plain.isEmpty() ? "" : "-" + plain);
   }
 
   List<Channel> channels() {
