@@ -102,7 +102,10 @@ final class Bundle {
     return modules;
   }
 
-  /** Joins the modules, drops unused code and shortens names. More would save little. */
+  /**
+   * Joins the modules, drops unused code, and shortens names and expressions. More would save
+   * little.
+   */
   private static CompilerOptions options() {
     var options = new CompilerOptions();
     options.setLanguageIn(LanguageMode.UNSTABLE);
@@ -111,6 +114,8 @@ final class Bundle {
         DependencyOptions.pruneForEntryPoints(List.of(ModuleIdentifier.forFile("app.js"))));
     // Otherwise each module keeps an object with the full names of its exports.
     options.setRemoveUnusedVariables(CompilerOptions.Reach.ALL);
+    options.setFoldConstants(true);
+    options.setCollapseVariableDeclarations(true);
     options.setVariableRenaming(VariableRenamingPolicy.ALL);
     options.setOutputCharset(StandardCharsets.UTF_8);
     options.setTrustedStrings(true);
