@@ -46,7 +46,7 @@ record AccessPaging(AccessRun run) {
                 run.to(taker.isLimited ? "take a page with a limit" : "take a page")
                     .by(login, Rank.MEMBER)
                     .unless(taker.rank == Rank.BOT, "a bot")
-                    .unless(isMuted(taker), "muted")
+                    .unless(isMuted(taker) && !isCalled, "muted")
                     .unless(!taker.isInGeneral, "not in the room")
                     .unless(taker.isLimited && !isCalled, "not called")
                     .send("POST /v1/pages/take", "pages", List.of(page)));
