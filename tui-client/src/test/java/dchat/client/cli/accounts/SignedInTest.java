@@ -98,14 +98,14 @@ class SignedInTest {
   /** Root on a server has the admin token without asking for it, and would lose private rooms. */
   @ParameterizedTest
   @CsvSource({"room list", "room create ops"})
-  void rooms_are_listed_and_created_with_the_admin_token_only_without_a_session(String line)
+  void rooms_are_listed_and_created_with_a_session_until_a_node_refuses_it(String line)
       throws Exception {
     more = Map.of("DCHAT_ADMIN_TOKEN", "secret");
     cluster.node(0).respond("/v1/rooms", "{\"rooms\":[]}");
     dchat(line.split(" "));
     assertThat(cluster.node(0).lastAuthorization()).isEqualTo("Bearer " + TOKEN);
-    Files.delete(state.resolve("dchat/sessions/ann.json"));
-    dchat(line.split(" "));
+    cluster.node(0).refuse("/v1/rooms/ops", "session-ended", "This session has ended.");
+    dchat("room", "create", "ops");
     assertThat(cluster.node(0).lastAuthorization()).isEqualTo("Bearer secret");
   }
 
