@@ -3,6 +3,7 @@ package dchat.node;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import dchat.node.config.NodeConfig;
 import dchat.node.config.NodeSettings;
 import dchat.tls.CertificateAuthority;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a whole cluster in one JVM, serves clients for a moment and exits. With {@code
@@ -63,19 +65,23 @@ final class TrainingRun {
     // As in Main.
     Locale.setDefault(Locale.US);
     Path folder = Files.createTempDirectory("dchat-training-");
+    int code = 1;
     try {
       new TrainingRun().run(folder);
+      code = 0;
+    } catch (Exception | LinkageError e) {
+      LoggerFactory.getLogger(TrainingRun.class).error("the training run failed", e);
     } finally {
       delete(folder);
     }
-    // Idle threads would keep the JVM for another minute.
-    System.exit(0);
+    // Other threads would keep the JVM running.
+    System.exit(code);
   }
 
   private void run(Path folder) throws IOException, GeneralSecurityException {
     // Parsing the options is part of a node's start.
     Main.commandLine(System.err).parseArgs("--id", id(0), "--data", folder.toString());
-    List<Integer> ports = freePorts(2 * NODES);
+    List<Integer> ports = freePorts(3 * NODES);
     List<Integer> raft = ports.subList(NODES, 2 * NODES);
     String peers =
         String.join(
@@ -86,7 +92,10 @@ final class TrainingRun {
     try {
       for (int i = 0; i < NODES; i++) {
         urls.add(URI.create("https://127.0.0.1:" + ports.get(i)));
-        nodes.add(Node.start(settings(id(i), ports.get(i), raft.get(i), peers, folder, tls)));
+        Config own =
+            tls.withValue(
+                "dchat.presence.port", ConfigValueFactory.fromAnyRef(ports.get(2 * NODES + i)));
+        nodes.add(Node.start(settings(id(i), ports.get(i), raft.get(i), peers, folder, own)));
       }
       urls.forEach(this::awaitReady);
       requirePage();
@@ -118,7 +127,7 @@ final class TrainingRun {
   }
 
   private static NodeSettings settings(
-      String id, int httpPort, int raftPort, String peers, Path folder, Config tls) {
+      String id, int httpPort, int raftPort, String peers, Path folder, Config more) {
     Config config =
         ConfigFactory.parseMap(
             Map.of(
@@ -128,7 +137,7 @@ final class TrainingRun {
                 "dchat.http.port", httpPort,
                 "dchat.raft.port", raftPort),
             "training");
-    return NodeSettings.from(NodeConfig.load(Optional.empty(), config.withFallback(tls)));
+    return NodeSettings.from(NodeConfig.load(Optional.empty(), config.withFallback(more)));
   }
 
   /**
