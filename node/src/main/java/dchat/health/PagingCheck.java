@@ -106,6 +106,7 @@ final class PagingCheck implements Check {
     ChatView chat = services.chat().get();
     List<Call> calls = new ArrayList<>();
     for (String group : paging.keySet()) {
+      Optional<String> second = paging.get(group).then();
       List<Room> rooms =
           chat.moderation().hooksPaging(group).stream()
               .flatMap(hook -> chat.room(hook.room()).stream())
@@ -114,8 +115,10 @@ final class PagingCheck implements Check {
       for (Room room : rooms) {
         calls.add(
             new Call(group, people(pages.calledAtOnce(group, room, 0, chat.moderation())), true));
-        List<String> later = people(pages.calledLater(group, room, chat.moderation()));
-        paging.get(group).then().ifPresent(second -> calls.add(new Call(second, later, false)));
+        if (second.isPresent()) {
+          List<String> later = people(pages.calledLater(group, room, chat.moderation()));
+          calls.add(new Call(second.get(), later, false));
+        }
       }
     }
     return calls;

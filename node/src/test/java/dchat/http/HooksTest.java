@@ -225,7 +225,7 @@ class HooksTest extends HttpTest {
         post(path, "{\"alerts\":[" + "{},".repeat(75_000) + "{}]}"), 413, "body-too-large");
     String deep = "{\"text\":\"a\",\"b\":" + "[".repeat(100) + "]".repeat(100) + "}";
     assertProblem(post(path, deep), 413, "body-too-large");
-    Await.until("the room is told", Duration.ofSeconds(30), () -> !messages("ops").isEmpty());
+    Await.until("the notice arrives", Duration.ofSeconds(30), () -> !messages("ops").isEmpty());
     assertThat(messages("ops")).singleElement().asString().contains("A request was too large");
   }
 
