@@ -490,7 +490,20 @@ CREATE TABLE chat_mail (
   mailed_index INTEGER NOT NULL,
   mailed_at    INTEGER NOT NULL,
   -- The last entry with which the account read a thread.
-  read_index   INTEGER NOT NULL DEFAULT 0
+  read_index   INTEGER NOT NULL DEFAULT 0,
+  is_provided INTEGER NOT NULL DEFAULT 0,
+  has_bounced INTEGER NOT NULL DEFAULT 0
+) STRICT;
+
+CREATE TABLE chat_mail_next (
+  account     INTEGER PRIMARY KEY,
+  address     TEXT NOT NULL,
+  status      TEXT NOT NULL,
+  secret      TEXT NOT NULL,
+  since       INTEGER NOT NULL,
+  at          INTEGER NOT NULL,
+  to_confirm  INTEGER NOT NULL,
+  has_bounced INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 
 CREATE TABLE chat_mail_request (
@@ -498,7 +511,8 @@ CREATE TABLE chat_mail_request (
   account   INTEGER NOT NULL,
   -- A hash of the address, or an empty text if nothing was sent.
   mailbox   TEXT NOT NULL,
-  at        INTEGER NOT NULL
+  at        INTEGER NOT NULL,
+  is_stop INTEGER NOT NULL DEFAULT 0
 ) STRICT;
 
 -- ==== chat.db: message ====

@@ -176,6 +176,7 @@ public final class Schema {
           table("chat_push", "push").with(OF_ACCOUNT, "account").with(TIME, "at", "lapsed_at"),
           table("chat_push_sender", "push"),
           table("chat_mail", "mail").with(OF_ACCOUNT, "account").with(TIME, "at", "mailed_at"),
+          table("chat_mail_next", "mail").with(OF_ACCOUNT, "account").with(TIME, "at"),
           table("chat_mail_request", "mail").with(OF_ACCOUNT, "account").with(TIME, "at"));
 
   private static final List<Column> COLUMNS =

@@ -43,6 +43,7 @@ final class BackupTables implements AutoCloseable {
           "chat_reset",
           "chat_push",
           "chat_mail",
+          "chat_mail_next",
           "chat_mail_request",
           "chat_push_sender",
           "chat_hook_target",

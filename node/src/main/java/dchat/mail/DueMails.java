@@ -35,7 +35,6 @@ import java.util.function.Supplier;
 final class DueMails {
   private static final Duration UNREAD_FOR = Duration.ofMinutes(15);
   private static final Duration BETWEEN_MAILS = Duration.ofDays(1);
-  private static final Duration CONFIRM_WITHIN = Duration.ofDays(1);
   private static final long NEVER = Long.MAX_VALUE;
 
   /** What the decision reads. All but the history are cheap. */
@@ -124,7 +123,7 @@ final class DueMails {
       return false;
     }
     return switch (topic) {
-      case CONFIRMATION -> now - to.atMillis() < CONFIRM_WITHIN.toMillis();
+      case CONFIRMATION -> !to.isUndelivered(now);
       case MESSAGES ->
           now >= box.pausedUntilMillis()
               && !(moderation.policy().sendsPush() && hasDevice(account.get(), box, now));

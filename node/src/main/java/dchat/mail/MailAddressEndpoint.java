@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.MailCommand.RemoveAddress;
 import dchat.chat.command.MailCommand.SetAddress;
 import dchat.chat.mail.MailAddress;
+import dchat.chat.mail.MailAddress.Status;
 import dchat.chat.mail.MailAddresses;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
@@ -20,7 +21,8 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.service.Caller;
 import dchat.service.Tokens;
-import java.util.Optional;
+import java.net.IDN;
+import java.util.List;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -49,11 +51,11 @@ public final class MailAddressEndpoint extends Endpoint {
 
   private HttpResponse show(Request request, Caller member) {
     await(consistency.await(request, request.parameters(Consistency.PARAMETER)));
-    Optional<MailAddress> stored = query(() -> addresses.of(member.id()));
-    if (stored.isEmpty()) {
+    ObjectNode stored = query(() -> json(member.id()));
+    if (stored.path("address").asText().isEmpty()) {
       requireMail();
     }
-    return Json.response(json(stored));
+    return Json.response(stored);
   }
 
   private HttpResponse set(Request request, Caller member) {
@@ -61,9 +63,7 @@ public final class MailAddressEndpoint extends Endpoint {
     return proposals.submitAndQuery(
         request,
         new SetAddress(member.session(), address(request), tokens.next()),
-        done ->
-            Responses.of(
-                StatusCodes.OK, json(addresses.of(member.id())).put("index", done.index()), done),
+        done -> Responses.of(StatusCodes.OK, json(member.id()).put("index", done.index()), done),
         reason -> Rejections.of(reason, member.name()).response());
   }
 
@@ -74,13 +74,29 @@ public final class MailAddressEndpoint extends Endpoint {
 
   /** Reads the address in a request's body. */
   static String address(Request request) {
-    String address = await(request.fields("address")).required("address").strip();
+    String address = withAsciiDomain(await(request.fields("address")).required("address").strip());
     if (!SetAddress.isAddress(address)) {
       throw ProblemType.INVALID_ADDRESS.exception(
           "address",
-          "Enter an e-mail address such as ann@example.org, in unaccented Latin letters.");
+          "Enter an e-mail address such as ann@example.org, with unaccented Latin letters before"
+              + " the @.");
     }
     return address;
+  }
+
+  private static String withAsciiDomain(String address) {
+    int start = address.indexOf('@') + 1;
+    String domain = address.substring(start);
+    // Java follows IDNA 2003, which would turn these into another domain (UTS 46, section 1.3.2).
+    if (domain.matches("(?s).*[ßẞς\\u200C\\u200D].*")) {
+      throw ProblemType.INVALID_ADDRESS.exception(
+          "address", "Enter this domain in the form that begins with xn--.");
+    }
+    try {
+      return address.substring(0, start) + IDN.toASCII(domain);
+    } catch (IllegalArgumentException _) {
+      return address;
+    }
   }
 
   private void requireMail() {
@@ -89,9 +105,20 @@ public final class MailAddressEndpoint extends Endpoint {
     }
   }
 
-  private static ObjectNode json(Optional<MailAddress> stored) {
-    return Json.object()
-        .put("address", stored.map(MailAddress::address).orElse(""))
-        .put("status", stored.map(found -> found.status().code()).orElse("none"));
+  private ObjectNode json(long account) {
+    List<MailAddress> all = addresses.all(account);
+    if (all.isEmpty() || all.getLast().status() == Status.REMOVED) {
+      return Json.object().put("address", "").put("status", "none");
+    }
+    MailAddress last = all.getLast();
+    ObjectNode json =
+        Json.object().put("address", last.address()).put("status", last.status().code());
+    if (last.isUndelivered(services.clock().millis())) {
+      json.put("undelivered", true);
+    }
+    if (all.size() > 1 && all.getFirst().status() == Status.CONFIRMED) {
+      json.put("inUse", all.getFirst().address());
+    }
+    return json;
   }
 }

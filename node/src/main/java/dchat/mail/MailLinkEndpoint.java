@@ -118,10 +118,12 @@ public final class MailLinkEndpoint extends Endpoint {
     String hash = Tokens.hash("/mail/" + token);
     Optional<Account> account =
         Numbers.nonNegative(token.split("-", 2)[0]).flatMap(services.accounts()::withId);
-    return account
-        .flatMap(owner -> addresses.of(owner.id()))
+    return account.stream()
+        .flatMap(owner -> addresses.all(owner.id()).stream())
+        .filter(to -> to.status() != Status.REMOVED)
         .map(to -> new Link(to, account.get().name(), hash.equals(Tokens.hash(to.confirmPath()))))
-        .filter(link -> link.confirms() || hash.equals(Tokens.hash(link.to().stopPath())));
+        .filter(link -> link.confirms() || hash.equals(Tokens.hash(link.to().stopPath())))
+        .findFirst();
   }
 
   private static HttpResponse question(Link link) {

@@ -1,6 +1,7 @@
 package dchat.mail;
 
 import static org.apache.pekko.http.javadsl.server.Directives.post;
+import static org.apache.pekko.http.javadsl.server.Directives.withoutRequestTimeout;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.Role;
@@ -20,11 +21,8 @@ import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/mail/test}: sends a test mail from this node, and returns the server's answer. */
 public final class MailTestEndpoint extends Endpoint {
-  /** The answer must arrive before the client gives up, by default after 15 seconds. */
-  private static final int DEADLINE_SECONDS = 12;
-
-  /** Shorter than the deadline, so that a blocked port is reported as such. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  /** The answer must arrive before the client gives up, and proxies do after 60 seconds. */
+  private static final Duration DEADLINE = Duration.ofSeconds(50);
 
   public MailTestEndpoint(Context context) {
     super(context);
@@ -32,7 +30,8 @@ public final class MailTestEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/v1/mail/test", () -> post(() -> asAuthority(this::test)));
+    return api.resource(
+        "/v1/mail/test", () -> post(() -> withoutRequestTimeout(() -> asAuthority(this::test))));
   }
 
   private HttpResponse test(Request request, Authority by) {
@@ -48,29 +47,34 @@ public final class MailTestEndpoint extends Endpoint {
     return Json.response(body.put("node", node));
   }
 
-  private static Result send(MailSettings mail, String address, String node) {
+  private Result send(MailSettings mail, String address, String node) {
     String text =
         "The chat at %s can send e-mail.\nThe node %s sent this test.\n"
             .formatted(mail.origin(), node);
     var test =
         new Mail("test." + Request.newId(), address, "DChat test mail", text, Optional.empty());
     var late =
-        new Result.Failed("The mail server didn't finish within " + DEADLINE_SECONDS + " seconds.");
+        new Result.Unanswered(
+            "The mail server didn't finish within %d seconds. The mail may still arrive."
+                .formatted(DEADLINE.toSeconds()));
     return await(
-        onVirtualThread(() -> new SmtpMailer(mail, TIMEOUT).send(test))
+        onVirtualThread(() -> attempt(mail, test))
             .toCompletableFuture()
-            .completeOnTimeout(late, DEADLINE_SECONDS, TimeUnit.SECONDS));
+            .completeOnTimeout(late, DEADLINE.toSeconds(), TimeUnit.SECONDS));
+  }
+
+  /** A success ends the pause and the warning of this node. */
+  private Result attempt(MailSettings settings, Mail test) {
+    Result result = Mailer.of(settings).send(test);
+    if (result instanceof Result.Sent) {
+      services.mails().sent();
+    }
+    return result;
   }
 
   private static ObjectNode describe(Result result) {
-    return switch (result) {
-      case Result.Sent(String answer) -> outcome("accepted", answer);
-      case Result.NoSuchAddress(String answer) -> outcome("failed", answer);
-      case Result.Failed(String why) -> outcome("failed", why);
-    };
-  }
-
-  private static ObjectNode outcome(String outcome, String answer) {
-    return Json.object().put("outcome", outcome).put("answer", answer);
+    return Json.object()
+        .put("outcome", result instanceof Result.Sent ? "accepted" : "failed")
+        .put("answer", result.answer());
   }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Writes the mails. They say who wrote and where, but never what.
@@ -24,11 +25,15 @@ record MailTexts(String origin) {
   private static final int MAX_CONVERSATIONS = 10;
   private static final int MAX_AUTHORS = 3;
 
+  /** Has nothing that a mail program could turn into a link, such as a dot inside a word. */
+  private static final Pattern PLAIN_NAME =
+      Pattern.compile("(?:[\\p{L}\\p{M}\\p{N}\\p{So} '’,()·・-]|\\.(?= |$))+");
+
   /** It may reach a stranger, so it contains no text that the account chooses freely. */
   Mail confirmation(MailAddress to, String name) {
     String text =
         """
-        Open this link to get an e-mail when you miss a message on %s:
+        Open this link to get an e-mail when you miss a mention, reply or direct message on %s:
 
         %s
 
@@ -95,6 +100,7 @@ record MailTexts(String origin) {
             .map(
                 it ->
                     it.displayName()
+                        .filter(PLAIN_NAME.asMatchPredicate())
                         .map(shown -> shown + " (" + it.author() + ")")
                         .orElse(it.author()))
             .distinct()

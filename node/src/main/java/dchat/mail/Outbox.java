@@ -34,15 +34,25 @@ final class Outbox {
   private static final Duration SHORTEST_RETRY = Duration.ofSeconds(10);
   private static final Duration LONGEST_RETRY = Duration.ofHours(4);
 
+  /** A recipient that is deferred for so long gets no more attempts. It covers a weekend. */
+  private static final Duration GIVE_UP_AFTER = Duration.ofDays(3);
+
   /** For each topic, so that confirmations don't wait. Providers allow few connections. */
   static final int MAX_AT_ONCE = 3;
 
-  /** After so many in a row, the rest waits for the next look, because the server may be down. */
+  /**
+   * After so many in a row, the rest waits for the next look, because the server may have a limit.
+   */
   static final int MAX_FAILURES = 10;
 
   private record Key(Topic topic, long account, long since) {}
 
-  private record Retry(long firstMillis, long lastMillis) {
+  /**
+   * The failures of one mail.
+   *
+   * @param mayHaveArrived whether the server has got all of it once, without answering
+   */
+  private record Retry(long firstMillis, long lastMillis, boolean mayHaveArrived) {
     boolean isDue(long now) {
       long pause = (lastMillis - firstMillis) / 2;
       return Math.abs(now - lastMillis)
@@ -80,15 +90,25 @@ final class Outbox {
    * @param commit returns whether the command was applied
    */
   void look(Predicate<RecordMail> commit) {
-    List<Key> done = unrecorded.keySet().stream().limit(RecordMail.MAX_OUTCOMES).toList();
-    if (!done.isEmpty()
-        && commit.test(new RecordMail(done.stream().map(unrecorded::get).toList()))) {
-      done.forEach(unrecorded::remove);
-    }
+    // COMPAT(0.12.0): its nodes can't read a bounce, which must not hold up the other records.
+    record(commit, kind -> kind != Kind.BOUNCED);
+    record(commit, kind -> kind == Kind.BOUNCED);
     queue(Topic.CONFIRMATION, due.candidates(Topic.CONFIRMATION));
     if (Math.abs(clock.millis() - lookedAtMillis) >= MESSAGES_EVERY.toMillis()) {
       lookedAtMillis = clock.millis();
       queue(Topic.MESSAGES, due.candidates(Topic.MESSAGES));
+    }
+  }
+
+  private void record(Predicate<RecordMail> commit, Predicate<Kind> kinds) {
+    List<Key> done =
+        unrecorded.keySet().stream()
+            .filter(key -> kinds.test(unrecorded.get(key).kind()))
+            .limit(RecordMail.MAX_OUTCOMES)
+            .toList();
+    if (!done.isEmpty()
+        && commit.test(new RecordMail(done.stream().map(unrecorded::get).toList()))) {
+      done.forEach(unrecorded::remove);
     }
   }
 
@@ -116,6 +136,7 @@ final class Outbox {
 
   private synchronized void sendNext(Topic topic) {
     while (!waiting.get(topic).isEmpty()
+        && !outcomes.isPaused()
         && sending.stream().filter(key -> key.topic() == topic).count() < MAX_AT_ONCE) {
       Key key = waiting.get(topic).remove();
       sending.add(key);
@@ -126,7 +147,7 @@ final class Outbox {
   private void attempt(Key key) {
     try {
       due.write(key.topic(), key.account())
-          .filter(letter -> letter.sent().since() == key.since())
+          .filter(letter -> letter.sent().since() == key.since() && outcomes.beginAttempt())
           .ifPresent(letter -> send(key, letter));
     } finally {
       synchronized (this) {
@@ -137,35 +158,63 @@ final class Outbox {
   }
 
   private void send(Key key, Letter letter) {
-    switch (mailer.send(letter.mail())) {
-      case Result.Sent sent -> {
-        outcomes.sent();
-        finish(key, letter.sent());
-      }
-      case Result.NoSuchAddress refused -> {
-        outcomes.refused();
-        finish(key, new Outcome(key.account(), key.since(), Kind.REFUSED, 0));
-      }
-      case Result.Failed(String why) -> fail(key, why.replace(letter.mail().to(), "ADDRESS"));
+    Result result = mailer.send(letter.mail());
+    if (!(result instanceof Result.Failed)) {
+      outcomes.reached();
     }
+    conclude(key, letter, result);
   }
 
-  private synchronized void fail(Key key, String why) {
+  private synchronized void conclude(Key key, Letter letter, Result result) {
     long now = clock.millis();
-    if (!retries.containsKey(key)) {
-      LOG.warn("the mail server didn't accept a mail for account {}: {}", key.account(), why);
+    Retry before = retries.getOrDefault(key, new Retry(now, now, false));
+    if (!(result instanceof Result.Sent) && !retries.containsKey(key)) {
+      String answer = result.answer().replace(letter.mail().to(), "ADDRESS");
+      LOG.warn("the mail server didn't accept a mail for account {}: {}", key.account(), answer);
     }
-    long first = retries.getOrDefault(key, new Retry(now, now)).firstMillis();
-    retries.put(key, new Retry(first, now));
-    outcomes.failed(key.account(), key.topic() != Topic.CONFIRMATION, first);
-    if (++failuresInARow % MAX_FAILURES == 0) {
-      waiting.get(key.topic()).clear();
+    switch (result) {
+      case Result.Sent _ -> {
+        outcomes.sent();
+        finish(key, letter.sent().kind(), letter);
+      }
+      case Result.NoSuchAddress _ -> {
+        outcomes.refused();
+        finish(key, Kind.REFUSED, letter);
+      }
+      case Result.Failed _ -> outcomes.unavailable();
+      case Result.Refused _ -> {
+        outcomes.failed(key.account(), false, before.firstMillis());
+        finish(key, Kind.BOUNCED, letter);
+      }
+      case Result.Deferred _, Result.SenderRefused _, Result.Unanswered _ -> {
+        outcomes.failed(
+            key.account(), result instanceof Result.SenderRefused, before.firstMillis());
+        retry(key, letter, before, result instanceof Result.Unanswered);
+      }
     }
   }
 
-  private synchronized void finish(Key key, Outcome outcome) {
+  private void retry(Key key, Letter letter, Retry before, boolean mayHaveArrived) {
+    long now = clock.millis();
+    if (mayHaveArrived && before.mayHaveArrived()) {
+      // A server that never confirms would deliver a copy for each attempt.
+      finish(key, letter.sent().kind(), letter);
+    } else if (now - before.firstMillis() >= GIVE_UP_AFTER.toMillis()) {
+      finish(key, Kind.BOUNCED, letter);
+    } else {
+      retries.put(
+          key, new Retry(before.firstMillis(), now, mayHaveArrived || before.mayHaveArrived()));
+      if (++failuresInARow % MAX_FAILURES == 0) {
+        waiting.get(key.topic()).clear();
+      }
+    }
+  }
+
+  private void finish(Key key, Kind kind, Letter letter) {
     failuresInARow = 0;
     retries.remove(key);
-    unrecorded.put(key, outcome);
+    // A confirmation is about no message, and its address may have been confirmed meanwhile.
+    long index = key.topic() == Topic.MESSAGES ? letter.sent().index() : 0;
+    unrecorded.put(key, new Outcome(key.account(), key.since(), kind, index));
   }
 }

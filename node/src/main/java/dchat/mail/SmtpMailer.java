@@ -6,41 +6,80 @@ import dchat.service.MailSettings.Login;
 import jakarta.mail.Message.RecipientType;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
+import jakarta.mail.URLName;
 import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
 
 /** Sends mails with Angus Mail. */
 final class SmtpMailer implements Mailer {
   /**
    * Leaves out 5.1.0, 5.1.7 and 5.1.8. Postfix rejects the sender with those, and does so only
-   * after {@code RCPT}, so a wrong {@code from} would switch off everybody's address.
+   * after {@code RCPT}, so a wrong {@code from} would switch off everybody's address. Microsoft 365
+   * answers 5.4.1 for an unknown recipient.
    */
   private static final Pattern NO_SUCH_ADDRESS =
-      Pattern.compile("5\\d\\d[ -]5\\.1\\.([1-6]|10)\\b");
+      Pattern.compile("5\\d\\d[ -]5\\.(1\\.([1-6]|10)|4\\.1)\\b");
+
+  private static final Pattern PERMANENT = Pattern.compile("5\\d\\d");
+
+  /** There is no one code for it: servers also use 5.7.1, and name the sender in their text. */
+  private static final Pattern ABOUT_SENDER =
+      Pattern.compile("(?i)^530|^5\\d\\d[ -]5\\.1\\.[078]\\b|sender|send ?as");
 
   private static final int MAX_ANSWER_CHARACTERS = 500;
 
   private final MailSettings settings;
   private final String publicName;
+  private final String sender;
   private final Session session;
 
-  SmtpMailer(MailSettings settings, Duration timeout) {
+  private enum Stage {
+    BEFORE_RECIPIENT,
+    RECIPIENT,
+    MESSAGE,
+    END
+  }
+
+  /** Remembers how far the dialogue has come, which the library's exceptions don't always say. */
+  private final class Dialogue extends SMTPTransport {
+    private Stage stage = Stage.BEFORE_RECIPIENT;
+
+    Dialogue() {
+      super(SmtpMailer.this.session, new URLName("smtp", null, -1, null, null, null));
+    }
+
+    @Override
+    protected void rcptTo() throws MessagingException {
+      stage = Stage.RECIPIENT;
+      super.rcptTo();
+      stage = Stage.MESSAGE;
+    }
+
+    @Override
+    protected void finishData() throws IOException, MessagingException {
+      stage = Stage.END;
+      super.finishData();
+    }
+  }
+
+  SmtpMailer(MailSettings settings, Duration connectTimeout, Duration answerTimeout) {
     this.settings = settings;
     publicName = settings.origin().replaceAll("^https?://|:[0-9]+$", "");
+    sender = settings.from().replaceAll("(?s).*<|>", "");
     var smtp = new Properties();
-    smtp.put("mail.smtp.connectiontimeout", "" + timeout.toMillis());
-    smtp.put("mail.smtp.timeout", "" + timeout.toMillis());
+    smtp.put("mail.smtp.connectiontimeout", "" + connectTimeout.toMillis());
+    smtp.put("mail.smtp.timeout", "" + answerTimeout.toMillis());
     smtp.put("mail.smtp.quitwait", false);
     // The default is the machine's name, and strict servers refuse one without a domain.
-    smtp.put("mail.smtp.localhost", publicName);
+    smtp.put("mail.smtp.localhost", greeting(publicName));
     smtp.put("mail.smtp.ssl.enable", settings.implicitTls());
     smtp.put("mail.smtp.starttls.enable", true);
     smtp.put("mail.smtp.starttls.required", settings.verified());
@@ -56,10 +95,16 @@ final class SmtpMailer implements Mailer {
     session = Session.getInstance(smtp);
   }
 
+  /** Writes an IP address as RFC 5321, section 4.1.3, asks. */
+  static String greeting(String host) {
+    return host.matches("[0-9.]+") ? "[" + host + "]" : host.replace("[", "[IPv6:");
+  }
+
   @Override
   public Result send(Mail mail) {
     Optional<Result> sent = Optional.empty();
-    try (var transport = (SMTPTransport) session.getTransport("smtp")) {
+    var transport = new Dialogue();
+    try (transport) {
       MimeMessage message = message(mail);
       transport.connect(
           settings.host(),
@@ -71,7 +116,7 @@ final class SmtpMailer implements Mailer {
       return sent.get();
     } catch (MessagingException | RuntimeException e) {
       // A connection that breaks during QUIT has still delivered the mail.
-      return sent.orElseGet(() -> failure(e));
+      return sent.orElseGet(() -> failure(e, transport.stage, mail));
     }
   }
 
@@ -91,6 +136,8 @@ final class SmtpMailer implements Mailer {
     // Mail programs would decode a name that looks like an encoded word.
     message.setSubject(oneLine(mail.subject()).replace("=?", "= ?"), "UTF-8");
     message.setHeader("Auto-Submitted", "auto-generated");
+    // Exchange ignores the standard header, and would send absence notices.
+    message.setHeader("X-Auto-Response-Suppress", "OOF, AutoReply");
     if (mail.stopLink().isPresent()) {
       message.setHeader("List-Unsubscribe", "<" + mail.stopLink().get().toASCIIString() + ">");
       message.setHeader("List-Unsubscribe-Post", "List-Unsubscribe=One-Click");
@@ -100,19 +147,32 @@ final class SmtpMailer implements Mailer {
     return message;
   }
 
-  private Result failure(Exception failure) {
+  private Result failure(Exception failure, Stage stage, Mail mail) {
     Throwable cause = failure;
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
     String reason = Objects.toString(cause.getMessage(), cause.getClass().getSimpleName());
-    if (cause instanceof SMTPAddressFailedException) {
-      return NO_SUCH_ADDRESS.matcher(reason).lookingAt()
-          ? new Result.NoSuchAddress(answer(reason))
-          : new Result.Failed(answer(reason));
+    boolean isAnswer = reason.matches("(?s)[45]\\d\\d\\b.*");
+    String text =
+        answer(isAnswer || cause == failure ? reason : failure.getMessage() + ": " + reason);
+    if (stage == Stage.BEFORE_RECIPIENT) {
+      return new Result.Failed(text);
     }
-    return new Result.Failed(
-        answer(cause == failure ? reason : failure.getMessage() + ": " + reason));
+    if (stage == Stage.END && !isAnswer) {
+      return new Result.Unanswered(text);
+    }
+    if (!PERMANENT.matcher(text).lookingAt()) {
+      return new Result.Deferred(text);
+    }
+    if (stage == Stage.RECIPIENT && NO_SUCH_ADDRESS.matcher(text).lookingAt()) {
+      return new Result.NoSuchAddress(text);
+    }
+    // The recipient's address may contain any word.
+    String words = text.replace(mail.to(), "");
+    return ABOUT_SENDER.matcher(words).find() || words.contains(sender)
+        ? new Result.SenderRefused(text)
+        : new Result.Refused(text);
   }
 
   private String answer(String text) {

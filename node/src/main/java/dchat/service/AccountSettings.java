@@ -2,6 +2,7 @@ package dchat.service;
 
 import com.typesafe.config.Config;
 import dchat.chat.command.Policy;
+import dchat.chat.command.SsoPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,7 @@ public record AccountSettings(
   }
 
   private static Policy firstPolicy(Config config) {
-    Map<String, String> first = new TreeMap<>();
+    Map<String, String> first = new TreeMap<>(Map.of(SsoPolicy.EMAIL, "use"));
     for (String key : List.of("guests", "registration", "new-rooms", "limited.add")) {
       first.put(key, config.getString(key));
     }

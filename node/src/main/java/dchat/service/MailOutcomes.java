@@ -6,12 +6,19 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Counts this node's mails, and notices if the mail server accepts none. Thread-safe. */
+/**
+ * Counts this node's mails, and notices if the mail server accepts none. It also times the attempts
+ * while the server is down or rejects the password, because servers ban clients that insist.
+ * Thread-safe.
+ */
 public final class MailOutcomes {
   private static final Duration TOLERATED = Duration.ofMinutes(10);
 
   /** Longer than any pause between retries, also over a quiet night. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofDays(1);
+
+  private static final Duration SHORTEST_PAUSE = Duration.ofMinutes(1);
+  private static final Duration LONGEST_PAUSE = Duration.ofHours(2);
 
   /** What became of one attempt. */
   public enum Kind {
@@ -23,14 +30,24 @@ public final class MailOutcomes {
   /**
    * Failures without a success in between.
    *
-   * @param isSerious whether they affect a confirmed address or a second account. Any member can
-   *     enter an address that always fails
+   * @param isSerious whether they concern the server, the sender or a second account. One recipient
+   *     may fail for its own reasons
    */
   private record Streak(long account, long since, long last, boolean isSerious) {}
+
+  /** The first and the latest attempt since the server last got as far as a recipient. */
+  private record Outage(long since, long last) {
+    /** Each pause is as long as all earlier ones together. */
+    boolean pauses(long now) {
+      return Math.abs(now - last)
+          < Math.clamp(last - since, SHORTEST_PAUSE.toMillis(), LONGEST_PAUSE.toMillis());
+    }
+  }
 
   private final InstantSource clock;
   private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
   private Optional<Streak> streak = Optional.empty();
+  private Optional<Outage> outage = Optional.empty();
   private long sentAtMillis;
 
   /** Creates one that has counted nothing. */
@@ -43,6 +60,36 @@ public final class MailOutcomes {
     counts.merge(Kind.SENT, 1L, Long::sum);
     sentAtMillis = clock.millis();
     streak = Optional.empty();
+    reached();
+  }
+
+  /** Records that the server has listened as far as a recipient. That ends a pause. */
+  public synchronized void reached() {
+    outage = Optional.empty();
+  }
+
+  /** Records a failure before the recipient, and pauses all mails. */
+  public synchronized void unavailable() {
+    long now = clock.millis();
+    outage = outage.or(() -> Optional.of(new Outage(now, now)));
+    failed(0, true, Long.MAX_VALUE);
+  }
+
+  /** Returns whether no attempt may begin now. */
+  public synchronized boolean isPaused() {
+    return outage.filter(it -> it.pauses(clock.millis())).isPresent();
+  }
+
+  /**
+   * Returns whether an attempt may begin. In an outage, it is the only one until the next pause
+   * ends.
+   */
+  public synchronized boolean beginAttempt() {
+    if (isPaused()) {
+      return false;
+    }
+    outage = outage.map(it -> new Outage(it.since(), clock.millis()));
+    return true;
   }
 
   /** Records that the server knows no such recipient. */
@@ -50,13 +97,17 @@ public final class MailOutcomes {
     counts.merge(Kind.REFUSED, 1L, Long::sum);
   }
 
-  /** Records a failure. It isn't the server's if another mail got through since the first one. */
-  public synchronized void failed(long account, boolean isConfirmed, long firstMillis) {
+  /**
+   * Records a failure. It isn't the server's if another mail got through since the first one.
+   *
+   * @param isOurs whether the recipient can't be the cause
+   */
+  public synchronized void failed(long account, boolean isOurs, long firstMillis) {
     counts.merge(Kind.FAILED, 1L, Long::sum);
     long now = clock.millis();
     if (sentAtMillis < firstMillis) {
       Streak old = recent().orElse(new Streak(account, now, now, false));
-      boolean isSerious = old.isSerious() || isConfirmed || account != old.account();
+      boolean isSerious = old.isSerious() || isOurs || account != old.account();
       streak = Optional.of(new Streak(old.account(), old.since(), now, isSerious));
     }
   }

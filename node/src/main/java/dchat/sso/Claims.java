@@ -1,6 +1,7 @@
 package dchat.sso;
 
 import dchat.chat.command.ChatSyntax;
+import dchat.chat.command.MailCommand.SetAddress;
 import dchat.chat.command.SsoCommand.Identity;
 import dchat.http.message.ProblemException;
 import dchat.http.message.Valid;
@@ -65,6 +66,14 @@ record Claims(String issuer, Map<String, Object> values) {
     return domain
         .filter(name -> name.matches("[A-Za-z0-9.-]+"))
         .map(name -> name.toLowerCase(Locale.ROOT));
+  }
+
+  /** Returns the person's address, if it is in the domain that the provider vouches for. */
+  Optional<String> address() {
+    return text("email")
+        .filter(SetAddress::isAddress)
+        .filter(
+            it -> domain().filter(it.substring(it.indexOf('@') + 1)::equalsIgnoreCase).isPresent());
   }
 
   private boolean isVerifiedByEntra() {

@@ -5,6 +5,7 @@ import dchat.chat.account.IncompleteCheck;
 import dchat.chat.account.Link;
 import dchat.chat.account.LinkQueries;
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.SsoCommand;
 import dchat.chat.command.SsoCommand.Identity;
 import dchat.chat.command.SsoCommand.SsoConfirm;
@@ -188,6 +189,7 @@ final class ProviderChecks {
             reason
                 .<SsoCommand>map(why -> SsoDoubt.of(confirm, unconfirmed.isEmpty(), why))
                 .orElse(confirm));
+    new ProvidedAddress(services).change(link.account(), answer.claims()).ifPresent(this::submit);
     return new Reply(
         link.account(),
         version,
@@ -272,7 +274,7 @@ final class ProviderChecks {
         : 0;
   }
 
-  Outcome submit(SsoCommand command) {
+  Outcome submit(LogCommand command) {
     return services.consensus().submitUntilKnown(command).toCompletableFuture().join();
   }
 }

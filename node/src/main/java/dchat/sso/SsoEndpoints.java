@@ -193,7 +193,7 @@ public final class SsoEndpoints extends Endpoint {
 
   private HttpResponse signedIn(String token, long index, Answer answer) {
     Account account = await(services.authenticator().member(Optional.of(token))).account();
-    followGroups(account.id(), index, answer);
+    followProvider(account.id(), index, answer);
     AccountSettings accounts = services.accountSettings();
     return Json.response(
             Json.object()
@@ -223,7 +223,7 @@ public final class SsoEndpoints extends Endpoint {
                 identity,
                 authorization().sealed(answer, this::latestLinks)),
             answer);
-    followGroups(member.id(), index, answer);
+    followProvider(member.id(), index, answer);
     return Json.response(Json.object().put("index", index).put("identity", identity.label()));
   }
 
@@ -231,7 +231,7 @@ public final class SsoEndpoints extends Endpoint {
    * A separate command, because the audit log has one entry for each. If it is lost, the next check
    * makes up for it.
    */
-  private void followGroups(long account, long version, Answer answer) {
+  private void followProvider(long account, long version, Answer answer) {
     var confirm = new SsoCommand.SsoConfirm(account, version, "", answer.groups());
     Optional<Link> link = query(() -> links.of(account));
     // A doubt makes the leader check the person soon.
@@ -241,6 +241,8 @@ public final class SsoEndpoints extends Endpoint {
             .<SsoCommand>map(why -> SsoCommand.SsoDoubt.of(confirm, !hasLeft, why))
             .orElse(confirm);
     await(consensus.submitUntilKnown(command));
+    query(() -> new ProvidedAddress(services).change(account, answer.claims()))
+        .ifPresent(change -> await(consensus.submitUntilKnown(change)));
   }
 
   /** Moves links first, or the person could get a second account before the leader does that. */

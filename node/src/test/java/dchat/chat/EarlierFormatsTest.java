@@ -47,13 +47,14 @@ class EarlierFormatsTest {
 
   /**
    * The hashes lack later columns: every old room is a default room, no event is in a thread, and
-   * no password is a fallback.
+   * no password is a fallback, and no address is provided, bounced or stopped.
    */
   private static String withoutLaterColumns(String table, String row) {
     return switch (table) {
       case "chat_conversation" -> row.replaceFirst("\\|1$", "");
       case "chat_event" -> row.replaceFirst("\\|null\\|null$", "");
-      case "chat_password" -> row.replaceFirst("\\|0$", "");
+      case "chat_mail" -> row.replaceFirst("\\|0\\|0$", "");
+      case "chat_password", "chat_mail_request" -> row.replaceFirst("\\|0$", "");
       default -> row;
     };
   }

@@ -313,7 +313,11 @@ final class RandomAdministration {
         Map.of("files.keep", days),
         Map.of("rooms.keep-deleted", days),
         Map.of("limited.add", a.oneOf("members", "moderators"), "limited.passwords", "allow"),
-        Map.of("sso.passwords", a.oneOf("allow", "allow", "deny")),
+        Map.of(
+            "sso.passwords",
+            a.oneOf("allow", "allow", "deny"),
+            "sso.email",
+            a.oneOf("use", "use", "use", "ignore")),
         Map.of("sso.admit-groups", "sre", "sso.owners", "leads", "sso.groups", "oncall=sre"),
         Map.of(
             "sessions",
@@ -353,7 +357,13 @@ final class RandomAdministration {
         FoundPolicy.class,
         () ->
             new FoundPolicy(
-                Map.of("rooms.keep-deleted", "1d", "retention", a.oneOf("3d", "forever"))));
+                Map.of(
+                    "rooms.keep-deleted",
+                    "1d",
+                    "retention",
+                    a.oneOf("3d", "forever"),
+                    "sso.email",
+                    "use")));
     all.add(2, ChangePolicy.class, () -> new ChangePolicy(a.by(Role.OWNER), policy()));
     all.add(
         2,
@@ -509,6 +519,13 @@ final class RandomAdministration {
                 a.session(),
                 a.oneOf("a@example.org", "A+b@example.org", "c@example.org"),
                 a.newId()));
+    all.add(
+        3,
+        MailCommand.ProvideAddress.class,
+        () -> Long.parseLong(a.any(a.rows("chat_sso_link").stream()).split("\\|")[0]),
+        account ->
+            new MailCommand.ProvideAddress(
+                account, a.oneOf("a@example.org", "d@example.org"), a.newId()));
     all.add(1, MailCommand.RemoveAddress.class, () -> new MailCommand.RemoveAddress(a.session()));
     all.add(
         3,
@@ -528,7 +545,9 @@ final class RandomAdministration {
   }
 
   private MailCommand.Outcome mailOutcome() {
-    String[] row = a.any(a.rows("chat_mail").stream()).split("\\|");
+    String[] row =
+        a.any(Stream.of("chat_mail", "chat_mail_next").flatMap(table -> a.rows(table).stream()))
+            .split("\\|");
     return new MailCommand.Outcome(
         Long.parseLong(row[0]),
         Long.parseLong(row[4]),

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.account.LinkQueries;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.MailCommand.Kind;
+import dchat.chat.command.MailCommand.Outcome;
+import dchat.chat.command.MailCommand.RecordMail;
 import dchat.chat.command.MailCommand.StopMail;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Restriction;
@@ -115,6 +118,67 @@ class MailAddressTest extends HttpTest {
 
     assertThat(press(first).status()).isEqualTo(404);
     assertThat(status()).isEqualTo("unconfirmed");
+  }
+
+  @Test
+  void the_confirmed_address_stays_until_the_new_one_is_confirmed() {
+    set(bob, "bob@example.org");
+    press(stored("bob").confirmPath());
+
+    assertThat(set(bob, "bbo@example.org").body()).contains("unconfirmed", "\"inUse\":\"bob@");
+    String mistyped = stored("bob").confirmPath();
+    assertThat(set(bob, "bob@example.org").json().path("status").asText()).isEqualTo("confirmed");
+    assertThat(press(mistyped).status()).isEqualTo(404);
+
+    set(bob, "new@example.org");
+    press(stored("bob").confirmPath());
+    assertThat(bob.get(EMAIL).body())
+        .contains("new@example.org", "\"confirmed")
+        .doesNotContain("bob@");
+  }
+
+  @Test
+  void a_stranger_who_stops_a_confirmation_gets_no_other() {
+    set(bob, "stranger@example.org");
+    press(stored("bob").stopPath());
+    bob.delete(EMAIL);
+
+    assertProblem(set(bob, "Stranger+x@example.org"), 422, "invalid-address", "address");
+    assertThat(set(olga, "stranger@example.org").status()).isEqualTo(200);
+  }
+
+  @Test
+  void somebody_who_has_stopped_their_own_mails_can_ask_for_them_again() {
+    set(bob, "bob@example.org");
+    press(stored("bob").confirmPath());
+    press(stored("bob").stopPath());
+
+    assertThat(set(bob, "bob@example.org").status()).isEqualTo(200);
+    assertThat(stored("bob").toConfirm()).isTrue();
+  }
+
+  @Test
+  void a_domain_may_have_umlauts_but_never_becomes_another_domain() {
+    assertThat(set(bob, "bob@Müller.example").json().path("address").asText())
+        .isEqualTo("bob@xn--mller-kva.example");
+    assertProblem(set(bob, "bob@straße.example"), 422, "invalid-address", "address");
+  }
+
+  @Test
+  void the_sender_learns_that_the_last_mail_was_refused() {
+    chat.join("dan", 1_000);
+    set(new Person(node, "dan", "token-dan"), "dan@example.org");
+    MailAddress to = stored("dan");
+    press(to.confirmPath());
+    node.nowMillis += 60_000;
+    long index = stored("dan").mailedIndex();
+
+    chat.apply(
+        new RecordMail(List.of(new Outcome(to.account(), to.since(), Kind.BOUNCED, index + 1))));
+    assertThat(away(olga, "/v1/dms/dan", "")).containsExactly("dan");
+    chat.apply(
+        new RecordMail(List.of(new Outcome(to.account(), to.since(), Kind.MESSAGES, index + 2))));
+    assertThat(away(olga, "/v1/dms/dan", "")).isEmpty();
   }
 
   @Test

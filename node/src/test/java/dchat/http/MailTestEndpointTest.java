@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.mail.TestMailServer;
+import dchat.service.MailOutcomes;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +25,24 @@ class MailTestEndpointTest extends HttpTest {
     assertThat(server.all())
         .singleElement()
         .matches(mail -> mail.text().contains("https://chat.example.org"));
+  }
+
+  @Test
+  void a_successful_test_ends_the_warning_and_the_pause() throws Exception {
+    var chat = new PopulatedChat(start(server.settings(), "public-host = chat.example.org"));
+    chat.join("olga", Duration.ofDays(1).toMillis());
+    MailOutcomes mails = node.services.mails();
+    mails.unavailable();
+    node.nowMillis += Duration.ofMinutes(10).toMillis();
+    mails.beginAttempt();
+    mails.unavailable();
+    assertThat(mails.warning()).isPresent();
+    assertThat(mails.isPaused()).isTrue();
+
+    test(chat, "ann@example.org");
+
+    assertThat(mails.warning()).isEmpty();
+    assertThat(mails.isPaused()).isFalse();
   }
 
   private static JsonNode test(PopulatedChat chat, String address) {

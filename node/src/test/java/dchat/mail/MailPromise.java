@@ -1,6 +1,7 @@
 package dchat.mail;
 
 import dchat.mail.Mailer.Mail;
+import dchat.mail.Mailer.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -96,7 +97,8 @@ final class MailPromise {
   String address = "";
   long since;
   private long setAt;
-  private boolean isConfirmed;
+  private long confirmedSince;
+  private String confirmed = "";
   private boolean awaitsConfirmation;
   private final Map<About, Series> series = new EnumMap<>(About.class);
   private final Set<String> reached;
@@ -107,11 +109,14 @@ final class MailPromise {
   MailPromise(String name, Set<String> reached) {
     this.name = name;
     this.reached = reached;
-    endAddress();
+    for (About about : About.values()) {
+      series.put(about, new Series());
+    }
   }
 
   void setAddress(String text, long index, long now) {
-    endAddress();
+    // A confirmed address stays in use until the new one is confirmed.
+    series.put(About.CONFIRMATION, new Series());
     address = text;
     since = index;
     setAt = now;
@@ -119,16 +124,28 @@ final class MailPromise {
   }
 
   void confirm(long index) {
-    isConfirmed = true;
+    Series messages = series.get(About.MESSAGES);
+    if (confirmed.isEmpty()) {
+      messages.covered = index;
+    } else {
+      reached.add("changed address");
+    }
+    // The record of a mail to the former address comes too late.
+    messages.unrecorded = null;
+    messages.forgotten = null;
+    messages.failingSince = 0;
+    messages.dueSince = 0;
+    confirmed = address;
+    confirmedSince = since;
     awaitsConfirmation = false;
-    series.values().forEach(one -> one.covered = index);
   }
 
-  void endAddress() {
-    isConfirmed = false;
+  /** Stops the mails to the address that was set last. */
+  void stop() {
     awaitsConfirmation = false;
-    for (About about : About.values()) {
-      series.put(about, new Series());
+    if (address.equals(confirmed)) {
+      confirmed = "";
+      series.put(About.MESSAGES, new Series());
     }
   }
 
@@ -136,6 +153,10 @@ final class MailPromise {
     notes.clear();
     deviceUntil = 0;
     awaitsConfirmation = false;
+    if (!confirmed.isEmpty()) {
+      address = confirmed;
+      since = confirmedSince;
+    }
   }
 
   void recorded(long now) {
@@ -198,7 +219,7 @@ final class MailPromise {
     return switch (about) {
       case CONFIRMATION -> awaitsConfirmation && now - setAt < DAY;
       case MESSAGES ->
-          isConfirmed
+          !confirmed.isEmpty()
               && isAwayAndAwake(now)
               && (now - one.recordedAt >= DAY
                   || (isCertain ? readIndex : activeIndex) > one.covered)
@@ -212,10 +233,11 @@ final class MailPromise {
   }
 
   /** Checks a mail that is handed to the server. */
-  void attempted(Mail mail, boolean isAccepted, long index, long now) {
+  void attempted(Mail mail, Result result, long index, long now) {
     About about = mail.subject().startsWith("Confirm") ? About.CONFIRMATION : About.MESSAGES;
     Series one = series.get(about);
-    require(mail.to().equals(address) && isDue(about, now, false), "isn't due", mail);
+    String to = about == About.MESSAGES ? confirmed : address;
+    require(mail.to().equals(to) && isDue(about, now, false), "isn't due", mail);
     require(!mail.toString().contains("secret text"), "has a message's text", mail);
     require(isInStaff || !mail.toString().contains("#staff"), "names a hidden room", mail);
     checkLinks(mail, news(about));
@@ -230,7 +252,8 @@ final class MailPromise {
       reached.add(isSame ? "repeated after a kill" : "replaced after a kill");
     }
     one.dueSince = 0;
-    if (isAccepted) {
+    reached.add(result.getClass().getSimpleName());
+    if (result instanceof Result.Sent || result instanceof Result.Refused) {
       note(about, one, now);
       one.unrecorded = new Delivery(mail.id(), index, isCertain ? first : -1);
       one.failingSince = 0;
@@ -273,11 +296,15 @@ final class MailPromise {
         mail);
   }
 
-  /** Checks after the leader's look that no mail is overdue. */
-  void looked(long now) {
+  /**
+   * Checks after the leader's look that no mail is overdue.
+   *
+   * @param failedAt when the server failed as a whole, or 0 if it has worked since
+   */
+  void looked(long now, long failedAt) {
     series.forEach(
         (about, one) -> {
-          if (!isDue(about, now, true)) {
+          if (!isDue(about, now, true) || now - failedAt < 120 * MINUTE) {
             one.dueSince = 0;
           } else if (one.dueSince == 0) {
             one.dueSince = now;

@@ -32,6 +32,7 @@ class MailPromiseTest {
   void the_promise_holds() throws IOException, SQLException {
     assertThat(search(Fault.NONE))
         .contains("CONFIRMATION", "MESSAGES", "retried", "repeated after a kill")
+        .contains("slow", "Refused", "Deferred", "Failed", "changed address")
         .contains("for MENTION", "for CHANNEL", "for DIRECT", "for REPLY", "for PAGE")
         .contains("again after reading", "again after a day", "without a lost room");
   }

@@ -44,11 +44,16 @@ final class MailSearch {
     NONE,
     RECORDS_NOTHING,
     TAKES_FAILURE_FOR_SUCCESS,
+    RETRIES_REFUSALS,
+    DOES_NOT_PAUSE,
     IGNORES_CONNECTIONS,
     IGNORES_LOST_ACCESS,
     RESTORE_LEAVES_INDEXES,
     NEW_ID_EACH_TIME
   }
+
+  /** How the server treats one person, until a time. */
+  private record Mood(Result answer, long until) {}
 
   private final Random random;
   private final Fault fault;
@@ -59,6 +64,8 @@ final class MailSearch {
   private final List<String> trace = new ArrayList<>();
   private long serverDownUntil;
   private long logDownUntil;
+  private long failedAt;
+  private final Map<String, Mood> moods = new HashMap<>();
 
   private MailSearch(long seed, Fault fault, Set<String> reached, MailedChat chat) {
     random = new Random(seed * 7_919);
@@ -244,7 +251,7 @@ final class MailSearch {
       case 1, 2 -> setAddress(one);
       case 3 -> {
         if (apply(new MailCommand.StopMail(chat.account(one.name), one.since))) {
-          one.endAddress();
+          one.stop();
         }
       }
       default -> confirm(one);
@@ -270,7 +277,16 @@ final class MailSearch {
   /** Lets something happen to the person or the servers. */
   private void happen(MailPromise one) {
     long account = chat.account(one.name);
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(14)) {
+      case 12 ->
+          moods.put(
+              one.name,
+              new Mood(
+                  new Result.Deferred("450 greylisted"), chat.now + random.nextInt(600) * MINUTE));
+      case 13 ->
+          moods.put(
+              one.name,
+              new Mood(new Result.Refused("552 full"), chat.now + random.nextInt(3_000) * MINUTE));
       case 0, 1, 2 -> {
         one.isConnected = !one.isConnected && random.nextBoolean();
         trace(one.name + " is connected: " + one.isConnected);
@@ -330,6 +346,7 @@ final class MailSearch {
 
   private void elect() {
     trace("new leader");
+    failedAt = 0;
     people.forEach(MailPromise::leaderKilled);
     chat.elect(this::deliver, this::connected);
   }
@@ -351,7 +368,7 @@ final class MailSearch {
       people.forEach(MailPromise::markOptional);
     }
     chat.runTasks();
-    people.forEach(one -> one.looked(chat.now));
+    people.forEach(one -> one.looked(chat.now, failedAt));
     if (random.nextInt(isSending ? 6 : 200) == 0) {
       elect();
     }
@@ -365,19 +382,36 @@ final class MailSearch {
     return fault == Fault.RECORDS_NOTHING || apply(record);
   }
 
+  /** While the server is down, it stands for one that has another password, too. */
   private Result deliver(Mail mail) {
-    boolean isUp = chat.now >= serverDownUntil;
-    trace("mail to %s, accepted: %s, %s".formatted(mail.to(), isUp, mail.subject()));
+    MailPromise to =
+        people.stream().filter(one -> mail.to().startsWith(one.name)).findAny().orElseThrow();
+    Mood mood = moods.getOrDefault(to.name, new Mood(null, 0));
+    Result result =
+        chat.now < serverDownUntil
+            ? new Result.Failed("535")
+            : chat.now < mood.until() ? mood.answer() : new Result.Sent("250");
+    trace("mail to %s, %s, %s".formatted(mail.to(), result, mail.subject()));
+    if (failedAt == chat.now) {
+      throw new MailPromise.Broken("a server that has just failed gets another attempt");
+    }
+    failedAt = result instanceof Result.Failed ? chat.now : 0;
     Mail seen =
         fault == Fault.NEW_ID_EACH_TIME
             ? new Mail(chat.id(), mail.to(), mail.subject(), mail.text(), mail.stopLink())
             : mail;
-    people.stream()
-        .filter(one -> mail.to().startsWith(one.name))
-        .forEach(one -> one.attempted(seen, isUp, chat.index(), chat.now));
-    return isUp || fault == Fault.TAKES_FAILURE_FOR_SUCCESS
-        ? new Result.Sent("250")
-        : new Result.Failed("down");
+    to.attempted(seen, result, chat.index(), chat.now);
+    if (result instanceof Result.Sent && random.nextInt(4) == 0) {
+      // The leader looks again while the server takes its time.
+      reached.add("slow");
+      chat.outbox.look(_ -> false);
+    }
+    return switch (fault) {
+      case TAKES_FAILURE_FOR_SUCCESS -> new Result.Sent("250");
+      case RETRIES_REFUSALS -> result instanceof Result.Refused ? new Result.Deferred("") : result;
+      case DOES_NOT_PAUSE -> result instanceof Result.Failed ? new Result.Deferred("") : result;
+      default -> result;
+    };
   }
 
   private boolean apply(LogCommand command) {

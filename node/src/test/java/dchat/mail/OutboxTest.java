@@ -28,6 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The texts of mails, and the cases that {@link MailPromiseTest} doesn't search. */
 class OutboxTest {
@@ -211,14 +213,15 @@ class OutboxTest {
       chat.register("user" + i);
       chat.giveAddress("user" + i);
     }
-    server = mail -> new Result.Failed("535 wrong password");
+    server = mail -> new Result.Deferred("452 too many mails");
     chat.accepted(chat.naming("channel", chat.post(chat.id(), "ann", "general")));
     pass(15);
     assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED))
         .isBetween(1L, (long) Outbox.MAX_FAILURES + Outbox.MAX_AT_ONCE);
 
     server =
-        mail -> mail.to().startsWith("user29") ? new Result.Sent("250") : new Result.Failed("450");
+        mail ->
+            mail.to().startsWith("user29") ? new Result.Sent("250") : new Result.Deferred("450");
     assertThat(pass(3)).as("failing addresses starve no other").hasSize(1);
     server = mail -> new Result.Sent("250");
     assertThat(pass(5)).hasSize(people - 1);
@@ -226,7 +229,7 @@ class OutboxTest {
 
   @Test
   void a_mistyped_address_is_tried_for_a_day_and_warns_nobody() {
-    server = mail -> new Result.Failed("450 4.1.2 domain not found");
+    server = mail -> new Result.Deferred("450 4.1.2 domain not found");
     chat.accepted(new MailCommand.SetAddress(chat.session("carl"), "carl@example.invalid", "s"));
     pass(DAY);
     long attempts = chat.outcomes.total(MailOutcomes.Kind.FAILED);
@@ -234,6 +237,109 @@ class OutboxTest {
     assertThat(chat.outcomes.warning()).isEmpty();
     pass(DAY);
     assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED)).isEqualTo(attempts);
+    assertThat(address("carl").isUndelivered(chat.now)).isTrue();
+  }
+
+  @Test
+  void a_wrong_password_is_tried_a_few_times_and_then_everybody_gets_their_mail() {
+    for (int i = 1; i < 12; i++) {
+      chat.register("user" + i);
+      chat.giveAddress("user" + i);
+    }
+    server = mail -> new Result.Failed("535 wrong password");
+    chat.accepted(chat.naming("channel", chat.post(chat.id(), "ann", "general")));
+    pass(15 + 10);
+    assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED)).isBetween(2L, 5L);
+    pass(HOUR);
+    assertThat(chat.outcomes.warning()).isPresent();
+
+    server = mail -> new Result.Sent("250");
+    assertThat(pass(HOUR)).extracting(Mail::to).hasSize(12).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void a_full_mailbox_ends_one_mail_and_is_no_outage() {
+    server = mail -> new Result.Refused("552 5.2.2 full");
+    for (int days = 1; days <= 3; days++) {
+      mention("ann");
+      pass(2 * DAY);
+      assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED)).isEqualTo(days);
+    }
+    assertThat(address("bob").hasBounced()).isTrue();
+
+    server = mail -> new Result.Sent("250");
+    mention("ann");
+    assertThat(pass(20)).hasSize(1);
+    assertThat(address("bob").hasBounced()).isFalse();
+  }
+
+  @Test
+  void a_recipient_that_is_always_deferred_is_given_up_and_warns_nobody() {
+    server = mail -> new Result.Deferred("452 4.2.2 over quota");
+    mention("ann");
+    pass(DAY);
+    assertThat(chat.outcomes.warning()).isEmpty();
+    pass(3 * DAY);
+    long attempts = chat.outcomes.total(MailOutcomes.Kind.FAILED);
+    pass(DAY);
+    assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED)).isEqualTo(attempts);
+    assertThat(address("bob").hasBounced()).isTrue();
+  }
+
+  @Test
+  void a_refused_sender_is_retried_and_the_owners_are_warned() {
+    server = mail -> new Result.SenderRefused("553 5.7.1 Sender address rejected");
+    mention("ann");
+    pass(2 * DAY);
+    assertThat(chat.outcomes.warning()).isPresent();
+
+    server = mail -> new Result.Sent("250");
+    assertThat(pass(4 * HOUR)).hasSize(1);
+  }
+
+  @Test
+  void a_relay_that_refuses_everybody_is_an_outage() {
+    chat.giveAddress("carl");
+    server = mail -> new Result.Refused("554 5.7.1 Relay access denied");
+    mention("ann");
+    pass(HOUR);
+    chat.accepted(chat.direct(chat.id(), "ann", "carl"));
+    pass(HOUR);
+    assertThat(chat.outcomes.warning()).isPresent();
+  }
+
+  @Test
+  void a_server_that_never_confirms_gets_a_mail_twice_at_most() {
+    server = mail -> new Result.Unanswered("Read timed out");
+    mention("ann");
+    pass(DAY);
+    assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED)).isEqualTo(2);
+  }
+
+  @Test
+  void the_confirmed_address_gets_mail_while_a_mistyped_one_waits() {
+    server =
+        mail -> mail.to().startsWith("bob@") ? new Result.Sent("250") : new Result.Refused("554");
+    chat.accepted(new MailCommand.SetAddress(chat.session("bob"), "bbo@example.org", "s"));
+    mention("ann");
+    assertThat(pass(20)).extracting(Mail::to).containsExactly("bob@example.org");
+    assertThat(address("bob").isUndelivered(chat.now)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "IT: sign in again at https://sso.example.net/x, ann",
+    "sso.example.net, ann",
+    "sso。example。net, ann",
+    "Ann B. Lee-Smith, Ann B. Lee-Smith (ann)"
+  })
+  void a_display_name_brings_no_link(String name, String shown) throws SQLException {
+    chat.node.sql(
+        "INSERT INTO chat_display_name VALUES (%d, '%s')".formatted(chat.account("ann"), name));
+    mention("ann");
+    Mail mail = pass(20).getFirst();
+    assertThat(mail.subject()).isEqualTo("1 unread message from " + shown);
+    assertThat(mail.text()).contains(" from " + shown + ":");
   }
 
   @Test
@@ -285,6 +391,10 @@ class OutboxTest {
     } finally {
       chat.node.sql("ALTER TABLE gone RENAME TO chat_mail");
     }
+  }
+
+  private MailAddress address(String name) {
+    return new MailAddresses(chat.node.queries).of(chat.account(name)).orElseThrow();
   }
 
   private long mention(String author) {

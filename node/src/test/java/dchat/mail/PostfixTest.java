@@ -61,26 +61,53 @@ class PostfixTest {
   }
 
   @Test
-  void only_an_unknown_recipient_is_final() {
+  void each_refusal_blames_the_right_party() throws Exception {
     assertThat(send("gone@example.org", Map.of())).asString().contains("NoSuchAddress", "5.1.1");
-    assertThat(send("ann@elsewhere.test", Map.of())).asString().contains("Failed", "5.7.1");
+    assertThat(send("ann@elsewhere.test", Map.of()))
+        .asString()
+        .contains("Refused[", "5.7.1")
+        .doesNotContain("Sender");
     assertThat(send(MAILBOX, Map.of("from", "typo@example.org")))
         .asString()
-        .contains("Failed", "5.1.0");
+        .contains("SenderRefused", "5.1.0");
     assertThat(send(MAILBOX, Map.of("password", "hush")))
         .asString()
         .contains("Failed", "535")
         .doesNotContain("hush");
+    postfix.answer("550 5.4.1 Access denied");
+    assertThat(send(MAILBOX, Map.of())).isInstanceOf(Result.NoSuchAddress.class);
+    postfix.answer("552 5.2.2 Mailbox full");
+    assertThat(send(MAILBOX, Map.of())).isInstanceOf(Result.Refused.class);
+  }
+
+  @Test
+  void a_slow_server_that_is_greeted_with_an_ip_address_delivers_once() throws Exception {
+    postfix.answer("sleep 25");
+    MailSettings named = settings(false, Map.of());
+    var unnamed =
+        new MailSettings(
+            named.host(),
+            named.port(),
+            false,
+            true,
+            named.trust(),
+            named.login(),
+            named.from(),
+            "https://127.0.0.1:8443");
+
+    assertThat(Mailer.of(unnamed).send(mailTo(MAILBOX))).isInstanceOf(Result.Sent.class);
+    assertThat(postfix.delivered().raw()).contains("from [127.0.0.1]");
   }
 
   @Test
   void a_mail_arrives_once_after_a_hang_and_greylisting() throws Exception {
     postfix.answer("sleep 600");
-    var impatient = new SmtpMailer(settings(false, Map.of()), Duration.ofSeconds(3));
-    assertThat(impatient.send(mailTo(MAILBOX))).asString().contains("Failed", "timed out");
+    var impatient =
+        new SmtpMailer(settings(false, Map.of()), Mailer.CONNECT_TIMEOUT, Duration.ofSeconds(3));
+    assertThat(impatient.send(mailTo(MAILBOX))).asString().contains("Deferred", "timed out");
 
     postfix.answer("450 4.2.0 Greylisted");
-    assertThat(send(MAILBOX, Map.of())).asString().contains("Failed", "Greylisted");
+    assertThat(send(MAILBOX, Map.of())).asString().contains("Deferred", "Greylisted");
 
     postfix.answer("DUNNO");
     assertThat(send(MAILBOX, Map.of())).isInstanceOf(Result.Sent.class);

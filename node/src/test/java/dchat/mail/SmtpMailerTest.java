@@ -1,5 +1,6 @@
 package dchat.mail;
 
+import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -14,8 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +85,7 @@ class SmtpMailerTest {
     assertThat(mail.message().getSentDate()).isNotNull();
     assertThat(mail.header("Message-ID")).hasValue("<7.1@chat.example.org>");
     assertThat(mail.header("Auto-Submitted")).hasValue("auto-generated");
+    assertThat(mail.header("X-Auto-Response-Suppress")).hasValue("OOF, AutoReply");
     assertThat(mail.header("List-Unsubscribe")).hasValue("<" + stop + ">");
     assertThat(mail.header("List-Unsubscribe-Post")).hasValue("List-Unsubscribe=One-Click");
   }
@@ -106,26 +110,66 @@ class SmtpMailerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "550 5.1.1 No such user, true",
-    "556 5.1.10 The domain takes no mail, true",
-    "553 5.1.8 Unknown sender domain, false",
-    "550 5.1.0 Sender rejected, false",
-    "554 5.7.1 Relay access denied for 550 5.1.1, false",
-    "552 5.2.2 Mailbox full, false",
-    "450 4.1.1 Try later, false",
-    "550 No, false"
+    "550 5.1.1 No such user, NoSuchAddress",
+    "556 5.1.10 The domain takes no mail, NoSuchAddress",
+    "550 5.4.1 Recipient address rejected: Access denied, NoSuchAddress",
+    "553 5.1.8 Unknown sender domain, SenderRefused",
+    "550 5.1.0 Rejected, SenderRefused",
+    "553 5.7.1 <chat@example.org>: not owned by user, SenderRefused",
+    "530 5.7.0 Authentication required, SenderRefused",
+    "554 5.7.1 Relay access denied for 550 5.1.1, Refused",
+    "552 5.2.2 <sender@example.org>: Mailbox full, Refused",
+    "450 4.1.1 Try later, Deferred",
+    "550 No, Refused"
   })
-  void only_an_unknown_recipient_is_final(String answer, boolean isFinal) {
-    server.refuse(ANN, answer);
-    assertThat(send(mailTo(ANN)))
-        .isEqualTo(isFinal ? new Result.NoSuchAddress(answer) : new Result.Failed(answer));
+  void the_answer_to_a_recipient_says_whose_fault_it_is(String answer, String meaning) {
+    server.refuse("sender@example.org", answer);
+    assertThat(send(mailTo("sender@example.org"))).hasToString(meaning + "[answer=" + answer + "]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "554 5.2.252 SendAsDenied, SenderRefused",
+    "554 Message rejected. These identities failed the check: chat@example.org, SenderRefused",
+    "554 Message rejected. These identities failed the check: ann@example.org, Refused",
+    "451 4.3.0 Queue file write error, Deferred"
+  })
+  void so_does_the_answer_to_the_message(String answer, String meaning) {
+    server.afterMessage(() -> Optional.of(answer));
+    assertThat(send(mailTo(ANN))).hasToString(meaning + "[answer=" + answer + "]");
   }
 
   @Test
-  void a_silent_server_is_a_failure() {
+  void silence_after_the_message_is_told_from_silence_before_it() {
+    var mailer =
+        new SmtpMailer(
+            settings(server.port(), Map.of()), Mailer.CONNECT_TIMEOUT, Duration.ofSeconds(2));
     server.hang(ANN);
-    var mailer = new SmtpMailer(settings(server.port(), Map.of()), Duration.ofMillis(200));
-    assertThat(mailer.send(mailTo(ANN))).asString().contains("Failed", "timed out");
+    assertThat(mailer.send(mailTo(ANN))).asString().contains("Deferred", "timed out");
+
+    var end = new CompletableFuture<Optional<String>>();
+    server.afterMessage(end::join);
+    Result result = mailer.send(mailTo("bob@example.org"));
+    end.complete(Optional.empty());
+    assertThat(result).asString().contains("Unanswered", "timed out");
+  }
+
+  @Test
+  @Tag("extended")
+  @Tag("operations")
+  void a_server_may_take_half_a_minute_to_accept_a_mail() {
+    server.afterMessage(
+        () ->
+            new CompletableFuture<Optional<String>>()
+                .completeOnTimeout(Optional.empty(), 30, SECONDS)
+                .join());
+    assertThat(send(mailTo(ANN))).isInstanceOf(Result.Sent.class);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"chat.example.org, chat.example.org", "10.0.0.1, [10.0.0.1]", "[::1], [IPv6:::1]"})
+  void an_ip_address_is_a_literal_in_the_greeting(String host, String greeting) {
+    assertThat(SmtpMailer.greeting(host)).isEqualTo(greeting);
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.subethamail.smtp.MessageHandler;
 import org.subethamail.smtp.RejectException;
@@ -31,6 +32,7 @@ public final class TestMailServer implements AutoCloseable {
   private final Map<String, String> refusals = new ConcurrentHashMap<>();
   private final Map<String, CountDownLatch> held = new ConcurrentHashMap<>();
   private final SMTPServer server;
+  private volatile Supplier<Optional<String>> afterMessage = Optional::empty;
 
   /**
    * A mail, decoded as a mail program would.
@@ -103,6 +105,11 @@ public final class TestMailServer implements AutoCloseable {
     refusals.put(address, answer);
   }
 
+  /** Asks this for a refusal once a whole mail has arrived. It may block. */
+  void afterMessage(Supplier<Optional<String>> refusal) {
+    afterMessage = refusal;
+  }
+
   /** Doesn't answer for this recipient until {@link #accept} is called. */
   public void hang(String address) {
     held.putIfAbsent(address, new CountDownLatch(1));
@@ -134,15 +141,19 @@ public final class TestMailServer implements AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
-      String refusal = refusals.get(address);
+      reject(refusals.get(address));
+    }
+
+    private static void reject(String refusal) throws RejectException {
       if (refusal != null) {
         throw new RejectException(Integer.parseInt(refusal.substring(0, 3)), refusal.substring(4));
       }
     }
 
     @Override
-    public String data(InputStream data) throws IOException {
+    public String data(InputStream data) throws IOException, RejectException {
       Received mail = Received.of(to, data.readAllBytes());
+      reject(afterMessage.get().orElse(null));
       all.add(mail);
       unseen.add(mail);
       return "2.0.0 Queued";

@@ -150,8 +150,12 @@ public enum PersonDetails {
   EMAIL("email", false) {
     @Override
     String query(boolean complete) {
-      return "SELECT address AS \"address\", status AS \"status\", at AS \"at\" FROM chat_mail"
-          + " WHERE account = :account";
+      return """
+      SELECT address AS "address", status AS "status", at AS "at" FROM chat_mail
+      WHERE account = :account AND address <> ''
+      UNION ALL SELECT address, status, at FROM chat_mail_next WHERE account = :account
+      ORDER BY 3
+      """;
     }
   },
   /** Devices that get notifications while the chat is closed there, without their addresses. */

@@ -19,6 +19,7 @@ import dchat.chat.command.SsoCommand.SsoRefuse;
 import dchat.chat.command.SsoCommand.SsoSignIn;
 import dchat.chat.command.SsoCommand.SsoUnlink;
 import dchat.chat.event.PersonalEvent;
+import dchat.chat.mail.MailRules;
 import dchat.chat.moderation.AuditLog;
 import java.sql.SQLException;
 import java.util.List;
@@ -142,6 +143,7 @@ public final class SsoRules {
     if (!links.delete(command.account())) {
       return new Accepted(now.index(), true);
     }
+    new MailRules(batch).unlinked(command.account());
     if (!actor.is(command.account())) {
       accounts.save(accounts.withoutDevices(account.get(), Session.End.LOGGED_OUT));
       batch.tell(new PersonalEvent.SessionsChanged(now.index(), command.account()));

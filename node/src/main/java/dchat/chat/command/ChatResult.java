@@ -41,6 +41,8 @@ public sealed interface ChatResult {
     TOO_MANY_CODES("too-many-codes"),
     /** The account has asked for too many confirmations of e-mail addresses. */
     TOO_MANY_CONFIRMATIONS("too-many-confirmations"),
+    /** The recipient of the account's last confirmation to this address has stopped them. */
+    CONFIRMATIONS_STOPPED("confirmations-stopped"),
     /** The policy demands a second factor of this account. */
     TWO_FACTOR_REQUIRED("two-factor-required"),
     TWO_FACTOR_OFF("two-factor-off"),

@@ -222,7 +222,10 @@ public final class CommandCodec {
     int format =
         switch (command) {
           case FoundPolicy found -> Math.max(first, found.rules());
-          case ChangePolicy change when change.values().containsKey(SsoPolicy.PASSWORDS) ->
+          case ChangePolicy change
+              when !Policy.knownTo0120(change.values()).equals(change.values()) ->
+              LogCommand.RULES_OF_0_13_0;
+          case MailCommand.RecordMail mails when mails.needsRulesOf0130() ->
               LogCommand.RULES_OF_0_13_0;
           case ChangePolicy change
               when !Policy.knownTo070(change.values()).equals(change.values()) ->

@@ -24,6 +24,10 @@ public sealed interface MailCommand extends LogCommand {
 
     /** Refuses an invalid address, and a secret that is empty or too long. */
     public SetAddress {
+      check(address, secret);
+    }
+
+    private static void check(String address, String secret) {
       if (!isAddress(address) || secret.isEmpty() || secret.length() > MAX_LENGTH) {
         throw new IllegalArgumentException("the address or the secret isn't valid");
       }
@@ -37,6 +41,26 @@ public sealed interface MailCommand extends LogCommand {
     @Override
     public String toString() {
       return "SetAddress[" + session + "]";
+    }
+  }
+
+  /**
+   * Gives a linked account the address that the sign-in provider has verified, unless its owner has
+   * set, stopped or removed one.
+   *
+   * @param secret as in {@link SetAddress}
+   */
+  @Stored(name = "provide_email", format = LogCommand.RULES_OF_0_13_0)
+  record ProvideAddress(long account, String address, String secret)
+      implements MailCommand, ByNode {
+    /** Refuses the same as {@link SetAddress}. */
+    public ProvideAddress {
+      SetAddress.check(address, secret);
+    }
+
+    @Override
+    public String toString() {
+      return "ProvideAddress[" + account + "]";
     }
   }
 
@@ -68,6 +92,10 @@ public sealed interface MailCommand extends LogCommand {
         throw new IllegalArgumentException("too many outcomes");
       }
     }
+
+    boolean needsRulesOf0130() {
+      return outcomes.stream().anyMatch(outcome -> outcome.kind() == Kind.BOUNCED);
+    }
   }
 
   /**
@@ -78,10 +106,13 @@ public sealed interface MailCommand extends LogCommand {
    */
   record Outcome(long account, long since, Kind kind, long index) {}
 
-  /** The mail that was sent, or {@code REFUSED} if the server knows no such address. */
+  /** The mail that was sent, or why none was. */
   enum Kind {
     CONFIRMATION,
     MESSAGES,
-    REFUSED
+    /** The server knows no such address. */
+    REFUSED,
+    /** This mail was refused or given up, but the next one may arrive. */
+    BOUNCED
   }
 }

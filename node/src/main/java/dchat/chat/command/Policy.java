@@ -78,6 +78,7 @@ public record Policy(Map<String, String> values) {
     SSO_CLAIM(SsoPolicy.GROUPS_CLAIM, "groups", SsoPolicy.CLAIM_SYNTAX, "the name of a claim"),
     SSO_SCOPES(SsoPolicy.SCOPES, SsoPolicy.NONE, SsoPolicy.SCOPES_SYNTAX, "none, or scopes"),
     SSO_PASSWORDS(SsoPolicy.PASSWORDS, "deny", "deny|allow", "deny or allow"),
+    SSO_EMAIL(SsoPolicy.EMAIL, "ignore", "use|ignore", "use or ignore"),
     PUSH("push", "texts", "texts|names|off", "texts, names or off"),
     AUDIENCE(NEW_ROOMS, "everybody", "everybody|directory", "everybody or directory"),
     LIMITED_ADD(LIMITED + "add", "members", "members|moderators", "members or moderators"),
@@ -189,6 +190,14 @@ public record Policy(Map<String, String> values) {
   static Map<String, String> knownTo070(Map<String, String> settings) {
     Map<String, String> known = new LinkedHashMap<>(settings);
     known.keySet().removeIf(key -> key.startsWith(LIMITED));
+    return known;
+  }
+
+  /** Returns these settings without those that version 0.12.0 would refuse. */
+  public static Map<String, String> knownTo0120(Map<String, String> settings) {
+    Map<String, String> known = new LinkedHashMap<>(settings);
+    known.remove(SsoPolicy.PASSWORDS);
+    known.remove(SsoPolicy.EMAIL);
     return known;
   }
 

@@ -16,6 +16,9 @@ public final class SsoPolicy {
   /** The setting that lists the provider's groups whose members get and keep an account. */
   public static final String ADMIT_GROUPS = "sso.admit-groups";
 
+  /** The setting that lets verified addresses get e-mail. Only new chats begin with it on. */
+  public static final String EMAIL = "sso.email";
+
   static final String PREFIX = "sso.";
   static final String NAME = "sso.name";
   static final String ADMIT_DOMAINS = "sso.admit-domains";
@@ -55,6 +58,11 @@ public final class SsoPolicy {
   /** Returns what clients call the provider. */
   public String name() {
     return values.get(NAME);
+  }
+
+  /** Returns whether an address that the provider has verified gets e-mail. */
+  public boolean usesEmail() {
+    return values.get(EMAIL).equals("use");
   }
 
   /** Returns the claim that lists a person's groups. */

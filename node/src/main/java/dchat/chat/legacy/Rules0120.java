@@ -20,6 +20,11 @@ public class Rules0120 extends RuleSet {
   }
 
   @Override
+  public boolean remembersMailChoices() {
+    return false;
+  }
+
+  @Override
   public boolean auditsValues() {
     return false;
   }

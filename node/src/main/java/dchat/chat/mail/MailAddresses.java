@@ -3,6 +3,7 @@ package dchat.chat.mail;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.account.AccountKinds;
 import dchat.chat.event.PublicHistory;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the e-mail addresses of accounts. All methods block on the disk. */
@@ -14,14 +15,21 @@ public final class MailAddresses {
     reading = history.reading();
   }
 
-  /** Returns an account's address, whatever its status. */
+  /** Returns the address that an account has set last, whatever its status. */
   public Optional<MailAddress> of(long account) {
+    return all(account).reversed().stream()
+        .filter(found -> found.status() != MailAddress.Status.REMOVED)
+        .findFirst();
+  }
+
+  /** Returns an account's address, and then the one that waits to replace it. */
+  public List<MailAddress> all(long account) {
     return reading.withHandle(
         handle ->
             handle
-                .select(MailAddress.SELECT + "WHERE account = ?", account)
+                .select(MailAddress.OF_ACCOUNT, account)
                 .map((row, context) -> MailAddress.of(row))
-                .findOne());
+                .list());
   }
 
   /** Returns whether an account belongs to a program, which needs neither session nor address. */

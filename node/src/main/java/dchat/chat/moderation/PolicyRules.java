@@ -15,6 +15,7 @@ import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
 import dchat.chat.event.PersonalEvent;
+import dchat.chat.mail.MailRules;
 import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.Map;
@@ -57,6 +58,7 @@ public final class PolicyRules {
       return new Accepted(now.index(), true);
     }
     batch.retention().change(before, after, now);
+    new MailRules(batch).follow(after);
     set(after);
     String changes =
         command.values().entrySet().stream()

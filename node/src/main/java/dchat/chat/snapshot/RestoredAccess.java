@@ -2,7 +2,7 @@ package dchat.chat.snapshot;
 
 import static dchat.chat.account.AccountKinds.BOTS;
 
-import dchat.chat.mail.MailRules;
+import dchat.chat.mail.MailTables;
 import dchat.chat.paging.PageTables;
 import dchat.chat.webhook.HookTables;
 import dchat.storage.Statements;
@@ -52,7 +52,7 @@ public record RestoredAccess(
     sql.execute("UPDATE chat_two_factor SET recovery = '', pending = '', pending_index = 0");
     new PageTables(sql).stopRestored();
     new HookTables(sql).restartAlarms();
-    new MailRules(sql).restored();
+    new MailTables(sql).restored();
     endSessions(sql, tokens);
     if (tokens == Tokens.END) {
       new HookTables(sql).stopRestored();

@@ -93,7 +93,7 @@ public final class FollowerRules {
         batch.tables().activity().readThread(account, root.getAsLong(), marker, command.seen());
     boolean isChanged = tables.read(root.getAsLong(), account, marker) || hadItems;
     if (isChanged) {
-      new MailRules(batch.tables().sql()).readThread(account, now);
+      new MailRules(batch).readThread(account, now);
     }
     return PreferenceChanges.accept(batch, isChanged, account, now);
   }

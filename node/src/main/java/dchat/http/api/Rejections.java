@@ -112,6 +112,12 @@ public final class Rejections {
           Problem.of(
               ProblemType.TOO_MANY_ATTEMPTS,
               "You have asked for too many confirmations. Try again tomorrow.");
+      case CONFIRMATIONS_STOPPED ->
+          Problem.of(
+                  ProblemType.INVALID_ADDRESS,
+                  "Somebody at this address has stopped your confirmations for 30 days. Check its"
+                      + " spelling.")
+              .about("address");
       case TOO_MANY_CODES -> Problem.of(ProblemType.TOO_MANY_ATTEMPTS, "Too many wrong codes.");
       case TWO_FACTOR_REQUIRED ->
           Problem.of(

@@ -54,6 +54,7 @@ export const POLICY_WORDS = {
       hint: 'It lets them in while the provider is down, but bypasses the provider’s second factor.',
       choices: { deny: 'no', allow: 'yes' },
     },
+    'sso.email': { label: 'Verified addresses get e-mail notifications', choices: { use: 'yes', ignore: 'no' } },
     'sso.owners': { label: 'Provider’s groups that are owners', empty: 'none', example: 'none, or chat-admins' },
     'sso.moderators': { label: 'Provider’s groups that are moderators', empty: 'none', example: 'none, or helpdesk' },
     'sso.groups': {

@@ -4,7 +4,7 @@
  *
  * @import { Actions } from '../app/actions.js'
  * @import { Model } from '../state/model.js'
- * @typedef {{address?: string, status: string}} Email
+ * @typedef {{address?: string, status: string, undelivered?: boolean, inUse?: string}} Email
  * @typedef {{model: Model, actions: Actions}} Props
  */
 
@@ -23,13 +23,15 @@ const CHECK_INTERVAL = 5000;
 export const emailStatus = (model) => model.data[api.email().path]?.status;
 
 /** @param {Email} email */
-const emailWords = ({ address, status }) =>
+const emailWords = ({ address, status, undelivered, inUse }) =>
   ({
-    unconfirmed: `To confirm ${address}, open the link in the e-mail that DChat sends there.`,
-    confirmed: `E-mail notifications go to ${address}.`,
-    stopped: `You have stopped e-mails to ${address}.`,
-    refused: `The mail server refused ${address}, so you get no e-mails.`,
-  })[status] ?? 'You get no e-mails.';
+    unconfirmed: undelivered
+      ? `The confirmation to ${address} couldn’t be delivered.`
+      : `To confirm ${address}, open the link in the e-mail that DChat sends there.`,
+    confirmed: `E-mail notifications go to ${address}${undelivered ? ', but the last one couldn’t be delivered' : ''}.`,
+    stopped: `E-mails to ${address} were stopped.`,
+    refused: `The mail server refused ${address}, so it gets no e-mails.`,
+  })[status]?.concat(inUse ? ` E-mail notifications still go to ${inUse}.` : '') ?? 'You get no e-mails.';
 
 /** @param {Actions} actions @param {string} address empty to remove it */
 async function save(actions, address, send = actions.change) {
@@ -46,7 +48,9 @@ async function awaitConfirmation(actions, notice) {
   for (let left = CHECKS; left > 0; left--) {
     await actions.read(api.email(), { delay: CHECK_INTERVAL });
     const model = actions.model();
-    if (emailStatus(model) !== 'unconfirmed') return model.notice === notice && actions.set({ notice: '' });
+    const email = model.data[api.email().path];
+    if (email?.undelivered) return actions.set({ notice: emailWords(email) });
+    if (email?.status !== 'unconfirmed') return model.notice === notice && actions.set({ notice: '' });
   }
 }
 
@@ -62,7 +66,8 @@ export function emailCommand(typed, model, actions) {
 const button = (label, onClick) => h('button', { type: 'button', onClick }, label);
 
 /** @param {Email} email */
-const statusLine = (email) => h('p', { class: email.status === 'refused' ? 'problem' : '' }, emailWords(email));
+const statusLine = (email) =>
+  h('p', { class: email.status === 'refused' || email.undelivered ? 'problem' : '' }, emailWords(email));
 
 /** @param {Props & {busy?: boolean, problem?: string}} props */
 export function EmailDialog({ model, actions, ...state }) {
@@ -76,6 +81,7 @@ export function EmailDialog({ model, actions, ...state }) {
           'p',
           { class: 'buttons' },
           email.status !== 'confirmed' && h('button', null, 'Send the confirmation again'),
+          email.inUse && button(`Keep ${email.inUse}`, () => submit({ address: email.inUse })),
           button('Remove address', () => submit({})),
         ),
       ],
@@ -116,7 +122,7 @@ export function EmailOffer({ model, actions }) {
   if (!isRefused && (status !== 'none' || model.offersNotifications || recall(OFFERED, false))) return null;
   function decline() {
     keep(OFFERED, true);
-    if (isRefused) save(actions, '');
+    if (isRefused) save(actions, model.data[api.email().path].inUse ?? '');
     else actions.set({});
   }
   return h(

@@ -483,11 +483,15 @@ class CommandCodecTest {
             Optional.of(false)),
         new RecordPush(255, List.of("https://push.example.org/a1")),
         new MailCommand.SetAddress(ANN, "ann@example.org", "c2VjcmV0"),
+        new MailCommand.ProvideAddress(3, "ann@example.org", "c2VjcmV0"),
+        new MailCommand.RecordMail(
+            List.of(new MailCommand.Outcome(3, 17, MailCommand.Kind.BOUNCED, 255))),
         new MailCommand.RemoveAddress(ANN),
         new MailCommand.ConfirmAddress(3, 17),
         new MailCommand.StopMail(3, 17),
         new MailCommand.RecordMail(
             Arrays.stream(MailCommand.Kind.values())
+                .filter(kind -> kind != MailCommand.Kind.BOUNCED)
                 .map(kind -> new MailCommand.Outcome(3, 17, kind, 255))
                 .toList()),
         new AttentionCommand.ReadThread(ANN, ROOM, "m1", 17, 18),

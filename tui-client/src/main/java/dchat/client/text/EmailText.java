@@ -2,6 +2,7 @@ package dchat.client.text;
 
 import dchat.client.api.accounts.EmailCalls.Email;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Describes the reader's e-mail address. */
 public final class EmailText {
@@ -17,15 +18,22 @@ public final class EmailText {
   public static List<String> describe(Email email, String command) {
     String template =
         switch (email.status()) {
-          case "confirmed" -> "e-mail notifications go to %1$s";
+          case "confirmed" ->
+              "e-mail notifications go to %1$s"
+                  + (email.undelivered() ? ", but the last one couldn't be delivered" : "");
           case "unconfirmed" ->
-              "to confirm %1$s, open the link in the e-mail that DChat sends there;"
+              (email.undelivered()
+                      ? "the confirmation to %1$s couldn't be delivered;"
+                      : "to confirm %1$s, open the link in the e-mail that DChat sends there;")
                   + " %2$s %1$s sends it again";
-          case "stopped" -> "you have stopped e-mails to %1$s; %2$s %1$s sends a new confirmation";
+          case "stopped" -> "e-mails to %1$s were stopped; %2$s ADDRESS sends a new confirmation";
           case "refused" ->
-              "the mail server refused %1$s, so you get no e-mails; %2$s ADDRESS changes it";
+              "the mail server refused %1$s, so it gets no e-mails; %2$s ADDRESS changes it";
           default -> REMOVED + "; %2$s ADDRESS turns them on";
         };
-    return List.of(template.formatted(email.address(), command));
+    return Stream.concat(
+            Stream.of(template.formatted(email.address(), command)),
+            email.inUse().map(old -> "e-mail notifications still go to " + old).stream())
+        .toList();
   }
 }

@@ -249,7 +249,10 @@ public final class SubscriptionEndpoints extends ConversationResource {
         id ->
             services.mail().isPresent()
                 && !services.moderation().isBanned(id, now)
-                && mails.mailbox(DueQueries.Topic.MESSAGES, id).isPresent();
+                && mails
+                    .mailbox(DueQueries.Topic.MESSAGES, id)
+                    .filter(box -> !box.address().hasBounced())
+                    .isPresent();
     var devices = new PushHistory(services.history());
     Predicate<Account> isPaged =
         account ->

@@ -4,6 +4,7 @@ import static dchat.client.api.transport.Json.object;
 
 import dchat.client.api.Call;
 import dchat.client.api.common.Reply;
+import java.util.Optional;
 
 /** Calls about the sender's e-mail address. */
 public final class EmailCalls {
@@ -13,8 +14,10 @@ public final class EmailCalls {
    * An account's address.
    *
    * @param status none, unconfirmed, confirmed, stopped or refused
+   * @param undelivered whether the last mail to it was given up
+   * @param inUse the confirmed address that gets the mails until this one is confirmed
    */
-  public record Email(String address, String status) {}
+  public record Email(String address, String status, boolean undelivered, Optional<String> inUse) {}
 
   private EmailCalls() {}
 

@@ -4,6 +4,7 @@ import dchat.client.api.admin.MailCalls;
 import dchat.client.api.admin.MailCalls.MailTest;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.cli.common.ExitCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -20,7 +21,8 @@ public final class MailCommand {
 
   @Command(
       name = "test",
-      description = "Send a test mail, and print the mail server's answer (owners).",
+      description =
+          "Send a test mail, and print the mail server's answer (owners). Waits up to a minute.",
       footer = {
         "",
         "Examples:",
@@ -35,10 +37,11 @@ public final class MailCommand {
 
     @Override
     public Integer call() {
-      return api.run(
-          MailCalls.test(address),
-          test -> List.of(line(test)),
-          test -> test.isAccepted() ? ExitCode.OK : ExitCode.FAILED);
+      return api.waiting(Duration.ofMinutes(1))
+          .run(
+              MailCalls.test(address),
+              test -> List.of(line(test)),
+              test -> test.isAccepted() ? ExitCode.OK : ExitCode.FAILED);
     }
 
     private static String line(MailTest test) {

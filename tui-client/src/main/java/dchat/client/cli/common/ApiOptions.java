@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,7 @@ public final class ApiOptions {
 
   private boolean sendsAdminToken = true;
   private boolean fallsBackToAdminToken;
+  private Duration usualTimeout = TimeoutOption.USUAL;
 
   /**
    * Leaves out the admin token, for routes that accept only sessions. Root on a server has that
@@ -58,6 +60,12 @@ public final class ApiOptions {
   public ApiOptions preferringUser() {
     fallsBackToAdminToken = name.given().isEmpty();
     return asUser();
+  }
+
+  /** Waits this long for an answer, unless {@code --timeout} is given. */
+  public ApiOptions waiting(Duration usual) {
+    usualTimeout = usual;
+    return this;
   }
 
   /** Sends a call, confirms it with one line, and returns the exit code. */
@@ -106,13 +114,13 @@ public final class ApiOptions {
 
   public <T> Outcome<T> send(Call<T> call) {
     try (ClusterClient client = connect()) {
-      Outcome<T> outcome = client.call(call, timeout.value(), new ProgressNotes(spec));
+      Outcome<T> outcome = client.call(call, timeout.orElse(usualTimeout), new ProgressNotes(spec));
       if (fallsBackToAdminToken
           && outcome instanceof Outcome.Rejected(String code, _)
           && NEEDS_SIGN_IN.contains(code)) {
         // Without a session, the client also finds the token of a node on this machine.
         try (ClusterClient administrator = nodes.connect(adminToken.token())) {
-          return administrator.call(call, timeout.value(), new ProgressNotes(spec));
+          return administrator.call(call, timeout.orElse(usualTimeout), new ProgressNotes(spec));
         }
       }
       return outcome;

@@ -9,6 +9,8 @@ import picocli.CommandLine.Spec;
 
 /** How long a command waits for its outcome. */
 public final class TimeoutOption {
+  static final Duration USUAL = Duration.ofSeconds(15);
+
   private static final Duration LONGEST = Duration.ofDays(1);
 
   @Spec(Spec.Target.MIXEE)
@@ -25,7 +27,7 @@ public final class TimeoutOption {
 
   /** Returns the time to wait. */
   public Duration value() {
-    return orElse(Duration.ofSeconds(15));
+    return orElse(USUAL);
   }
 
   /** Returns the time to wait, or {@code usual} if the user gave none. */

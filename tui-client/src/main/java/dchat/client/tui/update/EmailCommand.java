@@ -43,7 +43,9 @@ final class EmailCommand {
 
   private static Model learn(Model model, Email email) {
     Model known = model.ui(model.ui().role(model.ui().role().withMail()));
-    return "refused".equals(email.status()) ? known.warning(describe(email).getFirst()) : known;
+    return "refused".equals(email.status()) || email.undelivered()
+        ? known.warning(describe(email).getFirst())
+        : known;
   }
 
   private static List<String> describe(Email email) {

@@ -6,6 +6,7 @@ import dchat.client.api.accounts.EmailCalls;
 import dchat.client.api.accounts.EmailCalls.Email;
 import dchat.client.api.common.Outcome;
 import dchat.client.tui.model.Request;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EmailCommandTest {
@@ -20,13 +21,16 @@ class EmailCommandTest {
         .contains("no command matches")
         .doesNotContain("no such route");
 
-    c.answerLast(Request.OwnEmail.class, new Outcome.Done<>(new Email("", "none")));
+    c.answerLast(
+        Request.OwnEmail.class, new Outcome.Done<>(new Email("", "none", false, Optional.empty())));
     assertThat(c.enter("/help mail").screen()).contains("/email [ADDRESS or off]");
   }
 
   @Test
   void a_refused_address_is_reported_without_a_command() {
-    c.answerLast(Request.OwnEmail.class, new Outcome.Done<>(new Email(ADDRESS, "refused")));
+    c.answerLast(
+        Request.OwnEmail.class,
+        new Outcome.Done<>(new Email(ADDRESS, "refused", false, Optional.empty())));
 
     assertThat(c.screen()).contains("the mail server refused ann@example.org");
   }
@@ -36,7 +40,7 @@ class EmailCommandTest {
     c.enter("/email " + ADDRESS)
         .answer(
             new Request.Action<>(EmailCalls.set(ADDRESS)),
-            new Outcome.Done<>(new Email(ADDRESS, "unconfirmed")));
+            new Outcome.Done<>(new Email(ADDRESS, "unconfirmed", false, Optional.empty())));
 
     assertThat(c.screen())
         .contains("to confirm ann@example.org, open the link")
