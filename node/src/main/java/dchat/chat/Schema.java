@@ -98,6 +98,7 @@ public final class Schema {
               .with(KEY, "subject")
               .with(TIME, "changed_at"),
           table("chat_expiry", "retention").with(OF_ROOM, "conversation"),
+          table("chat_running_import", "retention").with(OF_ROOM, "conversation").with(TIME, "at"),
           table("chat_file", "file").with(KEY, "id").with(TIME, "at"),
           table("chat_file_backfill", "file"),
           table("chat_file_checksum", "file"),

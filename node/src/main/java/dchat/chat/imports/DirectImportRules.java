@@ -22,6 +22,7 @@ import dchat.chat.conversation.DirectTables;
 import dchat.chat.conversation.Place;
 import dchat.chat.file.FileTables;
 import dchat.chat.moderation.AuditLog;
+import dchat.chat.retention.RunningImports;
 import dchat.chat.thread.ThreadTables;
 import java.sql.SQLException;
 import java.util.List;
@@ -230,6 +231,7 @@ final class DirectImportRules {
         batch.tell(batch.tables().preferences().changed(account, now.index()));
       }
     }
+    new RunningImports(tables.sql()).endDirect(command.accounts());
     batch.historyChanged(now);
     return new Accepted(now.index(), false);
   }

@@ -27,6 +27,7 @@ import dchat.chat.event.ChatEvent;
 import dchat.chat.file.FileTables;
 import dchat.chat.message.MessageTables;
 import dchat.chat.moderation.AuditLog;
+import dchat.chat.retention.RunningImports;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
@@ -214,6 +215,7 @@ public final class ImportRules {
       batch.addEvent(
           RoomVisibility.event(ChatEvent.Type.ROOM_CHANGE, actor, room.get(), now), actor);
     }
+    new RunningImports(tables.sql()).endRoom(room.get().createdIndex());
     batch.historyChanged(now);
     return new Accepted(now.index(), !isHidden);
   }

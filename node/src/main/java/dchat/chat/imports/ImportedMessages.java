@@ -13,11 +13,14 @@ import dchat.chat.file.FileTables;
 import dchat.chat.message.MessageDetails;
 import dchat.chat.message.MessageRules;
 import dchat.chat.message.MessageTables;
+import dchat.chat.retention.Retention;
+import dchat.chat.retention.RunningImports;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Stores messages of another chat. They don't count as unread and aren't sent to event streams,
@@ -87,6 +90,17 @@ final class ImportedMessages {
       messages.edited(index, Math.min(post.editedAtMillis(), now.atMillis()));
     }
     react(index, post, now);
+    // Without a period nothing expires, and the extra statement would slow down every import.
+    if (batch.ruleSet().waitsForImports() && retentionDays(place).isPresent()) {
+      new RunningImports(tables.sql()).renew(place.id(), now);
+    }
+  }
+
+  private OptionalInt retentionDays(Place place) {
+    return batch
+        .roomMadeAt(place.id())
+        .map(room -> Retention.own(room, batch.policy()))
+        .orElseGet(batch.policy()::retentionDays);
   }
 
   /** Adds the reactions that a message lacks. */

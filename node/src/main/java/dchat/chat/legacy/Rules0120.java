@@ -15,6 +15,11 @@ public class Rules0120 extends RuleSet {
   }
 
   @Override
+  public boolean waitsForImports() {
+    return false;
+  }
+
+  @Override
   public boolean keepsLapsedDevices() {
     return false;
   }

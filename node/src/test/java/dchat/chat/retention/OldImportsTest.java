@@ -6,9 +6,12 @@ import dchat.chat.ChatFixture;
 import dchat.chat.People;
 import dchat.chat.ThreadInvariants;
 import dchat.chat.command.ImportCommand.AddPlaceholder;
+import dchat.chat.command.ImportCommand.EndDirectImport;
+import dchat.chat.command.ImportCommand.EndImport;
 import dchat.chat.command.ImportCommand.ImportDirect;
 import dchat.chat.command.ImportCommand.ImportMessage;
 import dchat.chat.command.ImportCommand.ImportReply;
+import dchat.chat.command.ImportCommand.ImportRoom;
 import dchat.chat.command.ImportCommand.Participant;
 import dchat.chat.command.ImportCommand.Post;
 import dchat.chat.command.LogCommand;
@@ -49,6 +52,7 @@ class OldImportsTest {
     people = new People(node);
     List.of("ann", "bob", "eve").forEach(people::join);
     history = people.accepted(new AddPlaceholder(People.ADMINISTRATOR, "history", "history"));
+    people.accepted(new ImportRoom(People.ADMINISTRATOR, "C1", "general", "", Optional.empty()));
     people.accepted(new ChangePolicy(People.ADMINISTRATOR, Map.of("retention", "90d")));
     people.now += Duration.ofDays(2).toMillis();
     passThreeHours();
@@ -66,6 +70,7 @@ class OldImportsTest {
         people.accepted(direct(partner, i < 50 ? post("old", OLD) : post("new", NEW)));
       }
     }
+    endImports();
     passThreeHours();
     assertThat(texts()).hasSize(540).containsOnly("new");
   }
@@ -78,6 +83,7 @@ class OldImportsTest {
     }
     people.accepted(direct("bob", post("old", OLD)));
     people.accepted(direct("eve", post("old", OLD)));
+    endImports();
     passThreeHours();
     assertThat(column("SELECT last_index FROM chat_conversation WHERE id < 0 AND last_index > 0"))
         .containsExactly("" + last);
@@ -87,6 +93,7 @@ class OldImportsTest {
   void a_short_conversation_stays_in_the_lists_after_an_import_of_old_messages() throws Exception {
     long last = people.accepted(direct("bob", post("new", NEW)));
     people.accepted(direct("bob", post("old", OLD)));
+    endImports();
     passThreeHours();
     assertThat(column("SELECT last_index FROM chat_conversation WHERE id < 0"))
         .containsExactly("" + last);
@@ -98,6 +105,7 @@ class OldImportsTest {
     for (int i = 0; i < 2 * ErasureTables.EXPIRY_PART + 10; i++) {
       people.accepted(inGeneral(post("old", OLD)));
     }
+    endImports();
     passThreeHours();
     assertThat(texts()).containsExactly("new");
   }
@@ -111,6 +119,7 @@ class OldImportsTest {
       var thread = Optional.of(new ThreadRef(root.id(), false));
       people.accepted(new ImportReply(People.ADMINISTRATOR, 0, post("reply " + age, age, thread)));
     }
+    endImports();
     passThreeHours();
     assertThat(texts()).containsExactly("new", "root " + NEW, "reply " + NEW);
     ThreadInvariants.check(node);
@@ -121,9 +130,75 @@ class OldImportsTest {
     people.acceptedTogether(
         Stream.generate(() -> people.post("guest", "general", "new")).limit(12_000).toList());
     people.accepted(inGeneral(post("old", OLD)));
+    endImports();
     passThreeHours();
     assertThat(column("SELECT DISTINCT text FROM chat_event WHERE type = 'chat'"))
         .containsExactly("new");
+  }
+
+  @Test
+  void an_old_root_waits_for_the_replies_of_a_running_import() throws Exception {
+    Post root = post("root", OLD);
+    people.accepted(inGeneral(root));
+    // Each message renews the wait, so a long import is safe, too.
+    for (int round = 0; round < 12; round++) {
+      passThreeHours();
+      people.accepted(inGeneral(post("old", OLD)));
+    }
+    people.accepted(new ImportReply(People.ADMINISTRATOR, 0, replyTo(root)));
+    endImports();
+    passThreeHours();
+    assertThat(texts()).containsExactly("root", "reply");
+    ThreadInvariants.check(node);
+  }
+
+  @Test
+  void an_old_direct_root_waits_even_if_the_import_of_another_conversation_ends() throws Exception {
+    Post root = post("root", OLD);
+    people.accepted(direct("bob", root));
+    people.accepted(direct("eve", post("old", OLD)));
+    endDirect("eve");
+    passThreeHours();
+    people.accepted(direct("bob", replyTo(root)));
+    endDirect("bob");
+    passThreeHours();
+    assertThat(texts()).containsExactly("root", "reply");
+  }
+
+  @Test
+  void an_abandoned_import_delays_erasure_by_a_day() throws Exception {
+    people.accepted(inGeneral(post("old", OLD)));
+    people.accepted(direct("bob", post("old", OLD)));
+    for (int hours = 0; hours < 24; hours += 3) {
+      passThreeHours();
+    }
+    assertThat(texts()).hasSize(2);
+    passThreeHours();
+    assertThat(texts()).isEmpty();
+  }
+
+  @Test
+  void an_import_delays_nothing_in_other_rooms() throws Exception {
+    people.accepted(people.create("guest", "ops"));
+    people.accepted(people.post("guest", "ops", "expires"));
+    people.now += Duration.ofDays(91).toMillis();
+    people.accepted(inGeneral(post("root", OLD)));
+    passThreeHours();
+    assertThat(texts()).containsExactly("root");
+  }
+
+  private void endImports() {
+    people.accepted(new EndImport(People.ADMINISTRATOR, "C1", Optional.empty()));
+    List.of("bob", "eve").forEach(this::endDirect);
+  }
+
+  private void endDirect(String partner) {
+    List<Long> both = List.of(people.account("ann"), people.account(partner));
+    people.accepted(new EndDirectImport(People.ADMINISTRATOR, both));
+  }
+
+  private Post replyTo(Post root) {
+    return post("reply", NEW, Optional.of(new ThreadRef(root.id(), false)));
   }
 
   private Post post(String text, int daysAgo) {

@@ -1,0 +1,6 @@
+-- A conversation whose import hasn't ended. Its messages don't expire meanwhile.
+CREATE TABLE chat_running_import (
+  conversation BIGINT PRIMARY KEY,
+  -- When its latest message was imported.
+  at           BIGINT NOT NULL
+);
