@@ -20,6 +20,11 @@ public class Rules0120 extends RuleSet {
   }
 
   @Override
+  public boolean auditsNoErasedName() {
+    return false;
+  }
+
+  @Override
   public boolean keepsLapsedDevices() {
     return false;
   }

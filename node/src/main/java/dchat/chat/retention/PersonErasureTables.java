@@ -48,6 +48,19 @@ public class PersonErasureTables {
     FileTables.erasePicture(sql, account);
   }
 
+  /** Bans and mutes keep the name, because they would otherwise stop working. */
+  void renameGuestInAuditLog(String name, String replacement) throws SQLException {
+    String guest = "~" + Statements.lower(name);
+    sql.update(
+        "UPDATE chat_audit SET actor = ? WHERE account = 0 AND lower(actor) = ?", replacement, guest);
+    // A target may go on with " in ROOM". LIKE would take an underscore in the name for a wildcard.
+    sql.update(
+        "UPDATE chat_audit SET target = ?, reason = '' WHERE subject = 0"
+            + " AND lower(substr(target || ' ', 1, %d)) = ?".formatted(guest.length() + 1),
+        replacement,
+        guest + " ");
+  }
+
   /**
    * Erases the person's next messages, from where the task has stopped.
    *

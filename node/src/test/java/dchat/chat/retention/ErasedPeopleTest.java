@@ -16,6 +16,7 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.MessageCommand.EditMessage;
 import dchat.chat.command.ModerationCommand.CloseReport;
+import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.ModerationCommand.Report;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
@@ -61,10 +62,14 @@ class ErasedPeopleTest {
 
   /** Returns the rows that contain the name or a text of the person, with their tables. */
   private List<String> traces() throws SQLException {
+    return traces("fred");
+  }
+
+  private List<String> traces(String name) throws SQLException {
     List<String> found = new ArrayList<>();
     for (String table : SnapshotRows.TABLES) {
       node.rows(table).stream()
-          .filter(row -> row.toLowerCase(java.util.Locale.ROOT).contains("fred"))
+          .filter(row -> row.toLowerCase(java.util.Locale.ROOT).contains(name))
           .forEach(row -> found.add(table + ": " + row));
     }
     return found;
@@ -134,6 +139,53 @@ class ErasedPeopleTest {
     people.accepted(new CloseReport(People.ADMINISTRATOR, "r1"));
     assertThat(traces()).isEmpty();
     assertThat(node.chat.view().toString()).doesNotContain("fred");
+  }
+
+  @Test
+  void an_owner_who_erases_their_own_account_leaves_no_name_or_address() throws Exception {
+    useEverything();
+    people.accepted(new CloseReport(People.ADMINISTRATOR, "r1"));
+    people.accepted(new SetRole(people.by("olga"), people.account("fred"), Role.OWNER));
+    people.accepted(new EraseAccount(people.by("fred"), people.account("fred"), true));
+    people.cleanUp();
+
+    assertThat(traces()).isEmpty();
+    assertThat(node.rows("chat_audit WHERE action = 'erase-account' AND address = ''")).hasSize(1);
+  }
+
+  @Test
+  void erasing_a_guest_does_not_store_the_name() throws Exception {
+    people.accepted(people.post("gus.lee", "general", "hello"));
+    people.accepted(new EraseGuest(people.by("olga"), "gus.lee"));
+    people.cleanUp();
+
+    assertThat(traces("gus.lee")).isEmpty();
+    assertThat(node.rows("chat_audit WHERE action = 'erase-guest'")).hasSize(1);
+  }
+
+  @Test
+  void an_erased_guest_leaves_earlier_audit_entries_but_stays_muted() throws Exception {
+    people.accepted(people.create("Gus_Lee", "plans"));
+    people.accepted(people.delete("Gus_Lee", "plans"));
+    people.accepted(new Note(people.by("olga"), "export", "~gus_lee"));
+    for (String name : List.of("Gus_Lee", "gus.lee", "gus_lee2")) {
+      people.accepted(
+          new Restrict(
+              people.by("olga"),
+              "mute" + people.id(),
+              Restriction.Kind.MUTE,
+              Restriction.Subject.guest(name),
+              Optional.of("general"),
+              name + " is rude",
+              0));
+    }
+    people.accepted(new EraseGuest(people.by("olga"), "GUS_LEE"));
+    people.cleanUp();
+
+    assertThat(node.rows("chat_audit").toString())
+        .contains("~gus.lee in general", "~gus_lee2 in general")
+        .doesNotContainPattern("(?i)gus_lee\\b");
+    assertThat(people.answer(people.post("gus_lee", "general", "again"))).isEqualTo("muted");
   }
 
   @Test

@@ -335,7 +335,7 @@ public final class PersonEndpoints extends Endpoint {
     }
     stays.add(
         person.account() == 0
-            ? "the name in bans and in the audit log"
+            ? "the name in bans and mutes, and entries of the audit log without the name"
             : "entries of the audit log, without the name");
     stays.add("copies in earlier backups, and in the logs of the nodes until they are shortened");
     return stays;
