@@ -54,6 +54,10 @@ public final class LostMessages {
           + LASTING_NAME
           + " FROM chat_account a WHERE a.id = e.account AND c.id < 0), e.author)";
 
+  /** Two copies may use an id for different accounts, but not in the same millisecond. */
+  private static final String IDENTITIES =
+      "(SELECT group_concat(a.id || '@' || a.created_at) FROM chat_account a WHERE a.id IN (%s))";
+
   /** CROSS JOIN makes SQLite follow the log's order, so that it needn't sort for each page. */
   private static final String MESSAGES =
       "SELECT e.log_index, e.id, "
@@ -71,7 +75,13 @@ public final class LostMessages {
           + IS_PRIVATE
           + " THEN (SELECT group_concat(a.name) FROM chat_membership m JOIN"
           + " chat_account a ON a.id = m.account WHERE m.conversation = c.id AND m.admitted = 1)"
-          + " END AS readers, e.account%s"
+          + " END AS readers, CASE WHEN c.id < 0 OR "
+          + IS_PRIVATE
+          + " THEN "
+          + IDENTITIES.formatted(
+              "SELECT account FROM chat_membership WHERE conversation = c.id AND (c.id < 0 OR"
+                  + " admitted = 1)")
+          + " END AS accounts, e.account%s"
           + " FROM chat_event e CROSS JOIN chat_conversation c ON c.id = e.conversation"
           + " WHERE c.state <> 'deleted' AND e.type = 'chat' AND e.text IS NOT NULL"
           + " AND NOT ("
@@ -89,7 +99,9 @@ public final class LostMessages {
           + " = e.room AND h.room = r.created_index AND h.for_members = 1 AND e.log_index"
           + " BETWEEN h.first_index AND h.last_index) AS private, (SELECT group_concat(a.name)"
           + " FROM chat_room_member m JOIN chat_account a ON a.id = m.account WHERE m.room ="
-          + " r.created_index) AS readers, r.created_index AS room_id%s"
+          + " r.created_index) AS readers, "
+          + IDENTITIES.formatted("SELECT account FROM chat_room_member WHERE room = r.created_index")
+          + " AS accounts, r.created_index AS room_id%s"
           + " FROM chat_event e CROSS JOIN chat_room r ON r.name = e.room AND e.log_index >"
           + " r.created_index WHERE e.type = 'chat' AND e.text IS NOT NULL";
 
@@ -99,7 +111,9 @@ public final class LostMessages {
           + " FROM chat_account a WHERE a.id = s.id) AS user, 1 AS member, "
           + LASTING_NAME
           + " AS recipient, e.text,"
-          + " e.at, -1 AS room_id, e.sender AS account%s"
+          + " e.at, -1 AS room_id, "
+          + IDENTITIES.formatted("e.sender, e.recipient")
+          + " AS accounts, e.sender AS account%s"
           + " FROM chat_dm e CROSS JOIN chat_account s ON s.id = e.sender CROSS JOIN"
           + " chat_account a ON a.id = e.recipient WHERE e.type = 'dm' AND e.text <> ''";
 
@@ -303,6 +317,9 @@ public final class LostMessages {
     }
     if (isTrue(row.get("private")) && row.get("readers") instanceof String readers) {
       Stream.of(readers.split(",")).forEach(fields.putArray("readers")::add);
+    }
+    if (row.get("accounts") instanceof String accounts) {
+      Stream.of(accounts.split(",")).forEach(fields.putArray("accounts")::add);
     }
     String shownReceiver = isDirect ? "@" + where : "#" + where;
     return new Message(

@@ -1,5 +1,6 @@
 package dchat.node.recover;
 
+import dchat.chat.command.ChatSyntax;
 import dchat.http.api.AdminToken;
 import dchat.lifecycle.JoinedCluster;
 import dchat.lifecycle.Lifecycle;
@@ -124,6 +125,15 @@ public final class RecoverCommand implements Callable<Integer> {
   private boolean yes;
 
   @Option(
+      names = "--confirm",
+      paramLabel = "ACCOUNT",
+      split = ",",
+      description =
+          "Confirm that these accounts, which were registered separately in the chat, belong to"
+              + " the same people as in the folder. Then they get their private messages.")
+  private List<String> samePeople = List.of();
+
+  @Option(
       names = "--join-anyway",
       description = "Let the node join even if some messages aren't posted. Its data is kept.")
   private boolean joinAnyway;
@@ -142,6 +152,11 @@ public final class RecoverCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    for (String name : samePeople) {
+      if (!ChatSyntax.isName(name)) {
+        throw new BadSettings("--confirm: '" + name + "' isn't the name of an account");
+      }
+    }
     Optional<AdminToken> token = adminTokenFile.map(RecoverCommand::readToken);
     SetAside.finishIfInterrupted(data);
     List<Path> asides = SetAside.foldersIn(data);
@@ -468,7 +483,7 @@ public final class RecoverCommand implements Callable<Integer> {
       throws InterruptedException {
     Recovery outcome =
         patiently(
-            () -> new RecoveryClient(client).recover(node, message, preview).join(),
+            () -> new RecoveryClient(client).recover(node, message, preview, samePeople).join(),
             answer ->
                 answer instanceof Recovery.NotNow(var why) ? Optional.of(why) : Optional.empty());
     if (outcome instanceof Recovery.NotAllowed(String why)) {

@@ -113,7 +113,7 @@ class RecoverCommandTest {
       String ann = chat.register("ann");
       chat.register("bob");
       chat.put(ann, "/v1/rooms/board", "{\"private\":true}");
-      assertThat(recover(aside, chat.url())).as(this::output).isZero();
+      assertThat(recover(aside, chat.url(), "--confirm=ann,bob")).as(this::output).isZero();
       assertThat(chat.get(ann, "/v1/rooms/ops/messages")).contains("done", "replyTo");
       assertThat(chat.get(ann, "/v1/rooms/board/messages")).contains("secret");
       assertThat(chat.get(ann, "/v1/dms/bob/messages")).contains("plan.txt", "replyTo");
@@ -121,6 +121,58 @@ class RecoverCommandTest {
           .contains("done")
           .doesNotContain("alsoInRoom");
       assertThat(chat.get(ann, "/v1/dms/bob/messages/d1/replies")).contains("see?", "alsoInRoom");
+    }
+  }
+
+  @Test
+  void private_messages_reach_a_namesake_only_after_confirmation(@TempDir Path other)
+      throws Exception {
+    Path aside = SetAside.databases(data, Instant.now());
+    try (var chat = new SingleNode(other)) {
+      // In the same order as in the folder, so that the ids may be the same, too.
+      String ann = chat.register("ann");
+      String bob = chat.register("bob");
+      chat.put(ann, "/v1/rooms/board", "{\"private\":true}");
+
+      assertThat(recover(aside, chat.url())).isEqualTo(ExitCode.SOFTWARE);
+      assertThat(output()).contains("Posted: 2", "--confirm=ann,bob");
+      assertThat(chat.get(ann, "/v1/rooms/board/messages")).doesNotContain("secret");
+
+      assertThat(recover(aside, chat.url(), "--confirm=ANN")).isEqualTo(ExitCode.SOFTWARE);
+      assertThat(output()).contains("Posted: 1", "--confirm=bob");
+      assertThat(chat.get(ann, "/v1/rooms/board/messages")).contains("secret");
+      assertThat(chat.get(bob, "/v1/dms/ann/messages")).doesNotContain("see?");
+
+      assertThat(recover(aside, chat.url(), "--confirm=ann,@bob")).isEqualTo(ExitCode.USAGE);
+      assertThat(recover(aside, chat.url(), "--confirm=ann,bob")).as(this::output).isZero();
+      assertThat(chat.get(bob, "/v1/dms/ann/messages")).contains("see?");
+    }
+  }
+
+  @Test
+  void only_accounts_from_before_the_copies_diverged_need_no_confirmation(@TempDir Path other)
+      throws Exception {
+    String cy;
+    try (var chat = new SingleNode(data)) {
+      cy = chat.register("cy");
+      chat.put(cy, "/v1/rooms/plans", "{\"private\":true}");
+    }
+    copy(data, other);
+    try (var chat = new SingleNode(data)) {
+      chat.register("dee");
+      chat.put(cy, "/v1/dms/ann,bob/messages/d4", "{\"text\":\"for both\"}");
+      chat.put(cy, "/v1/dms/cy/messages/d5", "{\"text\":\"a note\"}");
+      chat.put(cy, "/v1/rooms/plans/messages/m4", "{\"text\":\"a plan\"}");
+      chat.put(cy, "/v1/dms/bob,dee/messages/d6", "{\"text\":\"for the first dee\"}");
+    }
+    Path aside = SetAside.databases(data, Instant.now());
+    try (var chat = new SingleNode(other)) {
+      String dee = chat.register("dee");
+
+      assertThat(recover(aside, chat.url())).isEqualTo(ExitCode.SOFTWARE);
+
+      assertThat(output()).contains("Posted: 3", "Not posted: 1 to @bob,dee", "--confirm=dee");
+      assertThat(chat.get(dee, "/v1/unread")).doesNotContain("cy");
     }
   }
 
@@ -280,7 +332,7 @@ class RecoverCommandTest {
         var log = new CapturedLog(LossReport.class.getName())) {
       chat.register("bob");
       chat.register("ann");
-      recover(aside, chat.url());
+      recover(aside, chat.url(), "--confirm=ann,bob");
       Files.createSymbolicLink(data.resolve("chat.db"), other.resolve("chat.db"));
       var report = new LossReport(chat.settings, data, hasTheChat::get, now::get);
       report.run();

@@ -5,12 +5,14 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.command.ThreadRef;
+import dchat.chat.conversation.Room;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -21,7 +23,10 @@ import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Valid;
 import dchat.service.CommandCheck;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Directives;
@@ -88,6 +93,8 @@ public final class RecoveryEndpoint extends Endpoint {
                 "at",
                 "replyTo",
                 "readers",
+                "accounts",
+                "confirmed",
                 "thread",
                 "alsoInRoom",
                 "preview"));
@@ -111,7 +118,43 @@ public final class RecoveryEndpoint extends Endpoint {
             fields.ids("readers", MAX_READERS));
     requireConversation(message);
     Optional<ThreadRef> thread = Valid.thread(fields.id("thread"), fields.flag("alsoInRoom"));
+    if (!isPreview && fields.has("accounts")) {
+      refuseNamesakes(message, fields);
+    }
     return isPreview ? preview(message) : postWithRoom(request, message, thread);
+  }
+
+  /** The rules find accounts by name, which somebody else may have registered in this copy. */
+  private void refuseNamesakes(MessageCommand.Recover message, JsonFields fields) {
+    Set<String> identities = Set.copyOf(fields.ids("accounts", MAX_READERS));
+    List<String> confirmed = fields.names("confirmed", MAX_READERS);
+    await(consensus.awaitLatest());
+    List<String> namesakes =
+        readers(message)
+            .filter(one -> !identities.contains(one.id() + "@" + one.createdAtMillis()))
+            .map(Account::name)
+            .filter(name -> confirmed.stream().noneMatch(name::equalsIgnoreCase))
+            .distinct()
+            .sorted()
+            .toList();
+    if (!namesakes.isEmpty()) {
+      throw ProblemType.UNKNOWN_ACCOUNT.exception(
+          "accounts",
+          "These accounts were registered separately, and may belong to other people: %s. If they don't, add --confirm=%s"
+              .formatted(String.join(", ", namesakes), String.join(",", namesakes)));
+    }
+  }
+
+  /** Returns the accounts that would get a private message because of their names. */
+  private Stream<Account> readers(MessageCommand.Recover message) {
+    Optional<Room> room = message.room().flatMap(services::room).filter(Room::isPrivate);
+    Stream<String> names =
+        message.room().isPresent()
+            ? room.stream().flatMap(_ -> message.readers().stream())
+            : Stream.concat(Stream.of(message.user()), message.recipients().stream());
+    return names
+        .flatMap(name -> services.accounts().named(name).stream())
+        .filter(one -> room.isEmpty() || room.get().isVisibleTo(OptionalLong.of(one.id())));
   }
 
   private static void requireConversation(MessageCommand.Recover message) {
