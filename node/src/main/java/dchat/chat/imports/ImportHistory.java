@@ -4,6 +4,7 @@ import dchat.chat.ChatView;
 import dchat.chat.command.RequestIds;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.Visibility;
+import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -107,6 +108,39 @@ public final class ImportHistory {
 
   private static Stream<String> split(ResultSet row, int column) throws SQLException {
     return Stream.ofNullable(row.getString(column)).flatMap(list -> Stream.of(list.split(",")));
+  }
+
+  /** Returns the time of a room's newest imported message. */
+  public Optional<Long> newestIn(Room room) {
+    return newest(Long.toString(room.createdIndex()));
+  }
+
+  /**
+   * Returns the time of the newest imported message in the direct conversations of some people.
+   *
+   * @param accounts their accounts and placeholders
+   * @param history the placeholder of second conversations; 0 if there is none
+   */
+  public Optional<Long> newestAmong(List<Long> accounts, long people, long history) {
+    return newest(
+        """
+        SELECT conversation FROM chat_membership WHERE account <> %d AND conversation IN (
+          SELECT conversation FROM chat_membership WHERE conversation < 0 AND account IN (%s))
+        GROUP BY conversation
+        HAVING count(*) = %d AND count(*) = count(CASE WHEN account IN (%2$s) THEN 1 END)
+        """
+            .formatted(
+                history,
+                accounts.stream().map(String::valueOf).collect(Collectors.joining(", ")),
+                people));
+  }
+
+  private Optional<Long> newest(String conversations) {
+    return numbers(
+            "SELECT at FROM chat_event WHERE conversation IN (%s) AND %s ORDER BY at DESC LIMIT 1"
+                .formatted(conversations, EventRows.IS_IMPORTED))
+        .stream()
+        .findFirst();
   }
 
   /** Returns how many threads have to be counted again. */

@@ -372,19 +372,21 @@ class ImportCommandTest {
   }
 
   @Test
-  void messages_that_are_older_than_those_of_an_earlier_import_get_a_warning() throws IOException {
-    Files.writeString(
-        folder.resolve("ops/2012-12-15.json"),
-        "[{\"user\":\"U1\",\"text\":\"late\",\"ts\":\"1355600000.000001\"}]");
-    cluster.node(0).respond("/v1/imports/", "{\"room\":\"ops\",\"known\":true,\"visible\":true}");
+  void messages_that_are_older_than_those_of_an_earlier_import_need_an_option() throws IOException {
+    write("ops/2012-12-15.json", "[{'user':'U1','text':'late','ts':'1355600000.000001'}]");
+    respond("/v1/imports/", "{'room':'ops','known':true,'visible':true}");
     String messages = "/v1/imports/slack.C1/messages";
 
-    cluster.node(0).respond(messages, "{\"missing\":[\"slack.C1.1355600000.000001\"]}");
+    respond(messages, "{'missing':['slack.C1.1355600000.000001'],'newestAt':1355517523000}");
     assertThat(run("--dry-run")).as("%s", err).isZero();
     assertThat(out.toString()).doesNotContain("older than");
 
-    cluster.node(0).respond(messages, "{\"missing\":[\"slack.C1.1355517523.000005\"]}");
-    assertThat(run("--dry-run")).as("%s", err).isZero();
-    assertThat(out.toString()).contains("1 message is older than", "start over");
+    respond(messages, "{'missing':['slack.C1.1355517523.000005'],'newestAt':1355600000000}");
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("#ops: 1 message", "--append-older", "start over");
+    assertThat(changes()).isEmpty();
+
+    assertThat(run("--yes", "--append-older")).as("%s", err).isZero();
+    assertThat(changes()).contains(messages);
   }
 }

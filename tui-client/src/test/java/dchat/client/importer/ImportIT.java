@@ -25,6 +25,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -493,6 +494,90 @@ class ImportIT {
         });
   }
 
+  @Test
+  void an_older_export_leaves_rooms_with_newer_messages_unchanged() throws Exception {
+    String newer = exportOfYears("newer", Map.of("years", "2024", "Y5", "2024"));
+    String older = exportOfYears("older", Map.of("years", "2021", "Y5", "2021", "calm", "2021"));
+    runAsAdministrator("--yes", List.of("--confirm=bob", newer));
+
+    for (String mode : List.of("--dry-run", "--yes")) {
+      assertThat(runAsAdministrator(mode, List.of(older)))
+          .contains("years: left as it is", "2  left out: messages of", "--append-older")
+          .containsPattern("#years: .* Jun 2021.* Jun 2024")
+          .containsPattern("@bob,yan: .* Jun 2021.* Jun 2024")
+          .doesNotContain("--keep-readers");
+    }
+    assertThat(texts("bob", "/v1/rooms/years/messages")).containsExactly("2024");
+    assertThat(texts("bob", "/v1/dms/yan-imported/messages")).containsExactly("2024");
+    assertThat(texts("bob", "/v1/rooms/calm/messages")).containsExactly("2021");
+
+    runAsAdministrator("--yes", List.of("--append-older", older));
+    assertThat(texts("bob", "/v1/rooms/years/messages")).containsExactly("2024", "2021");
+    assertThat(texts("bob", "/v1/dms/yan-imported/messages")).containsExactly("2024", "2021");
+
+    // The newest message counts, not the last one.
+    String between = exportOfYears("between", Map.of("years", "2022"));
+    assertThat(runAsAdministrator("--yes", List.of(between))).contains("years: left as it is");
+    assertThat(runAsAdministrator("--yes", List.of(older))).doesNotContain("--append-older");
+
+    // Neither do messages that were written here.
+    send(
+        Optional.of(sessions.get("bob").token()),
+        request("/v1/rooms/calm/messages/today").PUT(BodyPublishers.ofString("{\"text\":\"now\"}")),
+        201);
+    String all = exportOfYears("all", Map.of("years", "2021 2024 2025", "calm", "2021 2022"));
+    assertThat(runAsAdministrator("--yes", List.of(all)))
+        .contains("Imported 2 messages.")
+        .doesNotContain("--append-older");
+  }
+
+  @Test
+  void an_import_that_stopped_within_a_millisecond_continues_in_order() throws Exception {
+    administer("/v1/imports/slack.tied", "{\"room\":\"tied\"}");
+    administer(
+        "POST",
+        "/v1/imports/slack.tied/messages",
+        """
+        {"messages":[{"id":"slack.tied.86400.000001","user":"bob","text":"a","at":86400000}]}
+        """);
+    String export = exportOfChannel("tied", "{'id':'tied2','name':'tia'}", "");
+    String message = "{'ts':'%s','text':'%s'}";
+    write(Path.of(export), Map.of("tied/2020-01-01.json", "[{'ts':'1','text':'early'}]"));
+    assertThat(runAsAdministrator("--yes", List.of(export)))
+        .contains("tied: left as it is")
+        .doesNotContain("nobody in it");
+
+    // Neither the names of the files nor the order in them decides.
+    write(
+        Path.of(export),
+        Map.of(
+            "tied/2020-01-01.json",
+            List.of(message.formatted("99999.5", "d"), message.formatted("99999.1", "c")).toString(),
+            "tied/2020-01-02.json",
+            List.of(message.formatted("86400.000002", "b"), message.formatted("86400.000001", "a"))
+                .toString()));
+    assertThat(runAsAdministrator("--yes", List.of(export))).doesNotContain("--append-older");
+    assertThat(texts("bob", "/v1/rooms/tied/messages")).containsExactly("a", "b", "c", "d");
+  }
+
+  /** Writes an export in which each conversation has a message in June of the given years. */
+  private String exportOfYears(String name, Map<String, String> years) throws IOException {
+    Map<String, String> files = new HashMap<>();
+    files.put("users.json", "[{'id':'Y1','name':'bob'},{'id':'Y2','name':'yan'}]");
+    files.put("channels.json", "[{'id':'Y3','name':'years'},{'id':'Y4','name':'calm'}]");
+    files.put("dms.json", "[{'id':'Y5','members':['Y1','Y2']}]");
+    years.forEach(
+        (conversation, all) -> {
+          for (String year : all.split(" ")) {
+            long at = Instant.parse(year + "-06-15T12:00:00Z").getEpochSecond();
+            files.put(
+                "%s/%s-06-15.json".formatted(conversation, year),
+                "[{'ts':'%d','user':'Y1','text':'%s'}]".formatted(at, year));
+          }
+        });
+    return write(folder.resolve(name), files).toString();
+  }
+
   private interface Steps {
     void run() throws Exception;
   }
@@ -616,9 +701,14 @@ class ImportIT {
   }
 
   private JsonNode send(Optional<String> token, HttpRequest.Builder request) throws Exception {
+    return send(token, request, 200);
+  }
+
+  private JsonNode send(Optional<String> token, HttpRequest.Builder request, int status)
+      throws Exception {
     token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
     HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
-    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
     return JSON.readTree(response.body());
   }
 }

@@ -3,6 +3,7 @@ package dchat.http.endpoint.imports;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand.PostFiles;
@@ -69,7 +70,7 @@ public final class ImportMessageEndpoints extends ImportingEndpoint {
     MissingPosts missing =
         query(() -> MissingPosts.of(posts, history, UnaryOperator.identity(), Set.of()));
     return isPreview
-        ? preview(by, missing)
+        ? preview(by, missing, () -> history.newestIn(room))
         : add(
             request,
             by,
@@ -96,7 +97,7 @@ public final class ImportMessageEndpoints extends ImportingEndpoint {
     // Check the messages before anything is changed.
     MissingPosts missing = missing(fields, known);
     if (isPreview) {
-      return preview(by, missing);
+      return preview(by, missing, () -> known.newestIn(history));
     }
     return proposals.submitAsOne(
         request,
@@ -131,8 +132,13 @@ public final class ImportMessageEndpoints extends ImportingEndpoint {
         () -> MissingPosts.of(posts, history, RequestIds::importedDirect, participants.replaced()));
   }
 
-  private HttpResponse preview(Authority by, MissingPosts missing) {
-    return Json.response(missing.preview(missingFiles(by, missing)));
+  private HttpResponse preview(Authority by, MissingPosts missing, Supplier<Optional<Long>> newest) {
+    ObjectNode body = missing.preview(missingFiles(by, missing));
+    // This reads the whole conversation, which would be too slow for every page of messages.
+    if (missing.posts().isEmpty() && missing.known() == 0) {
+      query(newest::get).ifPresent(at -> body.put("newestAt", at));
+    }
+    return Json.response(body);
   }
 
   private HttpResponse add(

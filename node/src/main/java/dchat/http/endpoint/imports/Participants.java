@@ -6,6 +6,7 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.ImportCommand.AddPlaceholder;
 import dchat.chat.command.ImportCommand.Participant;
 import dchat.chat.command.Origin;
+import dchat.chat.imports.ImportHistory;
 import dchat.chat.imports.ImportedPeople;
 import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemType;
@@ -100,6 +101,14 @@ record Participants(String chat, List<Person> people, Map<String, Long> placehol
 
   long history() {
     return placeholders.get(ImportedPeople.history(chat));
+  }
+
+  /** Returns the time of the newest message that was imported for these people. */
+  Optional<Long> newestIn(ImportHistory imported) {
+    return imported.newestAmong(
+        resolved().stream().flatMap(one -> Stream.of(one.account(), one.replaces())).toList(),
+        resolved().stream().map(Participant::account).distinct().count(),
+        placeholders.getOrDefault(ImportedPeople.history(chat), 0L));
   }
 
   List<Long> accounts() {

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Collects the messages of an export in a temporary file, as JSON for the HTTP API, and returns
@@ -78,15 +79,9 @@ public final class Spool implements AutoCloseable {
       return (int) IntStream.range(0, size).filter(i -> times[i] / 1_000 < millis).count();
     }
 
-    /** Returns how many of the missing messages are older than one that isn't missing. */
-    public long sizeBeforeOthers(BitSet missing) {
-      long newest =
-          IntStream.range(0, size)
-              .filter(i -> !missing.get(i))
-              .mapToLong(i -> times[i])
-              .max()
-              .orElse(0);
-      return missing.stream().filter(i -> times[i] < newest).count();
+    /** Returns the times of the messages at some positions. */
+    public LongStream millisAt(BitSet positions) {
+      return positions.stream().mapToLong(i -> times[i] / 1_000);
     }
 
     public long firstMillis() {
