@@ -221,11 +221,13 @@ final class MattermostExport {
     String root =
         hasOwnFlag(post, "repeated") && id(room, post).equals(lastRoot)
             ? lastRoot
-            : add(room, team, post, Optional.empty()).orElseGet(() -> id(room, post));
+            : add(room, team, post, Optional.empty(), 0).orElseGet(() -> id(room, post));
     lastRoot = root;
+    // Messages are imported by time, and a reply that came before its root would lose the thread.
+    long rootMillis = post.path("create_at").asLong();
     for (JsonNode reply : post.path("replies")) {
       boolean alsoInRoom = hasOwnFlag(reply, "also_in_room");
-      add(room, team, reply, Optional.of(new Message.InThread(root, alsoInRoom)));
+      add(room, team, reply, Optional.of(new Message.InThread(root, alsoInRoom)), rootMillis);
     }
   }
 
@@ -247,7 +249,7 @@ final class MattermostExport {
 
   /** Returns the id, or empty if the post is left out. */
   private Optional<String> add(
-      Destination room, String team, JsonNode post, Optional<Message.InThread> thread)
+      Destination room, String team, JsonNode post, Optional<Message.InThread> thread, long notBefore)
       throws IOException {
     spool.omit(Omitted.SAVED, post.path("flagged_by").size());
     boolean isNotice = text(post, "type").startsWith("system_");
@@ -272,7 +274,7 @@ final class MattermostExport {
                     ? room.author(people, text(post, "user"))
                     : people.of("bot " + program, program),
                 text,
-                at * 1_000,
+                (notBefore > MAX_MILLIS ? at : Math.max(at, notBefore)) * 1_000,
                 post.path("edit_at").asLong(),
                 thread,
                 ownId(room, post, "quotes"),

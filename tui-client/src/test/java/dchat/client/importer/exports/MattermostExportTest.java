@@ -50,6 +50,17 @@ class MattermostExportTest {
   }
 
   @Test
+  void a_reply_with_an_earlier_time_than_its_root_follows_the_root() throws IOException {
+    String thread =
+        """
+        {'type':'post','post':{'team':'t','channel':'x7f3','user':'ann','message':'root',\
+        'create_at':5,'replies':[{'user':'ann','message':'reply','create_at':3}]}}
+        """;
+
+    assertThat(read(thread).each("x7f3", "text")).containsExactly("root", "reply");
+  }
+
+  @Test
   void a_display_name_that_would_lose_letters_is_not_used() throws IOException {
     String channel =
         "{'type':'channel','channel':{'team':'t','name':'okonomi','display_name':'Økonomi'}}";
