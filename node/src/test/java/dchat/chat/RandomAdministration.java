@@ -516,7 +516,7 @@ final class RandomAdministration {
         this::mailOutcome,
         to -> new MailCommand.ConfirmAddress(to.account(), to.since()));
     all.add(
-        1,
+        2,
         MailCommand.StopMail.class,
         this::mailOutcome,
         to -> new MailCommand.StopMail(to.account(), to.since()));
