@@ -105,6 +105,33 @@ class ImportedHistoryTest extends HttpTest {
   }
 
   @Test
+  void an_empty_preview_has_the_time_of_the_newest_imported_message() {
+    importRoom("ops", "", message("m1", "bob", "9"), message("m2", "bob", "5"));
+    ok(bob, "PUT", OPS + "/today", "{'text':'written here'}");
+    assertThat(ok(owner, "POST", "/v1/imports/slack.ops/messages", "{'preview':true}"))
+        .contains("\"newestAt\":19}");
+
+    String withBob = "{'id':'P1','user':'bob','account':'bob'}";
+    String withCat = "{'id':'P2','user':'cat','account':'cat'}";
+    String withoutAccount = "{'id':'P3','user':'ann'}";
+    String withAccount = "{'id':'P3','user':'ann','account':'ann'}";
+    ok(bob, "PUT", "/v1/dms/cat/messages/here", "{'text':'so the import gets a second one'}");
+    importDirect(List.of(withBob, withCat), message("d1", "bob", "1"));
+    importDirect(List.of(withBob, withoutAccount), message("d2", "bob", "2"));
+    importDirect(List.of(withBob, withCat, withoutAccount), message("d3", "bob", "3"));
+
+    assertThat(previewOf(withBob, withCat)).contains("\"newestAt\":11}");
+    assertThat(previewOf(withBob, withAccount)).contains("\"newestAt\":12}");
+    assertThat(previewOf(withBob)).doesNotContain("newestAt");
+    assertThat(previewOf(withBob, "{'id':'P4','user':'new'}")).doesNotContain("newestAt");
+  }
+
+  private String previewOf(String... participants) {
+    String body = "{'preview':true,'participants':" + List.of(participants) + "}";
+    return ok(owner, "POST", "/v1/imports/slack/direct-messages", body);
+  }
+
+  @Test
   void threads_arrive_read_and_their_authors_follow_them() {
     String[] messages = {
       message("root", "bob", ""),
