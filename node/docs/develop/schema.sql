@@ -794,6 +794,12 @@ CREATE TABLE chat_expiry (
   passed_index INTEGER NOT NULL
 ) STRICT;
 
+CREATE TABLE chat_running_import (
+  conversation INTEGER PRIMARY KEY,
+  -- When its latest message was imported.
+  at           INTEGER NOT NULL
+) STRICT;
+
 -- ==== chat.db: thread ====
 
 CREATE TABLE chat_thread (

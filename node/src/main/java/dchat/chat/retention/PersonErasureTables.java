@@ -52,7 +52,9 @@ public class PersonErasureTables {
   void renameGuestInAuditLog(String name, String replacement) throws SQLException {
     String guest = "~" + Statements.lower(name);
     sql.update(
-        "UPDATE chat_audit SET actor = ? WHERE account = 0 AND lower(actor) = ?", replacement, guest);
+        "UPDATE chat_audit SET actor = ? WHERE account = 0 AND lower(actor) = ?",
+        replacement,
+        guest);
     // A target may go on with " in ROOM". LIKE would take an underscore in the name for a wildcard.
     sql.update(
         "UPDATE chat_audit SET target = ?, reason = '' WHERE subject = 0"

@@ -100,7 +100,8 @@ public final class LostMessages {
           + " BETWEEN h.first_index AND h.last_index) AS private, (SELECT group_concat(a.name)"
           + " FROM chat_room_member m JOIN chat_account a ON a.id = m.account WHERE m.room ="
           + " r.created_index) AS readers, "
-          + IDENTITIES.formatted("SELECT account FROM chat_room_member WHERE room = r.created_index")
+          + IDENTITIES.formatted(
+              "SELECT account FROM chat_room_member WHERE room = r.created_index")
           + " AS accounts, r.created_index AS room_id%s"
           + " FROM chat_event e CROSS JOIN chat_room r ON r.name = e.room AND e.log_index >"
           + " r.created_index WHERE e.type = 'chat' AND e.text IS NOT NULL";

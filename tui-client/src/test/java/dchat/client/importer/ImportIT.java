@@ -552,7 +552,8 @@ class ImportIT {
         Path.of(export),
         Map.of(
             "tied/2020-01-01.json",
-            List.of(message.formatted("99999.5", "d"), message.formatted("99999.1", "c")).toString(),
+            List.of(message.formatted("99999.5", "d"), message.formatted("99999.1", "c"))
+                .toString(),
             "tied/2020-01-02.json",
             List.of(message.formatted("86400.000002", "b"), message.formatted("86400.000001", "a"))
                 .toString()));

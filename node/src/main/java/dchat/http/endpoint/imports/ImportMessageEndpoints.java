@@ -132,7 +132,8 @@ public final class ImportMessageEndpoints extends ImportingEndpoint {
         () -> MissingPosts.of(posts, history, RequestIds::importedDirect, participants.replaced()));
   }
 
-  private HttpResponse preview(Authority by, MissingPosts missing, Supplier<Optional<Long>> newest) {
+  private HttpResponse preview(
+      Authority by, MissingPosts missing, Supplier<Optional<Long>> newest) {
     ObjectNode body = missing.preview(missingFiles(by, missing));
     // This reads the whole conversation, which would be too slow for every page of messages.
     if (missing.posts().isEmpty() && missing.known() == 0) {

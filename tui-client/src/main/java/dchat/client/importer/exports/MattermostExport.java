@@ -249,7 +249,11 @@ final class MattermostExport {
 
   /** Returns the id, or empty if the post is left out. */
   private Optional<String> add(
-      Destination room, String team, JsonNode post, Optional<Message.InThread> thread, long notBefore)
+      Destination room,
+      String team,
+      JsonNode post,
+      Optional<Message.InThread> thread,
+      long notBefore)
       throws IOException {
     spool.omit(Omitted.SAVED, post.path("flagged_by").size());
     boolean isNotice = text(post, "type").startsWith("system_");
