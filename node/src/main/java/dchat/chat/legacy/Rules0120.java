@@ -15,6 +15,16 @@ public class Rules0120 extends RuleSet {
   }
 
   @Override
+  public boolean waitsForImports() {
+    return false;
+  }
+
+  @Override
+  public boolean auditsNoErasedName() {
+    return false;
+  }
+
+  @Override
   public boolean keepsLapsedDevices() {
     return false;
   }
