@@ -451,6 +451,14 @@ CREATE TABLE chat_backup (
   at       INTEGER NOT NULL
 ) STRICT;
 
+CREATE TABLE chat_backup_folder (
+  log_index INTEGER NOT NULL PRIMARY KEY,
+  machine   TEXT NOT NULL,
+  path      TEXT NOT NULL,
+  -- The times of its newest backups, separated by commas. They only identify those backups.
+  backups   TEXT NOT NULL
+) STRICT;
+
 -- ==== chat.db: imports ====
 
 CREATE TABLE chat_imported_person (

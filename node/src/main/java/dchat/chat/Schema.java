@@ -173,6 +173,7 @@ public final class Schema {
           table("chat_stale_thread", "imports").with(OF_EVENT, "root"),
           table("chat_matter", "health").with(TIME, "opened_at"),
           table("chat_backup", "health").with(TIME, "at"),
+          table("chat_backup_folder", "health"),
           table("chat_push", "push").with(OF_ACCOUNT, "account").with(TIME, "at", "lapsed_at"),
           table("chat_push_sender", "push"),
           table("chat_mail", "mail").with(OF_ACCOUNT, "account").with(TIME, "at", "mailed_at"),

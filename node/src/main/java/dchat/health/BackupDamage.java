@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Damage in a backup folder. Nodes can't see the folder, so {@code dchat backup} reports it. */
 public final class BackupDamage implements Check {
-  private static final String KIND = "backup-damage";
+  static final String KIND = "backup-damage";
   private static final Duration REMIND_AFTER = Duration.ofDays(7);
 
   /** No run reports on a folder that was replaced or abandoned. */
@@ -27,9 +27,12 @@ public final class BackupDamage implements Check {
       String incident, String text, HealthRecord stored, long nowMillis) {
     Matter matter =
         Finding.of(KIND + "/" + incident.replace(':', '-'), text, ADVICE, true).matter();
-    if (text.isEmpty()) {
-      return new UpdateMatters(
-          List.of(), List.of(new Ending(matter.name(), "The backup folder is intact again.")));
+    return report(matter, "The backup folder is intact again.", stored, nowMillis);
+  }
+
+  static UpdateMatters report(Matter matter, String ending, HealthRecord stored, long nowMillis) {
+    if (matter.text().isEmpty()) {
+      return new UpdateMatters(List.of(), List.of(new Ending(matter.name(), ending)));
     }
     boolean isKnown =
         stored.open().stream()

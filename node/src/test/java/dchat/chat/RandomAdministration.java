@@ -487,6 +487,10 @@ final class RandomAdministration {
     all.add(1, HealthCommand.RecordBackup.class, HealthCommand.RecordBackup::new);
     all.add(
         1,
+        HealthCommand.RecordFolder.class,
+        () -> new HealthCommand.RecordFolder(a.oneOf("a", "b"), "/mnt", List.of(1L + a.below(9))));
+    all.add(
+        1,
         HealthCommand.UpdateMatters.class,
         () ->
             new HealthCommand.UpdateMatters(
@@ -509,7 +513,7 @@ final class RandomAdministration {
                 a.session(),
                 a.oneOf("a@example.org", "A+b@example.org", "c@example.org"),
                 a.newId()));
-    all.add(1, MailCommand.RemoveAddress.class, () -> new MailCommand.RemoveAddress(a.session()));
+    all.add(3, MailCommand.RemoveAddress.class, () -> new MailCommand.RemoveAddress(a.session()));
     all.add(
         3,
         MailCommand.ConfirmAddress.class,

@@ -186,7 +186,7 @@ final class RandomConversations {
         RestoreRoomAs.class,
         a::deletedRoom,
         r -> new RestoreRoomAs(a.governing(r), r.createdIndex(), a.roomName()));
-    all.add(1, AddUnownedRoom.class, () -> new AddUnownedRoom(People.ADMINISTRATOR, a.roomName()));
+    all.add(4, AddUnownedRoom.class, () -> new AddUnownedRoom(People.ADMINISTRATOR, a.roomName()));
     all.add(1, RecoverRoom.class, () -> new RecoverRoom(People.ADMINISTRATOR, a.roomName()));
   }
 

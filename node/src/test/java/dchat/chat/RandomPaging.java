@@ -58,7 +58,7 @@ record RandomPaging(RandomCommands all, RandomChoices a) {
   void addAll() {
     all.add(1, SetPaging.class, () -> turnOn(group()));
     all.add(
-        1,
+        3,
         StopPaging.class,
         () -> a.any(a.rows("chat_paging").stream()),
         row -> new StopPaging(a.by(Role.MODERATOR), a.oneOf(row.split("\\|")[0], group())));

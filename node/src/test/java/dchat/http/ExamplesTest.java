@@ -144,6 +144,7 @@ class ExamplesTest extends HttpTest {
       health              guest GET /live
       verification        administrator POST /v1/cluster/verification
       trust               administrator POST /v1/cluster/trust {"node":"node0"}
+      backup-folder       administrator POST /v1/cluster/backup/stored {"machine":"node0","folder":"/backups","backups":[1]}
       cluster-health      administrator GET /v1/cluster/health
       shared-settings     administrator GET /v1/cluster/settings
       mail-test           administrator POST /v1/mail/test {"address":"ann@example.org"}

@@ -45,4 +45,25 @@ public sealed interface HealthCommand extends LogCommand {
   /** Records that an administrator has just checked and stored a backup. */
   @Stored(name = "record_backup", format = LogCommand.VERIFIED_REPLICAS)
   record RecordBackup() implements HealthCommand, ByNode {}
+
+  /**
+   * Records what a machine's backup folder contains.
+   *
+   * @param backups the times at which its newest backups were made
+   */
+  @Stored(name = "record_backup_folder", format = LogCommand.RULES_OF_0_13_0)
+  record RecordFolder(String machine, String path, List<Long> backups)
+      implements HealthCommand, ByNode {
+    public static final int MAX_BACKUPS = 50;
+
+    /**
+     * @throws IllegalArgumentException if there is no backup, or there are too many
+     */
+    public RecordFolder {
+      if (backups.isEmpty() || backups.size() > MAX_BACKUPS) {
+        throw new IllegalArgumentException("a folder needs 1 to " + MAX_BACKUPS + " backups");
+      }
+      backups = List.copyOf(backups);
+    }
+  }
 }

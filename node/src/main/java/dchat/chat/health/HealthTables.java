@@ -1,12 +1,15 @@
 package dchat.chat.health;
 
+import dchat.chat.command.HealthCommand.RecordFolder;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes the matters and the time of the last backup, in the transaction of its connection. */
+/** Writes the matters and what is known of backups, in the transaction of its connection. */
 record HealthTables(Statements sql) {
+  /** A script may use another folder every night. */
+  private static final int MAX_FOLDERS = 100;
 
   List<StoredMatter> matters() throws SQLException {
     return sql.list(StoredMatter.SELECT_ALL, StoredMatter::read);
@@ -36,6 +39,25 @@ record HealthTables(Statements sql) {
         "INSERT INTO chat_backup (only_row, made, at) VALUES (1, 0, ?)"
             + " ON CONFLICT (only_row) DO NOTHING",
         atMillis);
+  }
+
+  void recordFolder(RecordFolder folder, long index) throws SQLException {
+    sql.update(
+        "DELETE FROM chat_backup_folder WHERE machine = ? AND path = ?",
+        folder.machine(),
+        folder.path());
+    sql.update(
+        "INSERT INTO chat_backup_folder (log_index, machine, path, backups) VALUES (?, ?, ?, ?)",
+        index,
+        folder.machine(),
+        folder.path(),
+        folder.backups().stream().map(String::valueOf).collect(Collectors.joining(",")));
+    sql.update(
+        """
+        DELETE FROM chat_backup_folder WHERE log_index NOT IN
+          (SELECT log_index FROM chat_backup_folder ORDER BY log_index DESC LIMIT ?)
+        """,
+        MAX_FOLDERS);
   }
 
   void recordBackup(long atMillis) throws SQLException {

@@ -9,6 +9,7 @@ import dchat.chat.command.HealthCommand;
 import dchat.chat.command.HealthCommand.Ending;
 import dchat.chat.command.HealthCommand.Matter;
 import dchat.chat.command.HealthCommand.RecordBackup;
+import dchat.chat.command.HealthCommand.RecordFolder;
 import dchat.chat.command.HealthCommand.UpdateMatters;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.Role;
@@ -48,6 +49,10 @@ public final class OwnerWarningRules {
       case UpdateMatters update -> update(update, now);
       case RecordBackup() -> {
         tables.recordBackup(now.atMillis());
+        yield new Accepted(now.index(), false);
+      }
+      case RecordFolder folder -> {
+        tables.recordFolder(folder, now.index());
         yield new Accepted(now.index(), false);
       }
     };

@@ -50,6 +50,8 @@ public record RestoredAccess(
     sql.execute("UPDATE chat_sso_link SET sealed = ''");
     // Recovery codes may have been used since.
     sql.execute("UPDATE chat_two_factor SET recovery = '', pending = '', pending_index = 0");
+    // The new cluster may have other disks at the same paths.
+    sql.execute("DELETE FROM chat_backup_folder");
     new PageTables(sql).stopRestored();
     new HookTables(sql).restartAlarms();
     new MailRules(sql).restored();

@@ -466,6 +466,7 @@ class CommandCodecTest {
             List.of(new HealthCommand.Matter("away:node1", "Away.", "Start it.")),
             List.of(new HealthCommand.Ending("backup", "Stored."))),
         new HealthCommand.RecordBackup(),
+        new HealthCommand.RecordFolder("node0", "/mnt", List.of(1L, 2L)),
         new FileCommand.ChecksumFiles(),
         new MessageCommand.SendToGroup("d1", ANN, GROUP, "hi", Optional.of("d0")),
         new MessageCommand.DeleteInGroup(ANN, GROUP, "d1"),

@@ -202,11 +202,7 @@ public final class FakeNode implements AutoCloseable {
    */
   public void respond(String path, String... answers) {
     Queue<String> rest = new ConcurrentLinkedQueue<>(List.of(answers));
-    try {
-      server.removeContext(path);
-    } catch (IllegalArgumentException e) {
-      // The node had no answer there.
-    }
+    forget(path);
     server.createContext(
         path,
         exchange -> {
@@ -215,8 +211,17 @@ public final class FakeNode implements AutoCloseable {
         });
   }
 
+  private void forget(String path) {
+    try {
+      server.removeContext(path);
+    } catch (IllegalArgumentException e) {
+      // The node had no answer there.
+    }
+  }
+
   /** Refuses requests below this path with status 401, and records them. */
   public void refuse(String path, String code, String detail) {
+    forget(path);
     server.createContext(
         path,
         exchange -> {

@@ -8,9 +8,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.HealthCommand.Matter;
 import dchat.chat.command.HealthCommand.RecordBackup;
+import dchat.chat.command.HealthCommand.RecordFolder;
 import dchat.chat.command.Role;
 import dchat.chat.health.HealthRecord;
 import dchat.health.BackupDamage;
+import dchat.health.FolderVerdict;
 import dchat.health.Health;
 import dchat.health.HealthWatch;
 import dchat.health.NodeReport;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.slf4j.Logger;
@@ -56,7 +59,13 @@ public final class WatchEndpoints extends Endpoint {
 
   private HttpResponse recordBackup(Request request) {
     request.parameters();
-    JsonFields fields = await(request.optionalFields("incident", "damage"));
+    JsonFields fields =
+        await(
+            request.optionalFields(
+                "incident", "damage", "machine", "folder", "backups", "newFolder"));
+    if (Stream.of("machine", "folder", "backups", "newFolder").anyMatch(fields::has)) {
+      return recordFolder(request, fields);
+    }
     if (fields.has("incident") || fields.has("damage")) {
       var report =
           BackupDamage.report(
@@ -67,6 +76,22 @@ public final class WatchEndpoints extends Endpoint {
       return proposals.submit(request, report, "", Responses::ok);
     }
     return proposals.submit(request, new RecordBackup(), "", Responses::ok);
+  }
+
+  private HttpResponse recordFolder(Request request, JsonFields fields) {
+    RecordFolder seen =
+        FolderVerdict.folder(
+            fields.required("machine"),
+            fields.required("folder"),
+            fields.numbers("backups", RecordFolder.MAX_BACKUPS));
+    boolean isNew = fields.flag("newFolder");
+    FolderVerdict verdict =
+        query(() -> FolderVerdict.of(seen, isNew, services.history(), services.clock().millis()));
+    ObjectNode body = Json.object().put("warning", verdict.warning());
+    return proposals.submitAsOne(
+        request,
+        verdict.commands(),
+        () -> Json.response(body.put("index", services.chat().get().appliedIndex())));
   }
 
   /** Needs no leader, because owners want it most when there is none. */

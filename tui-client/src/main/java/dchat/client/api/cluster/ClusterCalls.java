@@ -4,6 +4,7 @@ import dchat.client.api.Call;
 import dchat.client.api.common.Reply;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.StateRequest;
+import java.util.List;
 
 /** Calls about the cluster that change neither its members nor its leader. */
 public final class ClusterCalls {
@@ -27,6 +28,16 @@ public final class ClusterCalls {
   /** Tells the cluster that a complete backup was stored. */
   public static Call<Reply> backupStored() {
     return Call.of("POST", "/v1/cluster/backup/stored");
+  }
+
+  /**
+   * Reports the backups in a folder. The answer has a {@code warning} if it has lost all others.
+   */
+  public static Call<Reply> backupFolder(
+      String machine, String folder, List<Long> backups, boolean isNew) {
+    var body = Json.object().put("machine", machine).put("folder", folder).put("newFolder", isNew);
+    backups.forEach(body.putArray("backups")::add);
+    return Call.of("POST", backupStored().path(), body);
   }
 
   /** Reports damage in a backup folder, or its end if empty. */
