@@ -17,7 +17,7 @@
 {{- if and .Values.route.enabled (not .Values.route.parentRefs) }}
   {{- fail "A route needs a gateway. Set route.parentRefs, for example to [{name: public, namespace: gateways}]." }}
 {{- end }}
-{{- if and (.Values.mail).host (not (and .Values.host .Values.mail.from)) }}
+{{- if and (.Values.mail).host (ne .Values.mail.host "none") (not (and .Values.host .Values.mail.from)) }}
   {{- fail "E-mail needs a sender, and the chat's name for its links. Set mail.from and host." }}
 {{- end }}
 {{- if and .Values.certManager.enabled .Values.secrets.tls }}

@@ -40,7 +40,7 @@ spec:
         - port: 11000
         - port: 9000
     {{- include "dchat.dnsEgress" . | nindent 4 }}
-    {{- if (.Values.mail).host }}
+    {{- if and (.Values.mail).host (ne .Values.mail.host "none") }}
     - ports:
         - port: {{ .Values.mail.port | default 587 }}
           protocol: TCP

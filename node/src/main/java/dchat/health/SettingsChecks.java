@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -85,6 +86,39 @@ final class SettingsChecks {
           sso.isEnabled()
               ? "The leader has single sign-on again."
               : "No account is linked any more.");
+    }
+  }
+
+  /**
+   * People expect mails, but this node has no mail server, as after a restore.
+   *
+   * @param hasHost whether {@code dchat.mail.host} is set, even if to {@code none}
+   * @param addresses counts the confirmed ones; blocks on the disk
+   */
+  record NoMail(boolean hasHost, IntSupplier addresses) implements Check {
+    @Override
+    public String kind() {
+      return "mail-settings";
+    }
+
+    @Override
+    public List<Finding> find(Facts facts) {
+      if (hasHost || addresses.getAsInt() == 0) {
+        return List.of();
+      }
+      String text =
+          "Users have confirmed their addresses, but e-mail isn't configured on %s. They get no mails."
+              .formatted(facts.seen().status().self());
+      String advice =
+          "Set dchat.mail on every node: see `dchat manual admin/mail`. If the chat should send no"
+              + " e-mail, set dchat.mail.host = none.";
+      return List.of(Finding.of(kind(), text, advice, true));
+    }
+
+    @Override
+    public Optional<String> ending(StoredMatter matter, Optional<Seen> node, Facts facts) {
+      return Optional.of(
+          hasHost ? "The leader has e-mail settings again." : "Nobody expects e-mail any more.");
     }
   }
 }

@@ -49,8 +49,9 @@ public record MailSettings(
    */
   public static Optional<MailSettings> from(Config config, Optional<String> origin) {
     var section = new SettingsSection(config, KEY);
-    if (Stream.of("host", "from", "user", "password", "password-file", "ca-file")
-        .allMatch(key -> section.optional(key).isEmpty())) {
+    if (isTurnedOff(config)
+        || Stream.of("host", "from", "user", "password", "password-file", "ca-file")
+            .allMatch(key -> section.optional(key).isEmpty())) {
       return Optional.empty();
     }
     String host = section.optional("host").orElse("");
@@ -75,6 +76,15 @@ public record MailSettings(
             Sender.encode(section.optional("from").orElse("")),
             origin.orElseThrow(
                 () -> wrong("host needs dchat.http.public-host, for the links in mails"))));
+  }
+
+  /**
+   * Returns whether the chat has no mail on purpose.
+   *
+   * @param config the object at {@code dchat.mail}
+   */
+  public static boolean isTurnedOff(Config config) {
+    return new SettingsSection(config, KEY).optional("host").equals(Optional.of("none"));
   }
 
   private static Optional<Login> login(SettingsSection section) {

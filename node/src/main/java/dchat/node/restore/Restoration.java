@@ -8,6 +8,7 @@ import dchat.chat.ChatStateMachine;
 import dchat.chat.account.LinkQueries;
 import dchat.chat.command.Policy;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.health.HealthQueries;
 import dchat.chat.snapshot.BackupFile;
 import dchat.chat.snapshot.OlderBackup;
 import dchat.chat.snapshot.RestoredAccess;
@@ -97,9 +98,14 @@ public final class Restoration {
    *
    * @param issuers the providers that accounts are linked to
    * @param targets the URLs of outgoing webhooks, by name
+   * @param mailAddresses the number of confirmed ones
    */
   public record Restored(
-      Policy policy, RestoredAccess access, List<String> issuers, Map<String, URI> targets) {}
+      Policy policy,
+      RestoredAccess access,
+      List<String> issuers,
+      Map<String, URI> targets,
+      int mailAddresses) {}
 
   private static Restored describe(
       DataFolder folder, ChatStateMachine chat, RestoredAccess access) {
@@ -108,8 +114,10 @@ public final class Restoration {
     for (var hook : moderation.hooks().values()) {
       hook.target().ifPresent(target -> targets.put(hook.name(), URI.create(target.url())));
     }
-    var links = new LinkQueries(new PublicHistory(folder.chat().reader()));
-    return new Restored(moderation.policy(), access, links.issuers(), targets);
+    var history = new PublicHistory(folder.chat().reader());
+    List<String> issuers = new LinkQueries(history).issuers();
+    int addresses = new HealthQueries(history).confirmedAddresses();
+    return new Restored(moderation.policy(), access, issuers, targets, addresses);
   }
 
   private RestoredAccess.Tokens tokens() {

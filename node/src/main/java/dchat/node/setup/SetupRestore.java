@@ -3,6 +3,7 @@ package dchat.node.setup;
 import dchat.node.config.NodeSettings;
 import dchat.node.restore.Restoration;
 import dchat.node.restore.Restoration.Restored;
+import dchat.service.MailSettings;
 import dchat.storage.WorkFolder;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -71,6 +72,11 @@ record SetupRestore(Restoration restoration, PrintStream out) {
       out.printf(
           "Missing: single sign-on (dchat.accounts.oidc). Accounts are linked to %s%n",
           String.join(", ", restored.issuers()));
+    }
+    if (settings.mail().isEmpty()
+        && restored.mailAddresses() > 0
+        && !MailSettings.isTurnedOff(settings.config().getConfig("dchat.mail"))) {
+      out.println("Missing: e-mail (dchat.mail). Confirmed addresses: " + restored.mailAddresses());
     }
     for (Map.Entry<String, URI> hook : restored.targets().entrySet()) {
       URI url = hook.getValue();
