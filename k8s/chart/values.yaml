@@ -119,6 +119,8 @@ monitoring:
   enabled: false
   # The labels that your Prometheus selects, such as {release: kube-prometheus-stack}.
   labels: {}
+  # A Secret whose key "token" has a bot's token. Without it, the metrics don't show requests by route.
+  tokenSecret: ""
 
 # The CronJob RELEASE-backup saves the chat to a volume, checks the file, and then deletes old ones.
 backup:

@@ -151,5 +151,5 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.node }} answers {{ $value | humanize }} requests a second to {{ $labels.route }} with an error"
+            summary: "{{ $labels.node }} answers {{ $value | humanize }} requests a second with an error (route: {{ $labels.route }})"
             description: "During an election, 503 and 504 are normal. If it lasts longer, the node's log gives the reason."

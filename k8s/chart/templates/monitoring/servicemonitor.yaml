@@ -24,6 +24,12 @@ spec:
             name: {{ include "dchat.tlsSecret" . | quote }}
             key: ca.crt
         serverName: {{ .Release.Name }}
+      {{- with .Values.monitoring.tokenSecret }}
+      authorization:
+        credentials:
+          name: {{ quote . }}
+          key: token
+      {{- end }}
       interval: 15s
       scrapeTimeout: 5s
 {{- end }}

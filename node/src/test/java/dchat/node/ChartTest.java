@@ -81,6 +81,19 @@ class ChartTest {
   }
 
   @Test
+  void prometheus_can_send_a_token() throws Exception {
+    assertThat(helm("chat", "monitoring: {enabled: true, tokenSecret: scraper}").output())
+        .containsPattern("credentials:\\s+name: \"scraper\"\\s+key: token");
+  }
+
+  @Test
+  void mail_that_is_turned_off_needs_no_sender_and_opens_no_port() throws Exception {
+    assertThat(helm("chat", "mail: {host: none}").output())
+        .containsPattern("DCHAT_MAIL_HOST\\s+value: \"none\"")
+        .doesNotContain("port: 587");
+  }
+
+  @Test
   void the_routes_timeout_can_be_left_out() throws Exception {
     assertThat(helm("chat", EVERYTHING).output()).contains("request: 0s");
     assertThat(helm("chat", EVERYTHING, "--set=route.timeouts=null").output())

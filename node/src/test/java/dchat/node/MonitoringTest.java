@@ -87,6 +87,16 @@ class MonitoringTest {
   }
 
   @Test
+  void panels_by_route_say_that_they_need_a_token() throws Exception {
+    JsonNode dashboard =
+        new ObjectMapper().readTree(Manifests.text(MONITORING.resolve("dchat.json")));
+    assertThat(dashboard.path("panels"))
+        .filteredOn(panel -> panel.path("targets").toString().contains("route"))
+        .isNotEmpty()
+        .allMatch(panel -> panel.path("title").asText().contains("token"));
+  }
+
+  @Test
   void the_documentation_has_exactly_the_metrics_of_a_node() {
     String document = Manifests.text(Path.of("docs", "operate", "monitoring.md"));
     String section = document.substring(document.indexOf("\n## Metrics"));

@@ -39,7 +39,7 @@ public final class MetricsEndpoint extends Endpoint {
   private final Object rendering = new Object();
 
   // The latest page, and how many requests had arrived when its rendering began.
-  private HttpResponse latest = HttpResponse.create();
+  private String latest = "";
   private long covered;
 
   /**
@@ -58,10 +58,15 @@ public final class MetricsEndpoint extends Endpoint {
     return api.resource("/metrics", () -> get(() -> asAnyone(this::metrics)));
   }
 
-  /** Requests that arrive during a rendering share the next one, so none gets stale values. */
   private HttpResponse metrics(Request request) {
-    requireAccess(request);
+    boolean hasToken = checkAccess(request);
     request.parameters();
+    String page = hasToken ? freshPage() : MergedRoutes.of(freshPage());
+    return HttpResponse.create().withEntity(PROMETHEUS_TEXT, page.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Requests that arrive during a rendering share the next one, so none gets stale values. */
+  private String freshPage() {
     long number = requests.incrementAndGet();
     synchronized (rendering) {
       if (covered < number) {
@@ -73,14 +78,25 @@ public final class MetricsEndpoint extends Endpoint {
     }
   }
 
+  /** Returns whether the request has a valid token. Throws if it needs one and has none. */
+  private boolean checkAccess(Request request) {
+    try {
+      requireToken(request);
+      return true;
+    } catch (RuntimeException e) {
+      // Whatever is wrong with a token, the alerts of a scraper that needs none must keep working.
+      if (request.directAddress().filter(settings.metricsWithoutToken()::include).isEmpty()) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
   /**
    * Needs no leader, because the node knows its sessions. A member's session isn't enough, because
    * anyone can register in an open chat.
    */
-  private void requireAccess(Request request) {
-    if (request.directAddress().filter(settings.metricsWithoutToken()::include).isPresent()) {
-      return;
-    }
+  private void requireToken(Request request) {
     if (request.header("Authorization").isEmpty()) {
       throw Problem.of(ProblemType.SIGN_IN_REQUIRED, SEND_TOKEN)
           .with("WWW-Authenticate", "Bearer realm=\"dchat\"")
@@ -91,12 +107,12 @@ public final class MetricsEndpoint extends Endpoint {
     }
   }
 
-  private HttpResponse render() {
+  private String render() {
     Optional<ClusterView> view = await(consensus.cluster().view(ClusterEndpoints.VIEW_TIMEOUT));
     return page(view.orElseGet(() -> new ClusterView(consensus.status(), List.of())));
   }
 
-  private HttpResponse page(ClusterView view) {
+  private String page(ClusterView view) {
     var moment =
         new HttpMeter.Moment(
             view,
@@ -106,7 +122,6 @@ public final class MetricsEndpoint extends Endpoint {
             services.files().health(),
             services.overload().state(),
             services.warnings(view.warnings()).size());
-    return HttpResponse.create()
-        .withEntity(PROMETHEUS_TEXT, meter.page(moment).getBytes(StandardCharsets.UTF_8));
+    return meter.page(moment);
   }
 }
