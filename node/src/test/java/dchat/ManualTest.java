@@ -1,6 +1,7 @@
 package dchat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +55,27 @@ class ManualTest {
     List<Path> pages = pages(ROOT);
     assertThat(pages).contains(ROOT.resolve("README.md"), MANUAL.resolve("README.md"));
     assertThat(brokenLinks(pages)).isEmpty();
+  }
+
+  /** The command that installs a new version resets whatever isn't in the file. */
+  @Test
+  void every_helm_upgrade_uses_the_values_file() throws IOException {
+    for (Path page : pages(ROOT)) {
+      assertThat(Files.readAllLines(page))
+          .as("%s", page)
+          .filteredOn(line -> line.matches(".*helm upgrade .*k8s/chart.*"))
+          .allMatch(line -> line.contains("-f values.yaml") && !line.contains("--reuse-values"));
+    }
+  }
+
+  @Test
+  void the_off_site_recipe_ends_with_a_sign_of_life() throws IOException {
+    List<String> lines = Files.readAllLines(MANUAL.resolve("operate/backup.md"));
+    assertThat(lines)
+        .filteredOn(line -> line.contains("ExecStartPost="))
+        .last(STRING)
+        .contains("curl");
+    assertThat(lines).anyMatch(line -> line.matches(".*dchat hook add .*--expect.*"));
   }
 
   @Test
