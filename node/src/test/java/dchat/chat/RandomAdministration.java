@@ -497,6 +497,10 @@ final class RandomAdministration {
     all.add(1, HealthCommand.RecordBackup.class, HealthCommand.RecordBackup::new);
     all.add(
         1,
+        HealthCommand.RecordFolder.class,
+        () -> new HealthCommand.RecordFolder(a.oneOf("a", "b"), "/mnt", List.of(1L + a.below(9))));
+    all.add(
+        1,
         HealthCommand.UpdateMatters.class,
         () ->
             new HealthCommand.UpdateMatters(
@@ -526,7 +530,7 @@ final class RandomAdministration {
         account ->
             new MailCommand.ProvideAddress(
                 account, a.oneOf("a@example.org", "d@example.org"), a.newId()));
-    all.add(1, MailCommand.RemoveAddress.class, () -> new MailCommand.RemoveAddress(a.session()));
+    all.add(3, MailCommand.RemoveAddress.class, () -> new MailCommand.RemoveAddress(a.session()));
     all.add(
         3,
         MailCommand.ConfirmAddress.class,
