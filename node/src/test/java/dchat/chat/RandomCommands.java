@@ -38,7 +38,11 @@ final class RandomCommands {
 
   private final List<Supplier<? extends LogCommand>> story = new ArrayList<>();
 
-  RandomCommands(RandomChoices choices) {
+  /** The kinds that have changed the chat so far. */
+  private final Set<Class<?>> effective;
+
+  RandomCommands(RandomChoices choices, Set<Class<?>> effective) {
+    this.effective = effective;
     a = choices;
     administration = new RandomAdministration(this, a);
     administration.addAll();
@@ -89,11 +93,9 @@ final class RandomCommands {
         && a.below(8) == 0) {
       return a.flag() ? AddFile.class : AddFilePart.class;
     }
-    // Otherwise a rare kind may be missing from all logs of a run.
-    if (a.below(12) == 0) {
-      List<Class<?>> missing = new ArrayList<>(lots.stream().distinct().toList());
-      a.history.forEach(command -> missing.remove(command.getClass()));
-      return a.any(missing.stream());
+    // Otherwise a rare kind may have no effect in any log of a run.
+    if (a.below(6) == 0) {
+      return a.any(lots.stream().distinct().filter(kind -> !effective.contains(kind)));
     }
     return lots.get(a.below(lots.size()));
   }

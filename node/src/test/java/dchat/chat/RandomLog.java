@@ -71,7 +71,7 @@ final class RandomLog {
     this.random = random;
     this.replica = replica;
     choices = new RandomChoices(random, replica);
-    commands = new RandomCommands(choices);
+    commands = new RandomCommands(choices, effective);
     // With a power of two as the bound, all small seeds would draw the same first number.
     release = random.nextInt(1_000) % FORMATS.size();
   }
