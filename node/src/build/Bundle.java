@@ -115,6 +115,9 @@ final class Bundle {
     // Otherwise each module keeps an object with the full names of its exports.
     options.setRemoveUnusedVariables(CompilerOptions.Reach.ALL);
     options.setFoldConstants(true);
+    options.setInlineVariables(CompilerOptions.Reach.ALL);
+    options.setInlineConstantVars(true);
+    options.setLineLengthThreshold(100_000);
     options.setCollapseVariableDeclarations(true);
     options.setVariableRenaming(VariableRenamingPolicy.ALL);
     options.setOutputCharset(StandardCharsets.UTF_8);
