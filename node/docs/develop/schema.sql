@@ -520,7 +520,9 @@ CREATE TABLE chat_mail_request (
   -- A hash of the address, or an empty text if nothing was sent.
   mailbox   TEXT NOT NULL,
   at        INTEGER NOT NULL,
-  is_stop INTEGER NOT NULL DEFAULT 0
+  is_stop INTEGER NOT NULL DEFAULT 0,
+  recipient TEXT NOT NULL DEFAULT '',
+  secret TEXT NOT NULL DEFAULT ''
 ) STRICT;
 
 -- ==== chat.db: message ====

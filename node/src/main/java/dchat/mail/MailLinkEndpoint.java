@@ -19,6 +19,7 @@ import dchat.service.Outcome;
 import dchat.service.Tokens;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
@@ -59,9 +60,9 @@ public final class MailLinkEndpoint extends Endpoint {
       return to.status() == (confirms ? Status.CONFIRMED : Status.STOPPED);
     }
 
-    /** A confirmation doesn't undo a later stop or refusal. */
+    /** A confirmation doesn't undo a later stop, refusal or change of the address. */
     boolean works() {
-      return !confirms || isDone() || to.status() == Status.UNCONFIRMED;
+      return !confirms || isDone() || to.status() == Status.UNCONFIRMED && !to.address().isEmpty();
     }
 
     MailCommand command() {
@@ -119,7 +120,10 @@ public final class MailLinkEndpoint extends Endpoint {
     Optional<Account> account =
         Numbers.nonNegative(token.split("-", 2)[0]).flatMap(services.accounts()::withId);
     return account.stream()
-        .flatMap(owner -> addresses.all(owner.id()).stream())
+        .flatMap(
+            owner ->
+                Stream.concat(
+                    addresses.all(owner.id()).stream(), addresses.unanswered(owner.id()).stream()))
         .filter(to -> to.status() != Status.REMOVED)
         .map(to -> new Link(to, account.get().name(), hash.equals(Tokens.hash(to.confirmPath()))))
         .filter(link -> link.confirms() || hash.equals(Tokens.hash(link.to().stopPath())))

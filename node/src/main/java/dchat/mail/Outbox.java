@@ -90,9 +90,10 @@ final class Outbox {
    * @param commit returns whether the command was applied
    */
   void look(Predicate<RecordMail> commit) {
-    // COMPAT(0.12.0): its nodes can't read a bounce, which must not hold up the other records.
-    record(commit, kind -> kind != Kind.BOUNCED);
-    record(commit, kind -> kind == Kind.BOUNCED);
+    List<Key> done = unrecorded.keySet().stream().limit(RecordMail.MAX_OUTCOMES).toList();
+    if (!done.isEmpty() && record(commit, done.stream().map(unrecorded::get).toList())) {
+      done.forEach(unrecorded::remove);
+    }
     queue(Topic.CONFIRMATION, due.candidates(Topic.CONFIRMATION));
     if (Math.abs(clock.millis() - lookedAtMillis) >= MESSAGES_EVERY.toMillis()) {
       lookedAtMillis = clock.millis();
@@ -100,16 +101,22 @@ final class Outbox {
     }
   }
 
-  private void record(Predicate<RecordMail> commit, Predicate<Kind> kinds) {
-    List<Key> done =
-        unrecorded.keySet().stream()
-            .filter(key -> kinds.test(unrecorded.get(key).kind()))
-            .limit(RecordMail.MAX_OUTCOMES)
+  private static boolean record(Predicate<RecordMail> commit, List<Outcome> outcomes) {
+    // COMPAT(0.12.0): its nodes can't read a bounce, so the mail counts as sent.
+    List<Outcome> readable =
+        outcomes.stream()
+            .map(
+                it ->
+                    it.kind() != Kind.BOUNCED
+                        ? it
+                        : new Outcome(
+                            it.account(),
+                            it.since(),
+                            it.index() == 0 ? Kind.CONFIRMATION : Kind.MESSAGES,
+                            it.index()))
             .toList();
-    if (!done.isEmpty()
-        && commit.test(new RecordMail(done.stream().map(unrecorded::get).toList()))) {
-      done.forEach(unrecorded::remove);
-    }
+    return commit.test(new RecordMail(outcomes))
+        || !readable.equals(outcomes) && commit.test(new RecordMail(readable));
   }
 
   private synchronized void queue(Topic topic, List<MailAddress> candidates) {
@@ -172,6 +179,10 @@ final class Outbox {
       String answer = result.answer().replace(letter.mail().to(), "ADDRESS");
       LOG.warn("the mail server didn't accept a mail for account {}: {}", key.account(), answer);
     }
+    failuresInARow = result instanceof Result.Sent ? 0 : failuresInARow + 1;
+    if (failuresInARow > 0 && failuresInARow % MAX_FAILURES == 0) {
+      waiting.get(key.topic()).clear();
+    }
     switch (result) {
       case Result.Sent _ -> {
         outcomes.sent();
@@ -204,14 +215,10 @@ final class Outbox {
     } else {
       retries.put(
           key, new Retry(before.firstMillis(), now, mayHaveArrived || before.mayHaveArrived()));
-      if (++failuresInARow % MAX_FAILURES == 0) {
-        waiting.get(key.topic()).clear();
-      }
     }
   }
 
   private void finish(Key key, Kind kind, Letter letter) {
-    failuresInARow = 0;
     retries.remove(key);
     // A confirmation is about no message, and its address may have been confirmed meanwhile.
     long index = key.topic() == Topic.MESSAGES ? letter.sent().index() : 0;

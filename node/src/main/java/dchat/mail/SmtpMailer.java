@@ -12,6 +12,7 @@ import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -30,9 +31,11 @@ final class SmtpMailer implements Mailer {
 
   private static final Pattern PERMANENT = Pattern.compile("5\\d\\d");
 
-  /** There is no one code for it: servers also use 5.7.1, and name the sender in their text. */
+  /** Servers also use 5.7.1 for it, and then name our address. */
   private static final Pattern ABOUT_SENDER =
-      Pattern.compile("(?i)^530|^5\\d\\d[ -]5\\.1\\.[078]\\b|sender|send ?as");
+      Pattern.compile("(?i)^530|^5\\d\\d[ -]5\\.1\\.[078]\\b|send ?as");
+
+  private static final Pattern ABOUT_MAILBOX = Pattern.compile("552|5\\d\\d[ -]5\\.2\\.[1-3]\\b");
 
   private static final int MAX_ANSWER_CHARACTERS = 500;
 
@@ -170,9 +173,15 @@ final class SmtpMailer implements Mailer {
     }
     // The recipient's address may contain any word.
     String words = text.replace(mail.to(), "");
-    return ABOUT_SENDER.matcher(words).find() || words.contains(sender)
-        ? new Result.SenderRefused(text)
-        : new Result.Refused(text);
+    if (ABOUT_SENDER.matcher(words).find() || words.contains(sender)) {
+      return new Result.SenderRefused(text);
+    }
+    // After the recipient, a refusal may be about all mails, such as a daily limit.
+    boolean isAboutRecipient =
+        stage == Stage.RECIPIENT
+            ? !words.toLowerCase(Locale.ROOT).contains("sender")
+            : ABOUT_MAILBOX.matcher(text).lookingAt() || text.contains(mail.to());
+    return isAboutRecipient ? new Result.Refused(text) : new Result.Deferred(text);
   }
 
   private String answer(String text) {

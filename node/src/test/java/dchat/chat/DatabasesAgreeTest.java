@@ -156,7 +156,8 @@ class DatabasesAgreeTest {
       answers.add(new PageHistory(chat).since(account, 0, Long.MAX_VALUE, 100));
       answers.add(pages.statuses(account, LongStream.range(1, 500).boxed().toList()));
       answers.add(push.devicesOf(account));
-      answers.add(addresses.of(account));
+      answers.add(addresses.all(account));
+      answers.add(addresses.unanswered(account));
       answers.add(addresses.isBot(account));
       answers.add(new DueQueries(chat).mailbox(DueQueries.Topic.MESSAGES, account).isPresent());
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));

@@ -54,7 +54,8 @@ class EarlierFormatsTest {
       case "chat_conversation" -> row.replaceFirst("\\|1$", "");
       case "chat_event" -> row.replaceFirst("\\|null\\|null$", "");
       case "chat_mail" -> row.replaceFirst("\\|0\\|0$", "");
-      case "chat_password", "chat_mail_request" -> row.replaceFirst("\\|0$", "");
+      case "chat_mail_request" -> row.replaceFirst("\\|0\\|\\|$", "");
+      case "chat_password" -> row.replaceFirst("\\|0$", "");
       default -> row;
     };
   }

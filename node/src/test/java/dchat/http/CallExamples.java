@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.Role;
+import dchat.chat.mail.LastAddress;
 import dchat.chat.mail.MailAddress;
-import dchat.chat.mail.MailAddresses;
 import dchat.http.HttpFixture.Reply;
 import dchat.mail.TestMailServer;
 import dchat.push.FakePushService;
@@ -194,7 +194,7 @@ final class CallExamples {
       transcript.supply("$RECOVERY", reply.json().at("/recoveryCodes/0").asText());
     }
     if (reply.body().contains("\"unconfirmed\"")) {
-      MailAddress to = new MailAddresses(chat.node.queries).of(chat.account("bob")).orElseThrow();
+      MailAddress to = LastAddress.of(chat.node.queries, chat.account("bob")).orElseThrow();
       transcript.supply("$LINK", to.confirmPath().substring("/mail/".length()));
     }
     if (reply.body().startsWith("{")) {

@@ -13,8 +13,8 @@ import dchat.chat.command.Origin;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
 import dchat.chat.command.SsoCommand;
+import dchat.chat.mail.LastAddress;
 import dchat.chat.mail.MailAddress;
-import dchat.chat.mail.MailAddresses;
 import dchat.http.HttpFixture.Reply;
 import dchat.http.message.Json;
 import dchat.mail.TestMailServer;
@@ -45,7 +45,7 @@ class MailAddressTest extends HttpTest {
   }
 
   private MailAddress stored(String name) {
-    return new MailAddresses(node.queries).of(chat.account(name)).orElseThrow();
+    return LastAddress.of(node.queries, chat.account(name)).orElseThrow();
   }
 
   private String status() {
@@ -140,11 +140,14 @@ class MailAddressTest extends HttpTest {
   @Test
   void a_stranger_who_stops_a_confirmation_gets_no_other() {
     set(bob, "stranger@example.org");
-    press(stored("bob").stopPath());
+    MailAddress asked = stored("bob");
     bob.delete(EMAIL);
+    assertThat(press(asked.confirmPath()).status()).isEqualTo(404);
+    assertThat(press(asked.stopPath()).body()).contains("are stopped");
 
     assertProblem(set(bob, "Stranger+x@example.org"), 422, "invalid-address", "address");
     assertThat(set(olga, "stranger@example.org").status()).isEqualTo(200);
+    assertThat(set(bob, "st.ranger@example.org").status()).isEqualTo(200);
   }
 
   @Test
@@ -263,7 +266,7 @@ class MailAddressTest extends HttpTest {
 
     assertThat(olga.delete("/v1/accounts/bob").status()).isEqualTo(200);
 
-    assertThat(new MailAddresses(node.queries).of(to.account())).isEmpty();
+    assertThat(LastAddress.of(node.queries, to.account())).isEmpty();
   }
 
   @Test

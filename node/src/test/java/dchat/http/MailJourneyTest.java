@@ -2,7 +2,7 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.mail.MailAddresses;
+import dchat.chat.mail.LastAddress;
 import dchat.mail.TestMailServer;
 import dchat.mail.TestMailServer.Received;
 import dchat.raft.cluster.Warning;
@@ -70,8 +70,7 @@ class MailJourneyTest extends HttpTest {
   /** Returns whether the mail is recorded. */
   private boolean passMinutes() {
     node.nowMillis += Duration.ofMinutes(2).toMillis();
-    return new MailAddresses(node.queries).of(chat.account("bob")).orElseThrow().mailedAtMillis()
-        > 0;
+    return LastAddress.of(node.queries, chat.account("bob")).orElseThrow().mailedAtMillis() > 0;
   }
 
   private void press(String link) {

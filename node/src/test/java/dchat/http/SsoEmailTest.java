@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.Policy;
+import dchat.chat.mail.LastAddress;
 import dchat.chat.mail.MailAddress;
-import dchat.chat.mail.MailAddresses;
 import dchat.mail.TestMailServer;
 import java.time.Duration;
 import java.util.Map;
@@ -36,8 +36,7 @@ class SsoEmailTest extends SsoTest {
   }
 
   private Optional<MailAddress> stored() {
-    return new MailAddresses(node.queries)
-        .of(node.services.accounts().named("ann").orElseThrow().id());
+    return LastAddress.of(node.queries, node.services.accounts().named("ann").orElseThrow().id());
   }
 
   private void changeAtProvider(String address, boolean isVerified) {
@@ -73,6 +72,14 @@ class SsoEmailTest extends SsoTest {
     changeAtProvider("ann.lee@example.org", true);
 
     assertThat(address(signIn("ann"))).isEqualTo("confirmed ann@home.example");
+  }
+
+  @Test
+  void typing_the_same_address_makes_it_ones_own() {
+    Person ann = signIn("ann");
+    ann.put(EMAIL, "{\"address\":\"ann@example.org\"}");
+    policy("sso.email", "ignore");
+    assertThat(address(ann)).isEqualTo("confirmed ann@example.org");
   }
 
   @Test

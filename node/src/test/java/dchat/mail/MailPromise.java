@@ -66,7 +66,7 @@ final class MailPromise {
     }
   }
 
-  private record Delivery(String id, long index, long first) {}
+  private record Delivery(String id, long index, long first, boolean isRefused) {}
 
   /** The mails about one thing. */
   private static final class Series {
@@ -164,7 +164,7 @@ final class MailPromise {
         (about, one) -> {
           if (one.unrecorded != null) {
             one.covered = Math.max(one.covered, one.unrecorded.index());
-            one.recordedAt = now;
+            one.recordedAt = one.unrecorded.isRefused() ? one.recordedAt : now;
             one.unrecorded = null;
             one.forgotten = null;
             awaitsConfirmation &= about != About.CONFIRMATION;
@@ -255,7 +255,8 @@ final class MailPromise {
     reached.add(result.getClass().getSimpleName());
     if (result instanceof Result.Sent || result instanceof Result.Refused) {
       note(about, one, now);
-      one.unrecorded = new Delivery(mail.id(), index, isCertain ? first : -1);
+      one.unrecorded =
+          new Delivery(mail.id(), index, isCertain ? first : -1, result instanceof Result.Refused);
       one.failingSince = 0;
     } else if (one.failingSince == 0) {
       one.failingSince = now;

@@ -11,8 +11,8 @@ import dchat.chat.command.Mentioning;
 import dchat.chat.command.Mentions;
 import dchat.chat.command.PagingCommand;
 import dchat.chat.command.ThreadRef;
+import dchat.chat.mail.LastAddress;
 import dchat.chat.mail.MailAddress;
-import dchat.chat.mail.MailAddresses;
 import dchat.mail.Mailer.Mail;
 import dchat.mail.Mailer.Result;
 import dchat.service.MailOutcomes;
@@ -260,10 +260,10 @@ class OutboxTest {
   @Test
   void a_full_mailbox_ends_one_mail_and_is_no_outage() {
     server = mail -> new Result.Refused("552 5.2.2 full");
-    for (int days = 1; days <= 3; days++) {
+    for (int mails = 1; mails <= 3; mails++) {
       mention("ann");
-      pass(2 * DAY);
-      assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED)).isEqualTo(days);
+      pass(6 * HOUR);
+      assertThat(chat.outcomes.total(MailOutcomes.Kind.FAILED)).isEqualTo(mails);
     }
     assertThat(address("bob").hasBounced()).isTrue();
 
@@ -347,8 +347,7 @@ class OutboxTest {
     server = mail -> new Result.NoSuchAddress("550 5.1.1");
     mention("ann");
     pass(HOUR);
-    assertThat(
-            new MailAddresses(chat.node.queries).of(chat.account("bob")).map(MailAddress::status))
+    assertThat(LastAddress.of(chat.node.queries, chat.account("bob")).map(MailAddress::status))
         .contains(MailAddress.Status.REFUSED);
     assertThat(chat.outcomes.total(MailOutcomes.Kind.REFUSED)).isEqualTo(1);
   }
@@ -394,7 +393,7 @@ class OutboxTest {
   }
 
   private MailAddress address(String name) {
-    return new MailAddresses(chat.node.queries).of(chat.account(name)).orElseThrow();
+    return LastAddress.of(chat.node.queries, chat.account(name)).orElseThrow();
   }
 
   private long mention(String author) {

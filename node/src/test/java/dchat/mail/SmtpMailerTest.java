@@ -120,6 +120,7 @@ class SmtpMailerTest {
     "554 5.7.1 Relay access denied for 550 5.1.1, Refused",
     "552 5.2.2 <sender@example.org>: Mailbox full, Refused",
     "450 4.1.1 Try later, Deferred",
+    "550 5.7.1 The sender is not allowed to write to this group, Deferred",
     "550 No, Refused"
   })
   void the_answer_to_a_recipient_says_whose_fault_it_is(String answer, String meaning) {
@@ -132,6 +133,8 @@ class SmtpMailerTest {
     "554 5.2.252 SendAsDenied, SenderRefused",
     "554 Message rejected. These identities failed the check: chat@example.org, SenderRefused",
     "554 Message rejected. These identities failed the check: ann@example.org, Refused",
+    "550 5.4.5 Daily sending limit exceeded, Deferred",
+    "552 5.2.2 Mailbox full, Refused",
     "451 4.3.0 Queue file write error, Deferred"
   })
   void so_does_the_answer_to_the_message(String answer, String meaning) {

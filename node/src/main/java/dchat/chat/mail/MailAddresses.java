@@ -4,7 +4,6 @@ import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.account.AccountKinds;
 import dchat.chat.event.PublicHistory;
 import java.util.List;
-import java.util.Optional;
 
 /** Reads the e-mail addresses of accounts. All methods block on the disk. */
 public final class MailAddresses {
@@ -15,21 +14,26 @@ public final class MailAddresses {
     reading = history.reading();
   }
 
-  /** Returns the address that an account has set last, whatever its status. */
-  public Optional<MailAddress> of(long account) {
-    return all(account).reversed().stream()
-        .filter(found -> found.status() != MailAddress.Status.REMOVED)
-        .findFirst();
-  }
-
   /** Returns an account's address, and then the one that waits to replace it. */
   public List<MailAddress> all(long account) {
+    return select(MailAddress.OF_ACCOUNT, account);
+  }
+
+  /** Returns the recent confirmations that nobody has answered, without their addresses. */
+  public List<MailAddress> unanswered(long account) {
+    String query =
+        """
+        SELECT account, '' AS address, secret, log_index AS since, at,
+          CASE is_stop WHEN 1 THEN 'stopped' ELSE 'unconfirmed' END AS status, 0 AS to_confirm,
+          0 AS has_bounced, 0 AS mailed_index, 0 AS mailed_at, 0 AS is_provided
+        FROM chat_mail_request WHERE account = ? AND recipient <> '' ORDER BY log_index DESC
+        """;
+    return select(query, account);
+  }
+
+  private List<MailAddress> select(String query, long account) {
     return reading.withHandle(
-        handle ->
-            handle
-                .select(MailAddress.OF_ACCOUNT, account)
-                .map((row, context) -> MailAddress.of(row))
-                .list());
+        handle -> handle.select(query, account).map((row, context) -> MailAddress.of(row)).list());
   }
 
   /** Returns whether an account belongs to a program, which needs neither session nor address. */

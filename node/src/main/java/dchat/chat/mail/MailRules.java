@@ -1,7 +1,5 @@
 package dchat.chat.mail;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
 import dchat.chat.account.AccountKinds;
@@ -17,37 +15,25 @@ import dchat.chat.command.MailCommand.RecordMail;
 import dchat.chat.command.MailCommand.SetAddress;
 import dchat.chat.command.MailCommand.StopMail;
 import dchat.chat.command.Policy;
-import dchat.chat.command.Sha256;
 import dchat.chat.mail.MailAddress.Status;
 import dchat.storage.Statements;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
 /** The rules for the e-mail addresses of accounts. */
 public final class MailRules {
-  /** The confirmations that an account may ask for in a day. */
-  public static final int PER_ACCOUNT = 5;
-
-  /** Those that a mailbox gets in a day. One account alone can't use them up. */
-  static final int PER_MAILBOX = PER_ACCOUNT + 1;
-
-  private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
-
-  /** Not for ever, because people also stop their own confirmation by mistake. */
-  private static final long STOP_MILLIS = 30 * DAY_MILLIS;
-
   private final CommandBatch batch;
   private final Statements sql;
   private final MailTables tables;
+  private final Confirmations confirmations;
 
   /** Creates the rules for the commands of this batch. */
   public MailRules(CommandBatch batch) {
     this.batch = batch;
     sql = batch.tables().sql();
     tables = new MailTables(sql);
+    confirmations = new Confirmations(sql, batch.ruleSet().remembersMailChoices());
   }
 
   /** Sets an address. The session has been checked. */
@@ -60,21 +46,21 @@ public final class MailRules {
     Optional<MailAddress> same =
         old.stream().filter(it -> it.address().equalsIgnoreCase(command.address())).findFirst();
     if (same.filter(MailRules::isConfirmed).isPresent()) {
+      // That either cancels a change, or makes the provider's address the person's own.
+      boolean adopts = old.size() == 1 && same.get().isProvided();
+      if (adopts) {
+        tables.adopt(account);
+      }
       tables.deleteNext(account);
-      return new Accepted(now.index(), old.size() == 1);
+      return new Accepted(now.index(), old.size() == 1 && !adopts);
     }
-    String mailbox = mailbox(command.address());
-    if (isStopped(account, mailbox, now)) {
-      return new Rejected(Reason.CONFIRMATIONS_STOPPED);
+    Optional<Reason> refusal = confirmations.refusal(account, command.address(), now);
+    if (refusal.isPresent()) {
+      return new Rejected(refusal.get());
     }
-    if (requests("account", account, now) >= PER_ACCOUNT) {
-      return new Rejected(Reason.TOO_MANY_CONFIRMATIONS);
-    }
-    // A refusal would reveal that other accounts use this address.
-    boolean sends = requests("mailbox", mailbox, now) < PER_MAILBOX;
-    remember(account, sends ? mailbox : "", false, now);
     // The links of earlier mails to the same address keep working.
     String secret = same.map(MailAddress::secret).orElse(command.secret());
+    boolean sends = confirmations.request(account, command.address(), secret, now);
     if (old.stream().anyMatch(MailRules::isConfirmed) && batch.ruleSet().remembersMailChoices()) {
       tables.deleteNext(account);
       tables.insertNext(account, command.address(), secret, now);
@@ -123,6 +109,7 @@ public final class MailRules {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
     }
     MailAddress to = found.get();
+    confirmations.answered(to);
     tables.deleteNext(to.account());
     tables.use(to.account(), to.address(), to.secret(), to.since(), false, now);
     return new Accepted(now.index(), false);
@@ -131,13 +118,12 @@ public final class MailRules {
   /** Stops mails until the account sets and confirms an address again. */
   public ChatResult stop(StopMail command, Moment now) throws SQLException {
     Optional<MailAddress> found = addressed(command.account(), command.since());
-    if (found.isEmpty()) {
+    boolean wasRequested = confirmations.stop(command.account(), command.since());
+    if (found.isPresent()) {
+      change(found.get(), Status.STOPPED);
+    } else if (!wasRequested) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
     }
-    if (found.get().status() == Status.UNCONFIRMED && batch.ruleSet().remembersMailChoices()) {
-      remember(command.account(), mailbox(found.get().address()), true, now);
-    }
-    change(found.get(), Status.STOPPED);
     return new Accepted(now.index(), false);
   }
 
@@ -149,7 +135,7 @@ public final class MailRules {
         record(outcome, found.get(), now);
       }
     }
-    forgetOldRequests(now);
+    confirmations.forgetOld(now);
     return new Accepted(now.index(), false);
   }
 
@@ -161,7 +147,8 @@ public final class MailRules {
         boolean hasBounced = outcome.kind() == Kind.BOUNCED;
         if (hasBounced && to.toConfirm()) {
           change(to, to.status());
-        } else if (!tables.advance(to.account(), to.since(), outcome.index(), now)) {
+        } else if (!tables.advance(
+            to, outcome.index(), hasBounced ? to.mailedAtMillis() : now.atMillis())) {
           return;
         }
         tables.set(to.account(), to.since(), "has_bounced", hasBounced ? 1L : 0L);
@@ -207,48 +194,5 @@ public final class MailRules {
 
   private boolean isBot(long account) throws SQLException {
     return sql.exists("SELECT 1 WHERE ? IN " + AccountKinds.BOTS, account);
-  }
-
-  private void remember(long account, String mailbox, boolean isStop, Moment now)
-      throws SQLException {
-    forgetOldRequests(now);
-    sql.update(
-        "INSERT INTO chat_mail_request (log_index, account, mailbox, at, is_stop) VALUES (?, ?, ?,"
-            + " ?, ?)",
-        now.index(),
-        account,
-        mailbox,
-        now.atMillis(),
-        isStop ? 1L : 0L);
-  }
-
-  private boolean isStopped(long account, String mailbox, Moment now) throws SQLException {
-    return sql.exists(
-        "SELECT 1 FROM chat_mail_request WHERE is_stop = 1 AND account = ? AND mailbox = ? AND at >"
-            + " ?",
-        account,
-        mailbox,
-        now.atMillis() - STOP_MILLIS);
-  }
-
-  private int requests(String column, Object value, Moment now) throws SQLException {
-    String count =
-        "SELECT count(*) FROM chat_mail_request WHERE is_stop = 0 AND at > ? AND "
-            + column
-            + " = ?";
-    return sql.first(count, row -> row.getInt(1), now.atMillis() - DAY_MILLIS, value).orElseThrow();
-  }
-
-  private void forgetOldRequests(Moment now) throws SQLException {
-    sql.update(
-        "DELETE FROM chat_mail_request WHERE at <= ? AND is_stop = 0 OR at <= ?",
-        now.atMillis() - DAY_MILLIS,
-        now.atMillis() - STOP_MILLIS);
-  }
-
-  /** Ignores case, dots and a tag after a plus, as many providers do. */
-  private static String mailbox(String address) {
-    String plain = Statements.lower(address).replaceFirst("\\+.*@", "@").replace(".", "");
-    return HexFormat.of().formatHex(Sha256.of(plain.getBytes(UTF_8)));
   }
 }

@@ -87,18 +87,22 @@ public record MailTables(Statements sql) {
   }
 
   /** Records a mail about the messages up to this index, and returns whether that was news. */
-  boolean advance(long account, long since, long index, Moment now) throws SQLException {
+  boolean advance(MailAddress to, long index, long mailedAtMillis) throws SQLException {
     return sql.update(
             """
             UPDATE chat_mail SET mailed_index = ?, mailed_at = ?
             WHERE account = ? AND since = ? AND mailed_index < ?
             """,
             index,
-            now.atMillis(),
-            account,
-            since,
+            mailedAtMillis,
+            to.account(),
+            to.since(),
             index)
         > 0;
+  }
+
+  void adopt(long account) throws SQLException {
+    sql.update("UPDATE chat_mail SET is_provided = 0 WHERE account = ?", account);
   }
 
   void deleteNext(long account) throws SQLException {
@@ -125,7 +129,12 @@ public record MailTables(Statements sql) {
   /** Keeps a restored chat from sending anything about the time before its backup. */
   public void restored() throws SQLException {
     sql.execute("DELETE FROM chat_mail_next");
-    sql.execute("DELETE FROM chat_mail WHERE status = 'unconfirmed'");
+    // The provider's address must not take the place of one that the person has chosen.
+    sql.execute(
+        """
+        UPDATE chat_mail SET status = 'removed', address = '', secret = '', to_confirm = 0
+        WHERE status = 'unconfirmed'
+        """);
     sql.execute("UPDATE chat_mail SET mailed_index = (SELECT log_index FROM chat_applied)");
   }
 }

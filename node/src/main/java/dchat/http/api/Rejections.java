@@ -115,8 +115,8 @@ public final class Rejections {
       case CONFIRMATIONS_STOPPED ->
           Problem.of(
                   ProblemType.INVALID_ADDRESS,
-                  "Somebody at this address has stopped your confirmations for 30 days. Check its"
-                      + " spelling.")
+                  "Somebody at this address has stopped your confirmations for up to 30 days. Check"
+                      + " its spelling.")
               .about("address");
       case TOO_MANY_CODES -> Problem.of(ProblemType.TOO_MANY_ATTEMPTS, "Too many wrong codes.");
       case TWO_FACTOR_REQUIRED ->

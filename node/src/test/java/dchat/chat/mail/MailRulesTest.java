@@ -28,7 +28,6 @@ class MailRulesTest {
   @TempDir Path folder;
   private ChatFixture node;
   private People people;
-  private MailAddresses addresses;
 
   @BeforeEach
   void open() {
@@ -36,7 +35,6 @@ class MailRulesTest {
     people = new People(node);
     people.join("olga");
     people.join("bob");
-    addresses = new MailAddresses(node.queries);
   }
 
   @AfterEach
@@ -49,7 +47,7 @@ class MailRulesTest {
   }
 
   private MailAddress of(String name) {
-    return addresses.of(people.account(name)).orElseThrow();
+    return LastAddress.of(node.queries, people.account(name)).orElseThrow();
   }
 
   private void record(long since, Kind kind, long index) {
@@ -117,7 +115,7 @@ class MailRulesTest {
 
   @Test
   void an_account_gets_five_confirmations_a_day_even_if_it_removes_its_address() {
-    for (int i = 0; i < MailRules.PER_ACCOUNT; i++) {
+    for (int i = 0; i < Confirmations.PER_ACCOUNT; i++) {
       people.accepted(set("bob", i + "@example.org"));
       people.accepted(new RemoveAddress(people.session("bob")));
     }
@@ -138,7 +136,7 @@ class MailRulesTest {
 
   @Test
   void a_mailbox_gets_six_confirmations_a_day_and_nobody_learns_of_the_others() {
-    for (int i = 0; i < MailRules.PER_ACCOUNT; i++) {
+    for (int i = 0; i < Confirmations.PER_ACCOUNT; i++) {
       people.accepted(set("bob", "Some.One+" + i + "@example.org"));
     }
     people.accepted(set("olga", "someone@example.org"));

@@ -25,7 +25,7 @@ import dchat.chat.command.TwoFactorCommand.OfferSecret;
 import dchat.chat.command.TwoFactorCommand.Purpose;
 import dchat.chat.command.TwoFactorCommand.Secret;
 import dchat.chat.command.TwoFactorCommand.UseCode;
-import dchat.chat.mail.MailAddresses;
+import dchat.chat.mail.LastAddress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -138,8 +138,8 @@ class BackupFileTest {
     target.chat.restore(BackupFile.check(file), RestoredAccess.Tokens.KEEP);
 
     long end = source.chat.lastAppliedIndex();
-    assertThat(new MailAddresses(source.queries).of(2)).isPresent();
-    assertThat(new MailAddresses(target.queries).of(2).map(to -> to.mailedIndex()))
+    assertThat(LastAddress.of(source.queries, 2)).isPresent();
+    assertThat(LastAddress.of(target.queries, 2).map(to -> to.mailedIndex()))
         .isEqualTo(confirmed ? Optional.of(end) : Optional.empty());
   }
 
