@@ -141,7 +141,12 @@ public final class MailLinkEndpoint extends Endpoint {
         : page(
             StatusCodes.OK,
             "Stop these e-mails?",
-            "You'll get no more e-mails about the account <b>%s</b>.".formatted(link.name()),
+            "You'll get no more e-mails about the account <b>%s</b>.%s"
+                .formatted(
+                    link.name(),
+                    link.to().status() == Status.UNCONFIRMED
+                        ? " It can't use this address for up to 30 days."
+                        : ""),
             BUTTON.formatted("Stop e-mails"));
   }
 
@@ -155,7 +160,7 @@ public final class MailLinkEndpoint extends Endpoint {
         : page(
             StatusCodes.OK,
             "E-mails are stopped",
-            "To get them again, enter your address in the chat.",
+            "If the account is yours, you can set an address in the chat again.",
             TO_CHAT);
   }
 

@@ -24,10 +24,10 @@ final class SmtpMailer implements Mailer {
   /**
    * Leaves out 5.1.0, 5.1.7 and 5.1.8. Postfix rejects the sender with those, and does so only
    * after {@code RCPT}, so a wrong {@code from} would switch off everybody's address. Microsoft 365
-   * answers 5.4.1 for an unknown recipient.
+   * answers 5.4.1 for an unknown recipient, but also when it refuses to relay.
    */
   private static final Pattern NO_SUCH_ADDRESS =
-      Pattern.compile("5\\d\\d[ -]5\\.(1\\.([1-6]|10)|4\\.1)\\b");
+      Pattern.compile("5\\d\\d[ -]5\\.(1\\.([1-6]|10)|4\\.1(?!.*(?i: relay)))\\b");
 
   private static final Pattern PERMANENT = Pattern.compile("5\\d\\d");
 

@@ -121,6 +121,7 @@ class SmtpMailerTest {
     "552 5.2.2 <sender@example.org>: Mailbox full, Refused",
     "450 4.1.1 Try later, Deferred",
     "550 5.7.1 The sender is not allowed to write to this group, Deferred",
+    "550 5.4.1 Relay Access Denied, Refused",
     "550 No, Refused"
   })
   void the_answer_to_a_recipient_says_whose_fault_it_is(String answer, String meaning) {

@@ -82,7 +82,7 @@ export function EmailDialog({ model, actions, ...state }) {
           { class: 'buttons' },
           email.status !== 'confirmed' && h('button', null, 'Send the confirmation again'),
           email.inUse && button(`Keep ${email.inUse}`, () => submit({ address: email.inUse })),
-          button('Remove address', () => submit({})),
+          button(email.inUse ? 'Remove both' : 'Remove address', () => submit({})),
         ),
       ],
       field('Your e-mail address', {

@@ -69,7 +69,7 @@ class OldBackupTest {
               + " ('SELECT * FROM chat_page WHERE state NOT IN (''waiting'', ''restored'')'),"
               + " ('SELECT hook, pages, expect_ms, heard_at, silent FROM chat_hook_alarm'),"
               + " ('SELECT account, address, status, secret, since, at, to_confirm, mailed_at,"
-              + " read_index FROM chat_mail WHERE status <> ''unconfirmed'''),"
+              + " read_index FROM chat_mail WHERE status NOT IN (''unconfirmed'', ''removed'')'),"
               + " ('SELECT account, secret, used_step FROM chat_two_factor'),"
               + " ('SELECT id, kind, state, name, topic, owner FROM chat_conversation')";
       for (var table : expected.rows(tables)) {

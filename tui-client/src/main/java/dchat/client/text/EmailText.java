@@ -33,7 +33,13 @@ public final class EmailText {
         };
     return Stream.concat(
             Stream.of(template.formatted(email.address(), command)),
-            email.inUse().map(old -> "e-mail notifications still go to " + old).stream())
+            email
+                .inUse()
+                .map(
+                    old ->
+                        "e-mail notifications still go to %2$s; %1$s %2$s keeps it"
+                            .formatted(command, old))
+                .stream())
         .toList();
   }
 }
