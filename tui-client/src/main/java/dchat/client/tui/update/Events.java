@@ -98,6 +98,9 @@ final class Events {
     if (event.archived().isPresent() && conversation.equals(after.chat().current())) {
       after = RoomLookup.sayIfArchived(after);
     }
+    if (event.type() == ChatEvent.Type.CHAT && model.link().isNew(event.index())) {
+      after = Rooms.reopen(after, conversation::equals);
+    }
     boolean wrote =
         event.type() == ChatEvent.Type.CHAT
             && model.reader().is(event.user())

@@ -10,11 +10,14 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.PaneChanges;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Settings;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,8 +87,25 @@ final class Rooms {
         name.isDirect()
             ? "the next message"
             : "a message that mentions you or /join " + name.name();
-    return away.ui(away.ui().settings(closed))
+    // Otherwise its unread messages would open it again at once.
+    Model read =
+        name.isDirect()
+            ? away.change(Place.of(name), room -> room.cleared(model.chat().lastIndex()))
+            : away;
+    return read.ui(read.ui().settings(closed))
         .note(name.label() + " is closed; " + back + " opens it again");
+  }
+
+  /** Puts the closed direct conversations that have a new message back on the list. */
+  static Model reopen(Model model, Predicate<ConversationId> hasNews) {
+    Settings settings = model.ui().settings();
+    Set<ConversationId> rest =
+        settings.closed().stream()
+            .filter(id -> !(id.isDirect() && model.chat().has(id) && hasNews.test(id)))
+            .collect(Collectors.toSet());
+    return rest.equals(settings.closed())
+        ? model
+        : model.ui(model.ui().settings(settings.closed(rest)));
   }
 
   /** Goes to the room of a command that creates one, unless the reader has gone on meanwhile. */

@@ -359,6 +359,7 @@ public final class Update {
       after = after.outbox(after.outbox().without(line.id()));
     }
     Chat chat = after.chat();
+    after = Rooms.reopen(after, id -> chat.room(id).main().unread() > 0);
     Stream<ConversationId> unlisted =
         chat.ids().stream()
             .filter(id -> chat.room(id).isArchived() || chat.room(id).gone().isPresent());

@@ -8,10 +8,13 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** How users arrange their list of conversations. */
 class ListingTest {
+  private static final ConversationId BOB = ConversationId.direct("bob");
+
   private final TestClient c =
       TestClient.live(80, 24, "docs", "ops").signedIn(new Session("ann", "token"));
 
@@ -76,5 +79,34 @@ class ListingTest {
     assertThat(c.model.listing().ids())
         .map(ConversationId::key)
         .containsExactly("general", "docs", "ops", "@bob");
+  }
+
+  @Test
+  void a_closed_direct_conversation_returns_although_it_is_muted() {
+    Account ann = new Account(80, 24).chatter("@bob", 1).connect();
+    ann.enter("/dm bob").enter("/mute").enter("/close").chatter("@bob", 1);
+    assertThat(ann.c.model.listing().ids()).contains(BOB);
+
+    ann.enter("/dm bob").enter("/close").connect();
+    assertThat(ann.c.model.listing().ids()).doesNotContain(BOB);
+    ann.disconnect();
+    ann.chatter("@bob", 1).connect();
+    assertThat(ann.c.model.listing().ids()).contains(BOB);
+  }
+
+  @Test
+  void a_direct_conversation_that_has_returned_stays_when_another_device_reads_it() {
+    Account ann = new Account(80, 24).chatter("@bob", 1).connect();
+    ann.enter("/dm bob").enter("/close");
+    ann.move(BOB, ann.post("@bob", "one more thing", Optional.empty()), false);
+    assertThat(ann.settle().c.model.listing().ids()).contains(BOB);
+  }
+
+  @Test
+  void closing_hides_a_direct_conversation_with_unread_messages() {
+    Account ann = new Account(80, 24).chatter("@bob", 80).connect();
+    ann.enter("/dm bob").enter("/close");
+    assertThat(ann.c.model.listing().ids()).doesNotContain(BOB);
+    assertThat(ann.marker(BOB)).isGreaterThanOrEqualTo(80);
   }
 }

@@ -330,7 +330,11 @@ final class RandomUser {
                 "/create new" + ++words + colleague.name,
                 "/leave",
                 "/read"));
-    if ("/read".equals(command)) {
+    boolean closesDirect =
+        "/leave".equals(command)
+            && c.model.chat().current().isDirect()
+            && !c.model.chat().place().isThread();
+    if ("/read".equals(command) || closesDirect) {
       simulation.reading.markedAsRead();
     }
     enter(command);
