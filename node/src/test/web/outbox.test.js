@@ -59,7 +59,7 @@ test('a long wait is explained by its real reason', async () => {
   assert.deepEqual(reasons, ['Slow mode: this is sent in 60 s.', `The disk is full. ${soon}`, `The chat is unavailable. ${soon}`]);
 });
 
-test('a message that may be stored stays in doubt during a long wait, so it can’t be discarded', async () => {
+test('a message that may be stored stays in doubt during a long wait', async () => {
   const answers = (count) => (count === 1 ? problem(504, 'outcome-unknown') : problem(429, 'slow-mode', 60_000));
   const { page } = await deliver(after(firstModel(kept), sent('a')), answers, (now) => now.outbox[0].reason);
   assert.deepEqual([page.outbox[0].state, page.outbox[0].reason], ['unknown', 'Slow mode: this is sent in 60 s.']);
@@ -288,4 +288,27 @@ test('a refusal after an attempt without an answer says that the message may sti
   };
   assert.match(await refusedAfter(problem(504, 'timeout')), /^muted .*may still arrive/);
   assert.equal(await refusedAfter(problem(503, 'no-leader')), 'muted');
+});
+
+const discarded = (page) => after(page, { type: 'drop', id: 'x1' });
+const reloaded = (page) => ({ ...page, ...withItems({ ...page, outbox: [] }, itemsOf(page), false) });
+
+test('discarding warns only if a request may have reached a node, also after a reload', async (t) => {
+  const hasFailed = ({ outbox: [{ state, reason }] }) => state !== 'sending' || reason;
+  const failing = async (answer) => (await deliver(after(firstModel(kept), sent('a')), () => answer, hasFailed)).page;
+  const silence = { status: 0, data: null, wait: 0 };
+  const lost = await failing(silence);
+  const limited = await failing(problem(429, 'slow-mode', 60_000));
+  navigator.onLine = false;
+  t.after(() => delete navigator.onLine);
+  const grounded = await failing(silence);
+  assert.deepEqual([lost, grounded].map(({ outbox }) => outbox[0].state), ['unknown', 'waiting']);
+  for (const page of [lost, reloaded(lost)]) assert.match(discarded(page).notice, /may have arrived/);
+  for (const page of [grounded, reloaded(grounded), limited]) assert.equal(discarded(page).notice, '');
+});
+
+test('a message that an earlier version has stored may have arrived', () => {
+  const page = after(firstModel(kept), sent('a'));
+  const [[key, { tried, ...earlier }]] = itemsOf(page);
+  assert.match(discarded({ ...page, ...withItems(page, [[key, earlier]], false) }).notice, /may have arrived/);
 });

@@ -107,3 +107,20 @@ test('a thread reopens at its place, which is one step back after a link to a re
     assert.deepEqual([start, back], [null, [{ top: 70, atEnd: false }]]);
   }
 });
+
+test('going back retraces jumps into other conversations', () => {
+  const elsewhere = land(after(inMiddle(), open('#ops', { line: line(70, { room: 'ops' }) })), 70, 70, true);
+  const further = after(elsewhere, open('@bob', { line: line(71) }));
+  const once = after(further, { type: 'back' });
+  assert.equal(once.pane.chat, '#ops');
+  assert.match(bar(land(once, 70, 70, true)), /Go back/);
+  const { chat, start, origin } = after(land(once, 70, 70, true), { type: 'back' }).pane;
+  assert.deepEqual([chat, start.index, origin], ['#general', 20, undefined]);
+  for (const left of [after(inMiddle(), open('#ops')), after(elsewhere, { type: 'catch-up' })])
+    assert.equal(after(left, { type: 'back' }).pane.chat, '#ops');
+});
+
+test('next unread goes on to the messages below the screen when nothing else is unread', () => {
+  assert.equal(after(catchingUp(), nextStop(catchingUp())).pane.start.index, 10);
+  assert.equal(nextStop(inMiddle()), undefined);
+});

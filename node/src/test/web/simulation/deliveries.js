@@ -33,6 +33,8 @@ export class Deliveries {
   expect = (id, action) => this.meant.set(id, { ...action });
   excuse = (id) => Object.assign(this.meant.get(id), { isOptional: true });
   withdraw = (id) => Object.assign(this.meant.get(id), { isOptional: true, isWithdrawn: true });
+  /** The page has said that the message may have arrived, so a request that has left may still take effect. */
+  abandon = (id) => Object.assign(this.meant.get(id), { isOptional: true, isAbandoned: true, isLate: true });
   hurry = (id) => Object.assign(this.meant.get(id), { isHurried: true });
   retry = (id) => Object.assign(this.meant.get(id), { isRefused: false });
 
@@ -45,6 +47,12 @@ export class Deliveries {
   upload(file, ok) {
     if (ok) this.uploaded.add(file);
     else for (const [id, { files }] of this.meant) if (files?.includes(file)) this.refuse(id);
+  }
+
+  checkStart(request) {
+    const { id } = effectOf(request) ?? {};
+    const { isWithdrawn, isAbandoned } = this.meant.get(id) ?? {};
+    assert.ok(!isWithdrawn && !isAbandoned, `wrong request: ${id} was discarded`);
   }
 
   checkRequest(sent, { status, data }) {
@@ -87,10 +95,10 @@ export class Deliveries {
   }
 
   checkAtRest({ outbox }) {
-    for (const [id, { kind, index, isRefused, isOptional, isWithdrawn }] of this.meant) {
+    for (const [id, { kind, index, isRefused, isOptional, isWithdrawn, isAbandoned }] of this.meant) {
       const isShown = outbox.some((one) => one.id === id && one.state === 'rejected');
       assert.ok(index || isRefused || isOptional || this.isHeld(outbox, id), `never sent: ${kind} ${id}`);
-      const isRejected = Boolean(isRefused && !index && !isWithdrawn && /post|edit/.test(kind));
+      const isRejected = Boolean(isRefused && !index && !isWithdrawn && !isAbandoned && /post|edit/.test(kind));
       assert.equal(isShown, isRejected, `wrong rejection: ${id}`);
     }
   }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { isObsolete } from '../notifications/shown.js';
 import { unseenAbove } from '../rooms/sections.js';
+import { conversations, levelOf, numberOf } from '../state/model.js';
 import { MAIN, openThread } from '../state/panes.js';
 import { READER, breaksThrough, keyOf } from './node.js';
 import { wanderAndReturn } from './openings.js';
@@ -88,10 +89,53 @@ export async function runErrand(world) {
     const chosen = all ? joined : [dice.pick(joined)];
     for (const where of chosen) referee.dismissedTo.set(where, node.index);
     referee.readsAll = all;
-    await perform({ type: all ? 'mark-all-read' : 'mark-read', chat: keyOf(chosen[0]) });
+    await perform({ type: all ? 'mark-all-read' : 'mark-read', chat: keyOf(chosen[0]), threads: true });
     referee.readsAll = false;
-    for (const where of chosen)
+    for (const where of chosen) {
       assert.equal(node.news(where).length + node.counts(where).mentions, 0, 'not read: on request');
+      assert.equal(numberOf(page.model, page.model.chats[keyOf(where)]), 0, 'not read: a thread, on request');
+    }
+  }
+
+  /** A direct conversation is off the list from Leave to its next message, whether that gives it a number or not. */
+  async function leave() {
+    const { direct } = node;
+    const { drafts, outbox, chats } = page.model;
+    if (!chats['@bob'] || JSON.stringify([drafts, outbox]).includes('"@bob')) return;
+    const isListed = () => conversations(page.model).directs.length > 0;
+    const id = `m${node.index}`;
+    post(direct);
+    if (referee.count('left with an unread thread', dice.chance(0.5))) post(direct, { thread: id });
+    await calmDown();
+    referee.dismissedTo.set(direct, node.index);
+    await perform({ type: 'close', chat: '@bob' });
+    if (dice.chance(0.3)) page.connection.restart();
+    await calmDown();
+    assert.ok(!isListed() || page.model.pane.chat === '@bob', 'still listed: after leaving');
+    commit(READER, 'PUT', direct, '/read-marker', { index: post(direct) });
+    if (dice.chance(0.5)) page.connection.restart();
+    await calmDown();
+    assert.ok(isListed(), 'missing room: @bob after its next message');
+  }
+
+  /** What the page shows as done is done after the outage. Otherwise it has refused at once. */
+  async function setLevelOffline() {
+    const where = dice.pick(joined);
+    const level = dice.pick(['all', 'mentions', 'nothing'].filter((one) => one !== where.level));
+    const wait = async (seconds) => {
+      for (let left = seconds; left > 0; left--) await step(() => network.pass(1000));
+    };
+    network.offline = true;
+    network.breakStreams();
+    await wait(dice.pick([0, 8]));
+    page.dispatch({ type: 'set', change: { notice: '' } });
+    page.dispatch({ type: 'level', chat: keyOf(where), level });
+    const shown = levelOf(page.model, page.model.chats[keyOf(where)]);
+    assert.equal(shown !== level, Boolean(page.model.notice), 'wrong settings: neither shown nor refused');
+    referee.count(shown === level ? 'setting delayed' : 'setting refused');
+    await wait(30);
+    await calmDown();
+    assert.equal(where.level, shown, 'wrong settings: after an outage');
   }
 
   async function setLevel() {
@@ -287,6 +331,8 @@ export async function runErrand(world) {
     [3, markUnread],
     [2, markRead],
     [1, setLevel],
+    [1, setLevelOffline],
+    [1.5, leave],
     [2, follow],
     [2, scrollBack],
     [0.7, flood],

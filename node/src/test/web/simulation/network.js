@@ -26,6 +26,8 @@ export class Network {
   isCalm = false;
   /** Called with each change that the page requests, before the leader applies it. Returns what to call afterwards. */
   onChange = () => () => {};
+  /** Called with each request as it leaves the page. */
+  onSend = () => {};
 
   constructor(dice) {
     this.dice = dice;
@@ -94,6 +96,7 @@ export class Network {
     if (path.startsWith('/v1/events')) return Promise.resolve(this.stream(node, path, headers, signal));
     this.replicate(Number(headers['X-DChat-Min-Index'] ?? 0));
     const request = { user: READER, method, path, body: body && JSON.parse(body), key: headers['Idempotency-Key'] };
+    this.onSend(request);
     const isSlow = effectOf(request) && this.fails('slow requests', 0.5);
     const answer = !isSlow && this.answer(node, request);
     return new Promise((resolve, reject) => {

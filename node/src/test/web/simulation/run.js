@@ -28,7 +28,8 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   opened at unread, thread opened at unread, link followed, marked unread, older page, flood,
   arrival while idle, arrival while covered, limited, room gone, sleep, upload passed, end reached, scrolled without focus,
   seen in time, read with a bar, bar followed, left on return, next unread here,
-  place kept, place kept in a thread, returned from a jump, opened at first new, opened among new`.split(/,\s+/);
+  place kept, place kept in a thread, returned from a jump, opened at first new, opened among new,
+  discarded for certain, discarded in doubt, setting refused, setting delayed, left with an unread thread`.split(/,\s+/);
 const reached = {};
 
 /** Returns the violated invariants. */
@@ -38,6 +39,7 @@ async function simulate(seed, trace) {
   const referee = new Referee(network.leader, reached);
   network.install();
   network.onChange = (request) => referee.beforeChange(request);
+  network.onSend = (request) => referee.check(() => referee.deliveries.checkStart(request));
   console.error = (error) => referee.problems.push(error);
   const skippedAfter = new Map();
   let page;
@@ -64,6 +66,7 @@ async function simulate(seed, trace) {
   function load(profile, current) {
     network.forgetPage();
     page = new Page({ profile, current, origin: dice.pick(URLS), onShown, onEnd, trace: onUpdate, upload });
+    Object.defineProperty(navigator, 'onLine', { get: () => !network.offline });
     if (dice.chance(0.7)) page.pressKey();
   }
 
@@ -130,7 +133,7 @@ async function simulate(seed, trace) {
     network.isCalm = false;
   }
 
-  /** After a failed request, a thread shows the error and waits for "Try again". */
+  /** After a failed request, a thread shows the error and waits for "Load again". */
   async function retryThread() {
     const { problem, gone } = openThread(page.model) ?? {};
     if (!problem || gone) return;

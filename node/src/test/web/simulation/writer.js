@@ -121,6 +121,16 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
     assert.deepEqual([plain(draft(input)).text, draft(input).files], expected, 'wrong draft: after rewrite');
   }
 
+  /** Unless the page warns, no node has the message or will get it. */
+  function discard({ id, text }) {
+    referee.reconsidered(text, 'drop');
+    page.dispatch({ type: 'set', change: { notice: '' } });
+    page.dispatch({ type: 'drop', id });
+    if (referee.count('discarded in doubt', page.model.notice)) return deliveries.abandon(id);
+    referee.count('discarded for certain');
+    assert.ok(!deliveries.withdraw(id).index, `discarded silently: ${id}`);
+  }
+
   const queue = page.model.outbox.filter((one) => one.chat === chat.key && one.thread === thread && !one.kind);
   const held = queue.findLast(
     (one, at) => one.state === 'waiting' && !one.files && queue.slice(0, at).some(({ files }) => files),
@@ -132,6 +142,7 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
   }
 
   const rejected = page.model.outbox.find((one) => one.state === 'rejected' && one.chat === chat.key);
+  const unsent = dice.pick(queue.filter(({ state }) => state !== 'rejected' && state !== 'sent'));
   return [
     [2, type, 'type'],
     [4, send],
@@ -145,6 +156,7 @@ export function writing(page, { chat, pane, screen, tell }, dice, referee) {
     [2, attach, 'attach'],
     thread && [5, alsoToRoom, 'also in room'],
     held && [6, sendNow],
+    unsent && [1, () => discard(unsent), 'discard'],
     rejected && [6, () => resolve(rejected)],
   ].filter(Boolean);
 }

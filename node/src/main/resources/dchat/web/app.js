@@ -204,29 +204,41 @@ async function watchSignOuts() {
 watchSignOuts();
 
 let routed = false;
-/** The history's current entry was added for a dialog or the drawer. It stays when they close, because removing it would race with the next step. */
+/** The history's current entry was added for a dialog, the drawer or a menu. It stays when they close, because removing it would race with the next step. */
 let isOverlayEntry = false;
+let routedJump = model.pane.jump;
 
-const hasOverlay = () => model.dialog || (model.narrow && model.drawer);
+const hasOverlay = () => model.dialog || (model.narrow && model.drawer) || document.querySelector('.deeds .others');
+// A message's menu isn't part of the model.
+addEventListener('click', (/** @type {any} */ { target }) => target.closest?.('.deeds') && paintSoon(), true);
+
+/** Whether the model differs from a route only by a panel or thread that was closed. @param {ReturnType<typeof routeOf>} shown */
+function hasClosed({ chat, panel, thread }) {
+  const open = openThread(model);
+  const isSamePlace = chat === model.pane.chat && routedJump === model.pane.jump && !model.admin;
+  return isSamePlace && (open ? thread === open.id && panel : panel || thread);
+}
 
 function showRoute() {
   // The link has to outlast a reload before the reader signs in.
   if (model.linked) return;
   const key = actions.current();
   const hash = hashOf(model);
+  // A link's entry has no state until it is shown, and that is how following a link differs from Back.
+  if (!history.state) history.replaceState({}, '');
   if (location.hash !== hash) {
     const shown = routeOf(location.hash);
     // Neither the first address nor a former name of this room is a step to which anybody wants to go back.
     const renamed = shown.chat && shown.chat !== key && presentKey(model, shown.chat) === key;
     const pushed = routed && !renamed && !shown.linked;
-    history[pushed && !history.state?.overlay ? 'pushState' : 'replaceState']({ pushed }, '', hash);
+    const { state } = history;
+    // Back must not reopen what was closed. If the entry then repeats the one below, it is skipped like an overlay's.
+    if (hasClosed(shown)) history.replaceState(state.below?.hash === hash ? { ...state.below, overlay: true } : state, '', hash);
+    else history[pushed && !state.overlay ? 'pushState' : 'replaceState']({ pushed, below: pushed && { hash: location.hash, pushed: state.pushed } }, '', hash);
   }
-  if (hasOverlay() && !history.state?.overlay) {
-    // A link's entry has no state, and that is how following a link differs from Back.
-    history.replaceState({ ...history.state }, '');
-    history.pushState({ ...history.state, overlay: true }, '');
-  }
-  isOverlayEntry = Boolean(history.state?.overlay);
+  if (hasOverlay() && !history.state.overlay) history.pushState({ ...history.state, below: null, overlay: true }, '');
+  routedJump = model.pane.jump;
+  isOverlayEntry = Boolean(history.state.overlay);
   routed = true;
 }
 
@@ -261,7 +273,7 @@ addEventListener('popstate', ({ state }) => {
   const isKept = leavesOverlay && document.querySelector('dialog')?.dispatchEvent(new Event('back', { cancelable: true })) === false;
   // Not even a link may close what can't be shown again.
   if (!isKept && !document.querySelector('dialog [data-shown-once]')) actions.set(model.dialog ? { dialog: null, problem: '' } : { drawer: false });
-  if (leavesOverlay) return paint();
+  if (leavesOverlay) return paintSoon();
   followCode();
   followInvitation();
   const { chat, panel = null, thread, linked, admin } = routeOf(location.hash);
@@ -277,12 +289,13 @@ function paneToGoBack() {
   const thread = openThread(model);
   const isInThread = thread && (thread.covers || (thread.back.length && document.activeElement?.closest('.thread')));
   const { id, back } = isInThread ? { ...thread, id: threadPane(thread.id) } : model.pane;
-  return back.length > 0 && !model.dialog && !model.admin && id;
+  return (back.length > 0 || (!isInThread && model.pane.origin)) && !model.dialog && !model.admin && id;
 }
 
 addEventListener('keydown', (event) => {
   if (isComposing(event)) return;
-  const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  // Alt ↓ opens a field's list of choices.
+  const step = !model.dialog && !document.activeElement?.matches('select, [list]') && { ArrowUp: -1, ArrowDown: 1 }[event.key];
   const isCommand = commandKey() === 'Ctrl' ? event.ctrlKey : event.metaKey;
   if ((event.ctrlKey || event.metaKey) && !event.altKey && shortcutOf(event) === 'k') actions.dialog({ kind: 'switch' });
   else if (isCommand && !event.altKey && shortcutOf(event) === 'o' && paneToGoBack()) dispatch({ type: 'back', pane: paneToGoBack() });

@@ -27,7 +27,23 @@ addEventListener('fetch', (event) => {
   if (origin !== location.origin) return;
   if (event.request.mode === 'navigate' && ['/', '/sign-in'].includes(pathname)) event.respondWith(page(event));
   else if (FILES.includes(pathname)) event.respondWith(caches.match(pathname).then((kept) => kept ?? fetch(event.request)));
+  else if (pathname.startsWith('/help/')) event.respondWith(manual(event.request));
 });
+
+/** Returns the answer, unless the node fails or is late. */
+const inTime = (answer) => Promise.race([answer.catch(() => null), new Promise((late) => setTimeout(late, PATIENCE))]);
+
+/** Takes the manual from any node, but keeps it at this address, where its link to the chat finds the reader signed in. */
+async function manual(request) {
+  const own = fetch(request);
+  if ((await inTime(own))?.status < 500) return own;
+  const kept = await caches.match('/', { cacheName: VERSION });
+  const members = kept?.headers.get('Content-Security-Policy')?.match(/https?:\/\/[^ ;*]+/g) ?? [];
+  return Promise.any(members.map(async (member) => {
+    const answer = await fetch(request.url.replace(location.origin, member));
+    return answer.ok ? new Response(answer.body, answer) : Promise.reject();
+  })).catch(() => own);
+}
 
 /** Answers with the kept page at once. Only a reload waits for the node, which may have a new version or new members. */
 async function page(event) {
@@ -36,7 +52,7 @@ async function page(event) {
   const kept = await caches.match('/', { cacheName: VERSION });
   if (!kept) return fresh;
   if (!event.request.isReloadNavigation && !['no-cache', 'reload'].includes(event.request.cache)) return kept;
-  const answer = await Promise.race([fresh.catch(() => null), new Promise((late) => setTimeout(late, PATIENCE))]);
+  const answer = await inTime(fresh);
   return answer?.ok || answer?.type === 'opaqueredirect' ? answer : kept;
 }
 

@@ -102,15 +102,19 @@ public final class WebEndpoint {
       if (isRead(request) && isForPage(request.getUri().path())) {
         return once(files, WebFiles::load).thenApply(loaded -> page(request, loaded));
       }
-      if (isRead(request) && HelpSite.covers(request.getUri().path())) {
-        return once(help, () -> new HelpSite(new ManualSearch()::find))
-            .thenCompose(site -> help(request, site));
-      }
       Optional<String> origin =
           request
               .getHeader("Origin")
               .map(HttpHeader::value)
               .filter(from -> sites.isOwn(from, request));
+      if (isRead(request) && HelpSite.covers(request.getUri().path())) {
+        // A service worker shows the manual in place of its own node's, under the same policy.
+        List<HttpHeader> shared =
+            origin.map(from -> readableBy(from, "Content-Security-Policy")).orElse(List.of());
+        return once(help, () -> new HelpSite(new ManualSearch()::find))
+            .thenCompose(site -> help(request, site))
+            .thenApply(response -> response.addHeaders(shared));
+      }
       if (origin.isEmpty()) {
         return api.apply(request);
       }
@@ -118,7 +122,7 @@ public final class WebEndpoint {
           request.method().equals(HttpMethods.OPTIONS)
               ? CompletableFuture.completedFuture(permission())
               : api.apply(request);
-      return answer.thenApply(response -> response.addHeaders(readableBy(origin.get())));
+      return answer.thenApply(response -> response.addHeaders(readableBy(origin.get(), READABLE_HEADERS)));
     };
   }
 
@@ -157,10 +161,10 @@ public final class WebEndpoint {
                 RawHeader.create("Access-Control-Max-Age", "7200")));
   }
 
-  private static List<HttpHeader> readableBy(String origin) {
+  private static List<HttpHeader> readableBy(String origin, String headers) {
     return List.of(
         RawHeader.create("Access-Control-Allow-Origin", origin),
-        RawHeader.create("Access-Control-Expose-Headers", READABLE_HEADERS),
+        RawHeader.create("Access-Control-Expose-Headers", headers),
         RawHeader.create("Vary", "Origin"));
   }
 

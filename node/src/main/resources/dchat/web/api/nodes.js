@@ -25,9 +25,9 @@ const MAX_FAILURES = 3;
  */
 
 /**
- * @typedef {{token?: string, body?: any, content?: Blob, longest?: number, key?: string, node?: string, lasting?: boolean, after?: number, lane?: import('./queue.js').Lane, signal?: AbortSignal}} Options
+ * @typedef {{token?: string, body?: any, content?: Blob, longest?: number, key?: string, node?: string, lasting?: boolean, after?: number, lane?: import('./queue.js').Lane, signal?: AbortSignal, isWanted?: () => unknown}} Options
  *     after: the node must know at least this position in the log; content: instead of a JSON body; longest: how long it may take; key: makes a repeated request take effect once;
- *     lasting: it goes on when the page closes
+ *     lasting: it goes on when the page closes; isWanted: asked before a queued request or a copy leaves
  */
 
 export class Nodes {
@@ -225,11 +225,11 @@ export class Nodes {
    * @returns {Promise<Answer>}
    */
   attempt(method, path, options = {}) {
-    const { node: first = this.current, content, lane = content ? 'bulk' : 'normal', lasting, longest = REQUEST_TIMEOUT } = options;
+    const { node: first = this.current, content, lane = content ? 'bulk' : 'normal', lasting, longest = REQUEST_TIMEOUT, isWanted = () => true } = options;
     const [began, from] = [Date.now(), this.current];
     const send = (/** @type {string} */ node, isNeeded = () => true, /** @type {Options} */ more = {}) =>
       this.queueOf(node).run(more.lane ?? lane, this.probes.suspiciousAfter(), async () => {
-        const isObsolete = !isNeeded() || Date.now() - began > longest || (node === from && node !== this.current);
+        const isObsolete = !isNeeded() || !isWanted() || Date.now() - began > longest || (node === from && node !== this.current);
         if (isObsolete) return { status: 0, data: null, wait: 0, node };
         const answer = await this.request(method, path, { ...options, ...more, node }, node === first);
         // A node without room for transfers may have plenty for messages, and the next one may have none for the stream.

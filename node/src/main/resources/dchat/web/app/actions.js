@@ -129,7 +129,8 @@ function paneActions(world, shared, pane, handlers) {
     nextUnread(step = 1) {
       const stop = nextStop(model(), step);
       if (!stop) return shared.set({ notice: 'No other conversation is unread.' });
-      dispatch({ ...stop, panel: panelBeside(model()) }, threadOf(stop.pane ?? MAIN) ? IN_THREAD : undefined);
+      shared.set({ panel: panelBeside(model()), drawer: false, admin: null });
+      dispatch(stop, threadOf(stop.pane ?? MAIN) ? IN_THREAD : undefined);
     },
     /** @param {Key} chat @param {Line} line */
     markUnread: (chat, line) => tell({ type: 'mark-unread', chat, line }),

@@ -13,7 +13,7 @@ import { readingEffects } from '../reading/reading-effects.js';
 import { missingStart } from '../reading/screen.js';
 import { conversationOf } from '../state/conversation.js';
 import { isOpen, openThread } from '../state/panes.js';
-import { PAGE, inLines, pageReader } from '../state/pages.js';
+import { NOT_LOADED, PAGE, failureOf, inLines, pageReader } from '../state/pages.js';
 import { pageReads } from '../paging/pages.js';
 import { rechecker } from '../state/recheck.js';
 import { reminderEffects } from '../reminders/announce.js';
@@ -68,15 +68,15 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
     const answer = await readPage(api.messages(chat, { limit: PAGE, ...range, threads: 'collapsed' }), range.before);
     if (!answer) return null;
     if (answer.ok) {
-      if (failure?.reason === model().problem) set({ problem: '' });
+      if ([failure?.reason, NOT_LOADED].includes(model().problem)) set({ problem: '' });
       if (failure) failure.count = 0;
       return { ...answer.data, since: answer.since };
     }
     // The offline copy has its own retries.
-    if (answer.passing && !model().fallback) retry?.(answer.reason);
+    if (answer.passing && !model().fallback) retry?.(failureOf(answer));
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason, since: answer.since });
     // The event stream deals with the end of a session.
-    if (answer.status !== 404 && answer.status !== 401 && !(answer.passing && model().fallback)) set({ problem: answer.reason });
+    if (answer.status !== 404 && answer.status !== 401 && !(answer.passing && model().fallback)) set({ problem: failureOf(answer) });
     return null;
   }
 
@@ -88,7 +88,8 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
     async open({ chat }) {
       keep('current', { chat: model().pane.chat, who: whoOf(model().me) });
       if (model().copiedAt) return;
-      if (openThread(model())) commands.replies({});
+      const thread = openThread(model());
+      if (thread) commands.replies({ latest: thread.root && thread.atEnd && !thread.live });
       const known = model().chats[chat];
       const isBehind = known?.live === false && isOpen(model(), chat) && model().pane.atEnd;
       const start = known?.gone ? undefined : missingStart(model(), chat);

@@ -6,7 +6,7 @@ import { quotesAfter } from '../messages/quotes.js';
 import { roleWords } from '../messages/text.js';
 import { RECOUNT, countedHere, withArrival, withChange, withCounts } from '../reading/counts.js';
 import { withStart } from '../reading/screen.js';
-import { joined, withLocalSaved } from '../rooms/preferences.js';
+import { joined, withLocalSaved, withReturned } from '../rooms/preferences.js';
 import { findMissing, goneWords, hasText, lost, placed, withConfirmation } from '../composer/writing.js';
 import { GENERAL, conversationOf, roomKey } from '../state/conversation.js';
 import { forget, singleCopies } from '../state/forget.js';
@@ -252,7 +252,7 @@ function cluster(model, { leader, term, node, nodes: members, publicNodes, clust
 function arrived(model, message) {
   const [key, line] = [chatIn(model, message), asLine(message)];
   const [next, commands] = withReply(isInRoom(line) ? arrivedInRoom(model, key, line) : [withoutKnown(model, [line]), []], key, line);
-  return [withoutTakenNotice(next, line), [...commands, ...pagesAfter(next, line)]];
+  return [withReturned(withoutTakenNotice(next, line), key, line.index), [...commands, ...pagesAfter(next, line)]];
 }
 
 /** @param {Model} model @param {Key} key @param {Line} line @returns {Result} */

@@ -8,7 +8,7 @@ import { counts, isInRoom, replayed } from '../state/lines.js';
 import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast, withoutSecrets } from '../state/model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
 import { conversationOf, isGroup, keyIn, roomKey } from '../state/conversation.js';
-import { MAIN, isOpen, openThread, turned, withPane } from '../state/panes.js';
+import { MAIN, isOpen, openThread, startAt, turned, withPane } from '../state/panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
 import { RECOUNT, withCounts } from '../reading/counts.js';
 import { READING, withNewLine, withStart } from '../reading/screen.js';
@@ -89,7 +89,13 @@ const HANDLERS = {
   cut: (model, { now }) =>
     model.link.phase === 'offline' ? model : { ...model, link: { ...model.link, phase: 'offline', since: now } },
 
-  back: goBack,
+  /** Retraces the jumps in a pane, and then the one that has led to its conversation. */
+  back(model, message) {
+    const { back, origin } = model.pane;
+    if (message.pane !== MAIN || back.length || !origin) return goBack(model, message);
+    const [there, commands] = update(model, { type: 'open', chat: origin.chat, thread: origin.thread });
+    return [withPane(there, { origin: origin.origin, ...(origin.top && startAt(origin.top)) }), commands];
+  },
 
   /** Opens a conversation, perhaps with a thread. A reply opens in its thread, with the conversation at the root. With `unread`, the reader's former place doesn't count. */
   open(model, message) {
@@ -129,10 +135,14 @@ const HANDLERS = {
   },
   'room-created': (model, { name }) => withNameTaken(model, name),
 
-  /** Takes a conversation off the list. */
+  /** Takes a conversation off the list, where a number would keep it. */
   close(model, { chat }) {
-    const [next, commands] = chat === model.pane.chat ? update(model, { type: 'open', chat: homeOf(model, chat) }) : [model, []];
-    return withLocalSaved([{ ...next, closed: { ...next.closed, [chat]: true } }, commands]);
+    const known = chatOf(model, chat);
+    const [read, markers] = /** @type {Result} */ (model.started && numberOf(model, known) ? READING['mark-read'](model, { chat, threads: true }) : [model, []]);
+    const [next, commands] = chat === model.pane.chat ? update(read, { type: 'open', chat: homeOf(model, chat) }) : [read, []];
+    /** @type {Model['closed']} */
+    const closed = { ...next.closed, [chat]: Math.max(model.cursor, known.lastIndex) || true };
+    return withLocalSaved([{ ...next, closed }, [...markers, ...commands]]);
   },
 
   loading: (model, { chat }) => withChat(model, chat, { loading: true }),
@@ -243,9 +253,9 @@ function missingWords(model, { kind, key, name }) {
 }
 
 /** Shows a conversation: its first unread message, its end, or a given message. @param {Model} model @param {any} message @returns {Result} */
-function shown(model, { chat, panel = model.panel, line = null, admin = null }) {
+function shown(model, { chat, panel = model.panel, line = null, admin = null, unread = false }) {
   const same = isOpen(model, chat);
-  const there = same ? model : entered(model, chat, line);
+  const there = same ? model : withPane(entered(model, chat, line), { origin: line && !unread ? originOf(model.pane) : undefined });
   const listed = { ...withoutLocal(there, 'closed', chat), panel, admin, drawer: false, linked: 0 };
   const position = { jump: line && { id: line.id }, atEnd: !line && there.pane.atEnd, held: false, ...(line && { start: null, screen: null, top: line.index }) };
   const placed = withPane(listed, position);
@@ -255,6 +265,10 @@ function shown(model, { chat, panel = model.panel, line = null, admin = null }) 
   if (model.chats[chat]) return [opened, commands];
   return conversationOf(chat).kind === 'room' ? [opened, [...commands, { do: 'find-room', chat }]] : [withChat(opened, chat, {}), commands];
 }
+
+/** A page that starts at a link hasn't shown another conversation. @param {Model['pane']} pane */
+const originOf = ({ chat, thread, top, atEnd, origin }) =>
+  top === undefined ? undefined : { chat, thread: thread?.id, top: atEnd ? undefined : top, origin };
 
 /** Turns a pane to another conversation. @param {Model} model @param {import('../state/conversation.js').Key} key @param {Line | null} line */
 function entered(model, key, line) {

@@ -13,16 +13,21 @@ import { MOST_FILES, isShownIn } from './writing.js';
 
 const MOST_OF_A_REFUSED_LINE = 600;
 
+/** Before this time, Discard would flash below every message. */
+const USUAL_DELIVERY = 2000;
+
 /** @typedef {import('../state/model.js').Outgoing} Outgoing */
 
 /** Whether a line stands here: a new message, or an edit that was refused. Others are shown in the message itself. @param {Outgoing} line */
 const standsHere = (line) => !line.kind || line.kind === 'edit' && line.state === 'rejected';
 
-/** @param {{model: import('../state/model.js').Model, pane: import('../state/panes.js').Pane, actions: any}} props */
-export function OutgoingLines({ model, pane, actions }) {
+/** @param {{model: import('../state/model.js').Model, pane: import('../state/panes.js').Pane, actions: any, hasGap: boolean}} props */
+export function OutgoingLines({ model, pane, actions, hasGap }) {
+  const lines = model.outbox.filter((line) => isShownIn(model, line, pane) && standsHere(line));
   // A screen reader reads the message when it arrives.
   return h('div', { 'aria-live': 'off' },
-    model.outbox.filter((line) => isShownIn(model, line, pane) && standsHere(line)).map((line) => outgoing(line, model, actions)));
+    hasGap && lines.length > 0 && h('h2', { class: 'day' }, 'Newer messages aren’t loaded yet'),
+    lines.map((line) => outgoing(line, model, actions)));
 }
 
 /** @param {Outgoing} line @param {import('../state/model.js').Model} model @param {any} actions */
@@ -38,8 +43,7 @@ function outgoing(line, model, actions) {
   const free = Boolean(me && !me.ended && !chatIsGone(model, line.chat));
   const uploading = Boolean(line.files && !refused && line.state !== 'sent' && line.state !== 'asking' && (line.progress ?? 0) < 1);
   const behind = mine && line.state === 'waiting' && !line.skipsUploads && aheadOf(model.outbox, line).some(({ files }) => files);
-  const idle = line.state === 'waiting' && !line.tried && (behind || model.link.phase !== 'live');
-  const isHeld = (line.state === 'sending' || line.state === 'waiting') && Boolean(line.reason);
+  const isLate = line.state !== 'sent' && Math.abs(model.now - Date.parse(line.at)) > USUAL_DELIVERY;
   return h('article', { key: line.id, class: `line outgoing ${refused ? 'rejected' : line.state}` },
     h('div', { class: 'head' },
       h('span', { class: 'who' }, faceOf(model, line.user, !line.who.startsWith('~'), actions), nameTag(model, line.user, !line.who.startsWith('~'))),
@@ -49,13 +53,13 @@ function outgoing(line, model, actions) {
       h('span', { class: 'typed' }, content({ id: line.id, text: shown }, model)),
       line.files && h(Files, { files: line.files.filter(({ pending }) => !pending), actions }),
       uploading && h('progress', { value: line.progress ?? 0, 'aria-label': 'Sent' }),
-      line.state !== 'asking' && (refused || line.reason || idle || uploading || behind) && h('p', { class: behind ? 'reason queued' : 'reason' },
+      line.state !== 'asking' && (refused || line.reason || isLate || uploading || behind) && h('p', { class: behind ? 'reason queued' : 'reason' },
         behind && ['Waiting for the upload above. ', button('send-now', 'Send now')],
         line.kind === 'edit' && 'Your edit wasn’t saved. ', !mine && `Written as ${line.who}, and not sent. `, line.reason, ' ',
         free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && h(FileOffer, { text: line.text, chat: line.chat, actions, label: 'Send as a file', verb: 'Send', onChoose: (choose) => actions.asFile(line, choose) }),
         free && refused && button('rewrite', 'Edit'),
         free && refused && !line.tooLong && button('retry', mine ? 'Try again' : `Send as ${me?.name}`),
-        uploading ? button('cancel-upload', 'Cancel') : (refused || idle || isHeld) && button('drop', 'Discard'))));
+        uploading ? button('cancel-upload', 'Cancel') : line.state !== 'sent' && button('drop', 'Discard'))));
 }
 
 /** @param {import('../state/model.js').Model} model @param {Key} chat */

@@ -194,6 +194,12 @@ const withLine = (model, id, change) => ({
     : model.outbox.filter((line) => line.id !== id),
 });
 
+/** Stops sending a line. A request that has left can't be called back. @param {Model} model @param {string} id @returns {Model} */
+const withdrawn = (model, id) => ({
+  ...withLine(model, id),
+  ...(model.outbox.some((line) => line.id === id && line.tried) && { notice: 'Sending has stopped, but the message may have arrived already.' }),
+});
+
 /** @param {Model} model @param {Pick<Outgoing, 'id' | 'chat' | 'at'> & Partial<Outgoing>} line @returns {Result} */
 const queued = (model, line) => {
   const user = model.me?.name ?? '';
@@ -300,7 +306,7 @@ export const WRITING = {
     /** @param {Outgoing[]} outbox */
     const shown = (outbox) => changed(line, changesIn(outbox).get(line.id)).reactions?.[emoji]?.includes(name) ?? false;
     const rest = model.outbox.filter((other) =>
-      other.target !== line.id || other.emoji !== emoji || other.tried || other.state !== 'waiting');
+      other.target !== line.id || other.emoji !== emoji || other.tried || other.foreign || other.state !== 'waiting');
     const wanted = !shown(model.outbox);
     const next = { ...model, outbox: rest };
     return shown(rest) === wanted ? next : queued(next, { id, chat, at, emoji, kind: wanted ? 'react' : 'unreact', target: line.id });
@@ -347,7 +353,7 @@ export const WRITING = {
   confirm: (model, { pane, id }) =>
     [withLine(model, id, { state: 'waiting', reason: '', confirmed: true, foreign: false }), [{ do: 'deliver' }, { do: 'focus', pane }]],
 
-  drop: (model, { id }) => [withLine(model, id), [{ do: 'deliver' }]],
+  drop: (model, { id }) => [withdrawn(model, id), [{ do: 'deliver' }]],
 
   'cancel-upload'(model, message) {
     const { text } = model.outbox.find(({ id }) => id === message.id) ?? {};
@@ -389,7 +395,7 @@ export const WRITING = {
       ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text: target.text } }, aside: before, files }
       : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files, ...(about && { about }) }, files);
     const merged = hasUnsavedEdit(present) ? { ...present, aside: draft.text, files: draft.files } : draft;
-    const next = withDraft(withLine(model, id), chat, pane, alsoInRoom ? { ...merged, alsoInRoom } : merged);
+    const next = withDraft(withdrawn(model, id), chat, pane, alsoInRoom ? { ...merged, alsoInRoom } : merged);
     const [shown, commands] = thread && chat === model.pane.chat ? withOpened(next, thread) : [next, []];
     return [shown, [...commands, { do: 'focus', pane }, { do: 'deliver' }]];
   },

@@ -13,7 +13,7 @@ import { linkTo } from './links.js';
 import { isSaved } from './saved.js';
 import { clean } from './text.js';
 
-const DISMISSING = ['pointerdown', 'wheel', 'keydown'];
+const DISMISSING = ['pointerdown', 'wheel', 'keydown', 'popstate'];
 
 export const ICONS = {
   reply: 'M8 5L3.5 9.5L8 14M4 9.5h7.5c3 0 5 2 5 5.5',

@@ -88,7 +88,7 @@ export class Timeline extends Component {
         h('div', { class: 'inner', ref: (inner) => (this.inner = inner) },
           chat.lines.length === 0 && !chat.loading && !chat.older && !chat.gone && h(FirstSteps, { model, actions, chat }),
           rows,
-          chat.live && h(OutgoingLines, { model, actions, pane }))),
+          h(OutgoingLines, { model, actions, pane, hasGap: !chat.live }))),
       h(UnreadBar, { model, actions, chat, pane }));
   }
 

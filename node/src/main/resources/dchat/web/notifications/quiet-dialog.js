@@ -79,15 +79,12 @@ export class QuietDialog extends Component {
     windows: this.proposed.hours ? windowsOf(this.props.model.quietHours?.periods ?? []) : null,
   };
 
-  /** Arrow keys change a closed list at every step, so its room counts only after Add or Save. */
-  withPicked() {
-    return [...this.state.rooms, this.state.picked].filter(Boolean);
-  }
-
   /** @param {{zone: string, hours?: string}} given */
   async save({ zone, hours = this.state.hours }) {
     const { actions } = this.props;
-    const rooms = this.withPicked();
+    const { rooms, picked } = this.state;
+    // Arrow keys change a closed list at every step, so its room may be a slip.
+    if (picked) return actions.dialog({ problem: `Press Add to allow ${picked}, or choose no room.` });
     const { ok, data } = await actions.submit(quietApi.set(zone.trim(), hours.trim()));
     if (!ok) return;
     for (const key of new Set([...this.before, ...rooms])) {
@@ -101,11 +98,11 @@ export class QuietDialog extends Component {
 
   /** Save stays in sight while the form scrolls, so a refusal has to come into sight too. @param {Props} old */
   componentDidUpdate(old) {
-    if (old.problem !== this.props.problem) document.querySelector('dialog .problem')?.scrollIntoView();
+    if (this.props.problem && old.problem !== this.props.problem) document.querySelector('dialog .problem')?.scrollIntoView();
   }
 
   /** @param {Props} props @param {State} state */
-  render({ model, problem = this.state.problem, busy }, { zone, hours, rooms, windows, picked }) {
+  render({ model, actions, problem = this.state.problem, busy }, { zone, hours, rooms, windows, picked }) {
     const plain = { required: false, autocomplete: 'off', autocapitalize: 'off', spellcheck: false };
     const others = Object.values(model.chats)
       .filter((chat) => chat.kind === 'room' && !chat.gone && !chat.archived && !rooms.includes(chat.key))
@@ -113,8 +110,9 @@ export class QuietDialog extends Component {
       .sort();
     const isChanged = hours !== this.proposed.hours || rooms.join() !== this.proposed.rooms.join();
     const remove = (/** @type {string} */ key) => this.setState({ rooms: rooms.filter((one) => one !== key) });
-    const pick = (/** @type {any} */ { target }) => this.setState({ picked: target.value });
-    const add = () => this.setState({ rooms: this.withPicked(), picked: '' });
+    const choose = (/** @type {Partial<State>} */ change) => this.setState(change, () => actions.dialog({ problem: '' }));
+    const pick = (/** @type {any} */ { target }) => choose({ picked: target.value });
+    const add = () => picked && choose({ rooms: [...rooms, picked], picked: '' });
     const row = (/** @type {string} */ key) =>
       h(
         'li',

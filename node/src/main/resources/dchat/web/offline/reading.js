@@ -12,12 +12,20 @@ import { withPlaces } from '../reading/places.js';
 import { missingStart, withStart } from '../reading/screen.js';
 import { followRenames } from '../rooms/renaming.js';
 import { isInRoom } from '../state/lines.js';
-import { NOTHING_UNREAD, chatOf, isShort, withChat, withoutLines } from '../state/model.js';
+import { NOTHING_UNREAD, chatOf, isOutage, isShort, withChat, withoutLines } from '../state/model.js';
 import { MAIN, openThread, startAt, threadOf, withPane, withThread } from '../state/panes.js';
 import { update } from '../app/update.js';
 
 const NEEDS_SNAPSHOT = new Set(['load', 'replies', 'find-room', 'find-quoted', 'unread']);
-const NEEDS_CONNECTION = new Set(['mark-read', 'mark-unread', 'mark-all-read', 'follow']);
+
+/** This browser doesn't store these changes, so closing the page during an outage would lose them. */
+const NEEDS_CONNECTION = /^(mark-.*read|follow|star|level|pause)$/;
+
+/** Muting and leaving are stored, and can be undone until a node has them. @param {Model} model @param {Message} message */
+const needsConnection = (model, { type, chat, muted }) =>
+  NEEDS_CONNECTION.test(type) ||
+  (type === 'join' && !model.closed[chat]) ||
+  (type === 'mute' && !muted && !model.muted[chat]);
 
 /** Lists the stored conversations until the first snapshot replaces them. @param {Model} model @param {Copy} copy @returns {Model} */
 export function withCopy(model, copy) {
@@ -94,8 +102,8 @@ function scrolledInCopy(model, { pane, shown: { from: top }, atEnd, moved, start
 /** Wraps `update`. @param {Model} model @param {Message} message @param {Handlers} [own] @returns {Result} */
 export function updateWithCopy(model, message, own) {
   if (message.copied) return withPlaces(model, model.fallback ? scrolledInCopy(model, message) : model, message);
-  if (model.copiedAt && NEEDS_CONNECTION.has(message.type)) {
-    return [{ ...model, notice: 'You can do that once the chat is connected.' }, []];
+  if ((model.copiedAt || (model.personal && isOutage(model))) && needsConnection(model, message)) {
+    return [{ ...model, [model.dialog ? 'problem' : 'notice']: 'You can do that once the chat is connected.' }, []];
   }
   const [next, commands] = update(model, message, own);
   if (!next.copiedAt) return [next, commands];

@@ -26,8 +26,9 @@ const KEYS = [
 /** @param {string} title @param {string[][]} rows */
 const list = (title, rows, translate = true) => [h('h3', null, title), h('dl', { class: 'keys', tabIndex: 0 }, rows.flatMap(([what, does]) => [h('dt', { translate }, what), h('dd', null, does)]))];
 
-/** The node that served the page may be down. @param {import('../app/actions.js').Actions} actions */
-export const guideLink = (actions) => h('a', { class: 'button', href: `${actions.nodeUrl()}/help/using/browser.html`, target: '_blank' }, 'User guide');
+/** The node that served the page may be down. A service worker then gets the manual elsewhere. @param {import('../app/actions.js').Actions} actions */
+export const guideLink = (actions) =>
+  h('a', { class: 'button', href: `${navigator.serviceWorker?.controller ? '' : actions.nodeUrl()}/help/using/browser.html`, target: '_blank' }, 'User guide');
 
 export const Help = ({ model, actions }) => [
   // Otherwise the link would get the focus, and a second Enter after /help would open it.

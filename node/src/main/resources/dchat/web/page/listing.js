@@ -28,6 +28,6 @@ export function listButtons(key, model, actions) {
     model.personal && h('button', { onClick: () => actions.dialog({ kind: 'levels', chat: key }) }, 'Notifications …'),
     h('button', { onClick: act('mute', { muted: !muted }), title: 'Only mentions of you and replies to you stand out' }, (muted ? 'Unmute' : 'Mute') + place),
     (key !== GENERAL || isFinal) && membership,
-    model.me && h('button', { onClick: act('mark-read') }, 'Mark as read'),
+    model.me && h('button', { onClick: act('mark-read', { threads: true }) }, 'Mark as read'),
   ];
 }

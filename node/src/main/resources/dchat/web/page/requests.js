@@ -72,6 +72,13 @@ export function requests({ nodes, model, dispatch, load }) {
     return outcome;
   }
 
+  /** Sends a change that the page already shows, until a node answers. @param {Call} call */
+  async function insist(call) {
+    const outcome = await ask(call, { key: key(), patience: Infinity });
+    if (outcome.reason) fail(outcome.reason);
+    return outcome;
+  }
+
   /** Makes the change of a dialog, and if that works, closes it and says so. @param {Call} call @param {...Call} stale */
   async function submit(call, ...stale) {
     const from = model().dialog;
@@ -82,5 +89,5 @@ export function requests({ nodes, model, dispatch, load }) {
     return outcome;
   }
 
-  return { ask, key, dialog, notify, confirm, fail, attempt, read, refresh, change, submit, watchReader };
+  return { ask, key, dialog, notify, confirm, fail, attempt, read, refresh, change, insist, submit, watchReader };
 }

@@ -8,7 +8,7 @@ import { coverOf } from './covers.js';
 import { copy } from './input.js';
 import { OfflineNote } from '../offline/note.js';
 import { PageBar } from '../paging/views.js';
-import { isChatFull, showsCluster } from '../state/model.js';
+import { PATIENCE, isChatFull, isOutage, showsCluster } from '../state/model.js';
 import { PROXY_LOGIN } from '../api/nodes.js';
 
 const ONE_SERVER = 'This browser reaches only one of the chat’s servers. If that one fails, you will be offline while the chat keeps running. '
@@ -18,9 +18,6 @@ const ONE_SERVER = 'This browser reaches only one of the chat’s servers. If th
 
 /** More would cover a phone's conversation, so they follow when these are closed. */
 const MAX_REMINDERS = 3;
-
-/** An election takes less than a second, so only longer interruptions are explained. */
-export const PATIENCE = 3000;
 
 /** @param {{model: import('../state/model.js').Model, actions: any, inPanel?: boolean}} props */
 export function Trouble({ model, actions, inPanel = false }) {
@@ -42,7 +39,7 @@ export function Trouble({ model, actions, inPanel = false }) {
 /** @param {Reminders[number]} reminder @param {Reminders} all @param {any} actions */
 const reminderNote = ({ index, message, words }, all, actions) =>
   h('p', { key: index, class: 'trouble note' },
-    h('a', { href: `#/message/${message.index}`, onClick: () => actions.readItem(index) }, words),
+    h('a', { href: `#/message/${message.index}`, title: words, onClick: () => actions.readItem(index) }, words),
     dismiss(() => actions.set({ reminders: all.filter((one) => one.index !== index) })));
 
 /** @param {() => void} act */
@@ -57,7 +54,7 @@ function Outage({ model }) {
   if (phase === 'live' && stale && model.now - since >= PATIENCE) {
     return h('p', { class: 'trouble note' }, 'This server is catching up. New messages appear later.');
   }
-  if (model.now - since < PATIENCE || (phase !== 'offline' && phase !== 'electing')) return null;
+  if (!isOutage(model)) return null;
   const waiting = model.outbox.filter((line) => !line.kind && line.state !== 'sent' && line.state !== 'rejected');
   const kept = waiting.some((line) => line.stored === false)
     ? 'This browser stores nothing, so keep this page open until your messages are sent.'

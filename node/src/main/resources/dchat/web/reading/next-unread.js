@@ -1,13 +1,13 @@
 // @ts-check
 /**
  * Decides where "next unread" leads: to direct messages and mentions, then to what the reader has missed in the open
- * conversation, and then to other rooms and threads. Pure.
+ * conversation, then to other rooms and threads, and last to what is unread below the screen. Pure.
  *
  * @import { Model } from '../state/model.js'
  * @import { Message } from '../app/update.js'
  */
 
-import { following, nextUnread, unseenAbove } from '../rooms/sections.js';
+import { following, nextUnread, panesToRead, unseenAbove } from '../rooms/sections.js';
 import { keyIn } from '../state/conversation.js';
 import { chatOf, numberOf, threadsCalling } from '../state/model.js';
 import { MAIN } from '../state/panes.js';
@@ -42,5 +42,7 @@ export function nextStop(model, step = 1) {
   const toNext = next && { type: 'open', chat: next.key, unread: true };
   if (next?.mentions) return toNext;
   const calling = [next ? threadsCalling(model, next) : [], threadsCalling(model, here)].flat();
-  return toThread(calling) ?? missed ?? toNext ?? toThread(model.unreadThreads);
+  const rest = panesToRead(model).find((view) => view.chat.unread && !view.pane.atEnd && !view.pane.start);
+  const below = rest && { type: 'first-unread', pane: rest.pane.id };
+  return toThread(calling) ?? missed ?? toNext ?? toThread(model.unreadThreads) ?? below;
 }

@@ -23,7 +23,7 @@ const TOGETHER = 150;
  */
 export function readingEffects(world, spread) {
   const { model, dispatch, markers, load } = world;
-  const { ask, change, key, notify } = requests(world);
+  const { ask, change, insist, key } = requests(world);
 
   /** @param {number} delay @param {number} [written] */
   function recount(delay, written) {
@@ -87,7 +87,7 @@ export function readingEffects(world, spread) {
       inTurn(async () => {
         // A marker that arrives later would undo this.
         await markers.settle(chat);
-        changed(await change(api.markUnread(chat, index)));
+        changed(await insist(api.markUnread(chat, index)));
       }),
 
     'mark-all-read': ({ index }) =>
@@ -107,7 +107,7 @@ export function readingEffects(world, spread) {
       inTurn(attempt);
     },
 
-    /** Stores a setting with the account. If it is also kept in this browser, it can be tried again later. */
+    /** Stores a setting with the account. `local` names the part of the model that has kept it until then. */
     prefer: (
       /** @type {{chat: Key, conversationId?: number, call: Call, local?: string}} */ {
         chat,
@@ -117,12 +117,10 @@ export function readingEffects(world, spread) {
       },
     ) =>
       inTurn(async () => {
-        const outcome = await ask(call, { key: key() });
+        const outcome = await insist(call);
         if (outcome === OBSOLETE) return;
-        const waits = local && outcome.passing;
-        if (outcome.reason && !waits) notify(outcome.reason);
         const index = outcome.ok ? outcome.data?.index : 0;
-        dispatch({ type: 'preferred', chat, conversationId, index, local: waits ? '' : local });
+        dispatch({ type: 'preferred', chat, conversationId, index, local });
         changed(outcome);
       }),
 

@@ -8,8 +8,9 @@
  * @import { Command, Result } from '../app/update.js'
  */
 
-import { chatOf, isLooking, withChat } from '../state/model.js';
-import { MAIN, draftKey, isOpen, threadPane, withPane } from '../state/panes.js';
+import { chatOf, isLooking, threadsCalling, withChat } from '../state/model.js';
+import { MAIN, draftKey, isOpen, threadPane, withPane, withThread } from '../state/panes.js';
+import { withKnown, withoutRead } from '../threads/threads.js';
 import { covers, readUpTo, withMarkerBack } from './counts.js';
 import { overlookedIn } from './overlooked.js';
 import { isOriginal, unreadAfter, unreadSets } from './unread.js';
@@ -201,6 +202,13 @@ function withAllRead(model, key) {
   return { ...released, marks: { ...released.marks, [key]: model.cursor } };
 }
 
+/** @param {Model} model @param {Model['unreadThreads'][0]} thread @returns {Model} */
+function withThreadRead(model, { id, root }) {
+  const { cursor: index, pane, unreadThreads } = model;
+  const next = pane.thread?.id === id ? withThread(model, { marker: index, held: false }) : model;
+  return { ...withKnown(next, root, { readTo: index }), unreadThreads: withoutRead(unreadThreads, { thread: id, index }) };
+}
+
 /** Marks the open room as read, as far as a marker can go without passing a mention. @param {Model} model @returns {Result} */
 export function caughtUp(model) {
   const chat = chatOf(model, model.pane.chat);
@@ -214,7 +222,7 @@ export function caughtUp(model) {
 }
 
 /** @param {Model} model */
-const dismissed = (model) => withPane(model, { overlooked: undefined });
+const dismissed = (model) => withPane(model, { overlooked: undefined, origin: undefined });
 
 /** @type {Record<string, (model: Model, message: any) => Model | Result>} */
 export const READING = {
@@ -253,13 +261,19 @@ export const READING = {
     [{ do: 'mark-unread', chat, index: line.index }],
   ],
 
-  'mark-read': (model, { chat }) => [
-    withAllRead(isOpen(model, chat) ? dismissed(model) : model, chat),
-    [
-      { do: 'mark-read', chat, index: model.cursor },
-      ...(model.personal && chatOf(model, chat).mentions ? [{ do: 'read-items', chat }] : []),
-    ],
-  ],
+  /** With `threads`, this includes those that add to the conversation's number. */
+  'mark-read'(model, { chat, threads }) {
+    const { cursor: index } = model;
+    const calling = threads ? threadsCalling(model, chatOf(model, chat)) : [];
+    return [
+      calling.reduce(withThreadRead, withAllRead(isOpen(model, chat) ? dismissed(model) : model, chat)),
+      [
+        { do: 'mark-read', chat, index },
+        ...calling.map(({ id }) => ({ do: 'mark-read', chat, thread: id, index, seen: index })),
+        ...(model.personal && chatOf(model, chat).mentions ? [{ do: 'read-items', chat }] : []),
+      ],
+    ];
+  },
 
   /** For accounts, the badges stay until the nodes have stored that. */
   'mark-all-read'(model) {

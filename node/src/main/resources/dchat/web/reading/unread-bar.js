@@ -48,7 +48,7 @@ export function UnreadBar({ model, actions, chat, pane }) {
           : h('button', { 'aria-label': 'Hide this bar', onClick: tell('dismiss') }, '×'),
       ),
     mention,
-    pane.back.length > 0 &&
+    (pane.back.length > 0 || pane.origin) &&
       h(
         'button',
         {

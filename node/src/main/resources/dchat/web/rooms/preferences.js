@@ -12,7 +12,7 @@
 
 import { api } from '../api/calls.js';
 import { unreadSets } from '../reading/unread.js';
-import { GENERAL } from '../state/conversation.js';
+import { GENERAL, conversationOf } from '../state/conversation.js';
 import { chatOf, defaultLevel, isFollowed, isMuted, withChat, withoutLines } from '../state/model.js';
 import { needsAdding } from '../accounts/limited.js';
 
@@ -29,12 +29,18 @@ export const withoutLocal = (model, part, key) =>
     ? { ...model, [part]: Object.fromEntries(Object.entries(model[part]).filter(([other]) => other !== key)) }
     : model;
 
+/** A direct conversation that was left returns with its next message. @param {Model} model @param {Key} key @param {number} index of a message */
+export const withReturned = (model, key, index) =>
+  conversationOf(key).kind === 'direct' && index > Number(model.closed[key]) ? withoutLocal(model, 'closed', key) : model;
+
 /** Moves what was muted or left in this browser to the account. @param {Result} result @returns {Result} */
 export function withLocalSaved(result) {
   const [model] = result;
   let next = result;
   for (const chat of model.personal ? Object.values(model.chats) : []) {
     const { key } = chat;
+    // The message may have arrived while the page was closed.
+    if (model.closed[key] !== true) next = [withReturned(next[0], key, chat.lastIndex), next[1]];
     if (chat.saving || chat.gone || chat.archived) continue;
     const level = chat.level === 'nothing' ? chat.level : 'muted';
     if (model.muted[key]) next = saved(next, key, { level }, api.setLevel(key, level), 'muted');

@@ -78,16 +78,18 @@ export function following(model, step) {
   return [...all.slice(at + 1), ...all.slice(0, Math.max(at, 0))];
 }
 
-/** Returns the id of an open pane that has unseen messages above its screen, or far below it. @param {Model} model */
-export function unseenAbove(model) {
+/** Returns the panes on the screen, except those that were marked as unread. @param {Model} model */
+export function panesToRead(model) {
   const { thread } = model.pane;
   const main = { chat: chatOf(model, model.pane.chat), pane: model.pane };
-  const views = [thread ? viewOf(model, thread) : [], thread?.covers ? [] : main].flat();
-  const isBehind = (/** @type {typeof main} */ { chat, pane }) =>
-    !pane.held &&
-    (pane.overlooked ? !pane.overlooked.isKnown : hasSkipped(model, chat, pane) || hasUnreadFarBelow(chat, pane));
-  return views.find(isBehind)?.pane.id;
+  return [thread ? viewOf(model, thread) : [], thread?.covers ? [] : main].flat().filter(({ pane }) => !pane.held);
 }
+
+/** Returns the id of an open pane that has unseen messages above its screen, or far below it. @param {Model} model */
+export const unseenAbove = (model) =>
+  panesToRead(model).find(({ chat, pane }) =>
+    pane.overlooked ? !pane.overlooked.isKnown : hasSkipped(model, chat, pane) || hasUnreadFarBelow(chat, pane),
+  )?.pane.id;
 
 /** Returns the next conversation with a number, or else one that was left for a mention, or the next bold one. @param {Model} model @returns {Chat | undefined} */
 export function nextUnread(model, step = 1) {

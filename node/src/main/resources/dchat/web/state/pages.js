@@ -24,6 +24,12 @@ export function pageReader(world) {
   };
 }
 
+/** Beside an unsent message, "Try again" would make people send it twice. */
+export const NOT_LOADED = 'Some messages can’t be loaded until a server answers.';
+
+/** @param {{status: number, reason: string}} answer */
+export const failureOf = ({ status, reason }) => (status ? reason : NOT_LOADED);
+
 /** @param {any[]} messages */
 export const inLines = (messages) =>
   messages.filter((line) => !line.type || line.type === 'chat' || line.type === 'dm').map(asLine);

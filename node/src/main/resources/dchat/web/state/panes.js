@@ -14,12 +14,15 @@
  * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump
  * @prop {{start?: Pane['start'], top: number, atEnd: boolean} | null} inCopy   the position in the offline copy, and the start that led there
  * @prop {import('../reading/places.js').Position[]} back   where the reader was before each jump, the latest last
+ * @prop {Origin} [origin]             where the reader was before a jump from another conversation
  * @prop {boolean} held                 messages were marked as unread, so showing them doesn't read them
  * @prop {import('../reading/overlooked.js').Overlooked} [overlooked]
  * @prop {number} [skippedTo]           the stream's position when the reader last asked for the newest messages
  * @prop {number[] | null} noted        the items of Activity that were reported as read
  * @prop {boolean} called               the conversation had a number when it was opened
  * @prop {Thread | null} thread         the thread beside it, which closes when the pane turns to another conversation
+ *
+ * @typedef {{chat: Key, thread?: string, top?: number, origin?: Origin}} Origin   top: absent at the end
  *
  * @typedef {Pick<Pane, 'atEnd' | 'top' | 'bottom' | 'start' | 'screen' | 'back' | 'held' | 'noted' | 'overlooked' | 'skippedTo'> & ThreadState} Thread
  *
@@ -56,6 +59,7 @@ export const newPane = (id, chat, visit = 0) => ({
   start: null,
   screen: null,
   back: [],
+  origin: undefined,
   held: false,
   noted: null,
   overlooked: undefined,

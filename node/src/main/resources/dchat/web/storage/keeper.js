@@ -30,9 +30,9 @@ const ownerOf = (model) => [model.cluster ?? '', whoOf(model.me)];
 const isLine = (part) => part === 'line' || part === 'reply';
 
 /** @param {Outgoing} line @returns {Item} */
-function lineItem({ id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, order, replyTo, files, state, reason, tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads }) {
+function lineItem({ id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, order, replyTo, files, state, reason, tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads, tried = false }) {
   const stopped = state === 'rejected' || state === 'asking';
-  return [[thread ? 'reply' : 'line', id], { id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, order, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads }];
+  return [[thread ? 'reply' : 'line', id], { id, kind, target, emoji, chat, conversationId, who, user, cluster, text, at, order, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, takesEnter, confirmed, uploaded, thread, alsoInRoom, skipsUploads, tried }];
 }
 
 /** Everything on the page that has to be stored. @param {Model} model @returns {Item[]} */
@@ -54,8 +54,8 @@ export function withItems(model, items, foreign) {
   for (const [[part, ...place], value] of items) {
     if (isLine(part)) {
       lines = lines.filter((line) => line.id !== place[0]);
-      // A node may have it already.
-      if (value) lines = [...lines, { ...value, stored: true, tried: true, foreign }];
+      // Earlier versions didn't store whether a node may have it.
+      if (value) lines = [...lines, { tried: true, ...value, stored: true, foreign }];
     } else if (value === undefined) delete kept[part][place[2]];
     else kept[part][place[2]] = value;
   }
@@ -195,7 +195,7 @@ function earlier(model) {
   const owner = ownerOf(model);
   const who = whoOf(model.me);
   const lines = recallAll('outbox.').map((line) =>
-    lineItem({ ...line, who: line.user === model.me?.name ? who : line.chat.startsWith('@') ? line.user : `~${line.user}` }));
+    lineItem({ ...line, tried: true, who: line.user === model.me?.name ? who : line.chat.startsWith('@') ? line.user : `~${line.user}` }));
   const parts = PARTS.flatMap((part) => Object.entries(recall(part, {})).map(([chat, value]) =>
     /** @type {Item} */ ([[part, ...owner, chat], part === 'drafts' ? { text: value } : value])));
   for (const [[, id]] of lines) keep('outbox.' + id, null);

@@ -3,9 +3,10 @@
 
 import { api } from '../api/calls.js';
 import { OBSOLETE } from '../api/client.js';
+import { longBackoff } from '../api/retry.js';
 import { requests } from '../page/requests.js';
 import { asLine } from '../state/lines.js';
-import { PAGE, inLines, pageReader } from '../state/pages.js';
+import { PAGE, failureOf, inLines, pageReader } from '../state/pages.js';
 import { openThread, threadPane } from '../state/panes.js';
 import { IN_THREAD, markerIn } from './replies.js';
 import { withKnown } from './threads.js';
@@ -15,13 +16,14 @@ const GONE = 'This thread doesn’t exist any more, or you can’t read it.';
 /** @param {import('../page/requests.js').World} world @returns {Record<string, (command: any) => unknown>} */
 export function threadEffects(world) {
   const { model, dispatch } = world;
-  const { change, watchReader } = requests(world);
+  const { insist, watchReader } = requests(world);
   const read = pageReader(world);
   /** Only the answer to the latest request counts. */
   let turn = 0;
   let saving = Promise.resolve();
 
-  return {
+  /** @type {Record<string, (command: any) => unknown>} */
+  const commands = {
     /** Without a range, reads the part where the thread opens. */
     async replies({ newer, older, latest, around }) {
       const thread = openThread(model());
@@ -43,8 +45,15 @@ export function threadEffects(world) {
           return { ...data, since, root: asLine(data.root), messages: inLines(data.messages) };
         }
         const gone = answer?.code === 'unknown-thread';
-        if (answer) tell({ type: 'page-failed', gone, reason: gone ? GONE : answer.reason });
+        if (answer) tell({ type: 'page-failed', gone, reason: gone ? GONE : failureOf(answer) });
+        if (answer?.passing && latest) setTimeout(retryLatest, longBackoff());
         return null;
+      }
+
+      /** The reader's own reply is among the newest, and the stream may never have broken. */
+      function retryLatest() {
+        const { id, atEnd, live } = openThread(model()) ?? {};
+        if (mine === turn && id === thread?.id && atEnd && !live) commands.replies({ latest });
       }
 
       /** @param {number} index */
@@ -94,11 +103,12 @@ export function threadEffects(world) {
     /** Keeps the order of quick changes, and takes back one that is refused. */
     follow({ chat, root, following }) {
       saving = saving.then(async () => {
-        const outcome = await change(api.setFollowing(chat, root.id, following));
+        const outcome = await insist(api.setFollowing(chat, root.id, following));
         if (outcome === OBSOLETE) return;
         const { threads } = withKnown(model(), root.index, { following: outcome.ok ? following : !following });
         dispatch({ type: 'set', change: { threads } });
       });
     },
   };
+  return commands;
 }

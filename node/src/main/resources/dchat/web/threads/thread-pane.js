@@ -147,7 +147,7 @@ function Problem({ model, actions, thread, chat, pane }) {
     'p',
     { class: 'trouble', role: 'alert' },
     h('span', null, words),
-    thread.gone || isEnded ? hasDraft && button('move-draft', 'Take my text back') : button('reload', 'Try again'),
+    thread.gone || isEnded ? hasDraft && button('move-draft', 'Take my text back') : button('reload', 'Load again'),
   );
 }
 

@@ -152,6 +152,9 @@ class BrowserFormsIT {
     assertThat(olga.locator("dialog .rows li span")).hasText("#beta");
     rooms.selectOption("#general");
     press(olga, "Save");
+    assertThat(olga.locator("dialog .problem")).containsText("Press Add to allow #general");
+    press(olga, "Add");
+    press(olga, "Save");
     assertThat(olga.locator(".troubles")).containsText("Quiet hours");
     assertThat(read("unread").at("/quietHours/rooms").findValuesAsText("room"))
         .containsExactlyInAnyOrder("beta", "general");

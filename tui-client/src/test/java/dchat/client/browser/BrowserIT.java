@@ -161,7 +161,7 @@ class BrowserIT {
     ann.close();
 
     Page again = demo.browser.another(ann.context(), demo.page("general"));
-    assertThat(again.locator(".outgoing .what")).hasText(new String[] {"kept one", "kept two"});
+    assertThat(again.locator(".outgoing .typed")).hasText(new String[] {"kept one", "kept two"});
     for (DemoNode node : others) {
       node.start();
     }
@@ -204,6 +204,12 @@ class BrowserIT {
     say(ann, "/help");
     Page guide = ann.waitForPopup(() -> ann.getByText("User guide").click());
     assertThat(guide.getByText("Edit or delete a message").last()).isVisible();
+    guide.getByLabel("Search the manual").fill("quiet hours");
+    guide.keyboard().press("Enter");
+    assertThat(guide.locator(".hits p").first()).isVisible();
+    assertThat(guide.locator("body")).hasCSS("background-color", "rgb(252, 251, 248)");
+    guide.getByText("Open the chat", new Page.GetByTextOptions().setExact(true)).click();
+    assertThat(guide.locator("nav .me")).containsText("emil");
   }
 
   @Test

@@ -184,6 +184,7 @@ class BrowserTextsIT {
     quinn.getByLabel("Days and times").fill("Mon to Sun");
     quinn.getByLabel("Time zone").fill("tokyo");
     quinn.getByLabel("Rooms that notify you anyway").selectOption("#general");
+    button(quinn, "Add").click();
     button(quinn, "Save").click();
     assertThat(quinn.locator(".troubles"))
         .containsText("whole week is quiet. Time zone: Asia/Tokyo");
