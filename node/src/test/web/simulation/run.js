@@ -29,7 +29,9 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   arrival while idle, arrival while covered, limited, room gone, sleep, upload passed, end reached, scrolled without focus,
   seen in time, read with a bar, bar followed, left on return, next unread here,
   place kept, place kept in a thread, returned from a jump, opened at first new, opened among new,
-  discarded for certain, discarded in doubt, setting refused, setting delayed, left with an unread thread`.split(/,\s+/);
+  discarded for certain, discarded in doubt, setting refused, setting delayed, left with an unread thread`.split(
+  /,\s+/,
+);
 const reached = {};
 
 /** Returns the violated invariants. */

@@ -98,7 +98,8 @@ export class QuietDialog extends Component {
 
   /** Save stays in sight while the form scrolls, so a refusal has to come into sight too. @param {Props} old */
   componentDidUpdate(old) {
-    if (this.props.problem && old.problem !== this.props.problem) document.querySelector('dialog .problem')?.scrollIntoView();
+    if (this.props.problem && old.problem !== this.props.problem)
+      document.querySelector('dialog .problem')?.scrollIntoView();
   }
 
   /** @param {Props} props @param {State} state */
@@ -110,7 +111,8 @@ export class QuietDialog extends Component {
       .sort();
     const isChanged = hours !== this.proposed.hours || rooms.join() !== this.proposed.rooms.join();
     const remove = (/** @type {string} */ key) => this.setState({ rooms: rooms.filter((one) => one !== key) });
-    const choose = (/** @type {Partial<State>} */ change) => this.setState(change, () => actions.dialog({ problem: '' }));
+    const choose = (/** @type {Partial<State>} */ change) =>
+      this.setState(change, () => actions.dialog({ problem: '' }));
     const pick = (/** @type {any} */ { target }) => choose({ picked: target.value });
     const add = () => picked && choose({ rooms: [...rooms, picked], picked: '' });
     const row = (/** @type {string} */ key) =>

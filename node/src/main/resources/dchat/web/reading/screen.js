@@ -206,7 +206,10 @@ function withAllRead(model, key) {
 function withThreadRead(model, { id, root }) {
   const { cursor: index, pane, unreadThreads } = model;
   const next = pane.thread?.id === id ? withThread(model, { marker: index, held: false }) : model;
-  return { ...withKnown(next, root, { readTo: index }), unreadThreads: withoutRead(unreadThreads, { thread: id, index }) };
+  return {
+    ...withKnown(next, root, { readTo: index }),
+    unreadThreads: withoutRead(unreadThreads, { thread: id, index }),
+  };
 }
 
 /** Marks the open room as read, as far as a marker can go without passing a mention. @param {Model} model @returns {Result} */

@@ -31,7 +31,9 @@ export const withoutLocal = (model, part, key) =>
 
 /** A direct conversation that was left returns with its next message. @param {Model} model @param {Key} key @param {number} index of a message */
 export const withReturned = (model, key, index) =>
-  conversationOf(key).kind === 'direct' && index > Number(model.closed[key]) ? withoutLocal(model, 'closed', key) : model;
+  conversationOf(key).kind === 'direct' && index > Number(model.closed[key])
+    ? withoutLocal(model, 'closed', key)
+    : model;
 
 /** Moves what was muted or left in this browser to the account. @param {Result} result @returns {Result} */
 export function withLocalSaved(result) {
