@@ -122,7 +122,8 @@ public final class WebEndpoint {
           request.method().equals(HttpMethods.OPTIONS)
               ? CompletableFuture.completedFuture(permission())
               : api.apply(request);
-      return answer.thenApply(response -> response.addHeaders(readableBy(origin.get(), READABLE_HEADERS)));
+      return answer.thenApply(
+          response -> response.addHeaders(readableBy(origin.get(), READABLE_HEADERS)));
     };
   }
 

@@ -62,7 +62,8 @@ class BrowserInterruptionsIT {
   @Test
   void replies_to_old_messages_are_visible_offline_and_posted_once() {
     call(bob, "PUT", "rooms/history", Map.of());
-    long first = call(bob, "PUT", "rooms/history/messages/root", text("root")).get("index").asLong();
+    long first =
+        call(bob, "PUT", "rooms/history/messages/root", text("root")).get("index").asLong();
     for (int i = 0; i < 230; i++) {
       post("rooms/history", Map.of("text", "reply " + i, "thread", "root", "alsoInRoom", true));
     }
