@@ -76,6 +76,8 @@ public sealed interface ChatResult {
     NOT_YOURS("not-yours"),
     /** The message already has the maximum number of different emoji. */
     TOO_MANY_REACTIONS("too-many-reactions"),
+    /** The sender has as many open reports of this message as one person may have. */
+    TOO_MANY_REPORTS("too-many-reports"),
     /** The account has saved as many messages as it may. */
     SAVED_LIMIT("saved-limit"),
     /** The time of a new reminder isn't in the future. */

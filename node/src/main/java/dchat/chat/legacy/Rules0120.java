@@ -15,6 +15,11 @@ public class Rules0120 extends RuleSet {
   }
 
   @Override
+  public boolean keepsLaterReports() {
+    return false;
+  }
+
+  @Override
   public boolean waitsForImports() {
     return false;
   }

@@ -18,6 +18,7 @@ import dchat.chat.message.MessageTables.Message;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -25,6 +26,9 @@ import java.util.Set;
  * even as the owner of the room or as a moderator.
  */
 public class ReportRules {
+  /** How many open reports of one message a person may have. */
+  private static final int MAX_PER_MESSAGE = 5;
+
   private final CommandBatch batch;
   private final ReportTables tables;
 
@@ -47,14 +51,27 @@ public class ReportRules {
     if (message.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
-    boolean isNew =
-        !tables.hasReported(reporter, message.get())
-            && tables.add(command, reporter, room.get(), message.get(), now);
+    List<ReportTables.Earlier> earlier = tables.by(reporter, message.get());
+    if (earlier.stream().anyMatch(one -> repeats(one, command, message.get()))) {
+      return new Accepted(now.index(), true);
+    }
+    if (earlier.size() >= MAX_PER_MESSAGE) {
+      return new Rejected(Reason.TOO_MANY_REPORTS);
+    }
+    boolean isNew = tables.add(command, reporter, room.get(), message.get(), now);
     if (isNew) {
       keep(command.id(), message.get());
       announce(true, room, message.get().account(), now);
     }
     return new Accepted(now.index(), !isNew);
+  }
+
+  /** Returns whether a report adds nothing to an earlier one by the same person. */
+  private boolean repeats(ReportTables.Earlier earlier, Report report, Message message) {
+    return !batch.ruleSet().keepsLaterReports()
+        || earlier.id().equals(report.id())
+        || message.text().map(earlier.text()::equals).orElse(true)
+            && (report.reason().isBlank() || report.reason().equals(earlier.reason()));
   }
 
   /** Notifies the moderators and the room's owner, but never the author. */

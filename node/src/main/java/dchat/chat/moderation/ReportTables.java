@@ -7,15 +7,23 @@ import dchat.chat.conversation.Room;
 import dchat.chat.message.MessageTables.Message;
 import dchat.storage.Statements;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 /** Writes reports and the reported messages, in the transaction of its connection. */
 record ReportTables(Statements sql) {
 
-  /** Returns whether the person has reported the message already. */
-  boolean hasReported(Account reporter, Message message) throws SQLException {
-    return sql.exists(
-        "SELECT 1 FROM chat_report WHERE reporter = ? AND message_index = ?",
+  /** An open report, with the message's text at its time. */
+  record Earlier(String id, String reason, String text) {}
+
+  /** Returns the person's open reports of a message. */
+  List<Earlier> by(Account reporter, Message message) throws SQLException {
+    return sql.list(
+        """
+        SELECT x.id, x.reason, coalesce(r.text, '') FROM chat_report x
+          LEFT JOIN chat_reported r ON r.report = x.id WHERE x.reporter = ? AND x.message_index = ?
+        """,
+        row -> new Earlier(row.getString(1), row.getString(2), row.getString(3)),
         reporter.id(),
         message.index());
   }

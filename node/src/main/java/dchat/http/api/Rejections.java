@@ -146,7 +146,7 @@ public final class Rejections {
               ProblemType.UNKNOWN_ACCOUNT, "user", "There is no account " + about + ".");
       case UNKNOWN_MESSAGE ->
           Problem.ofField(
-              ProblemType.UNKNOWN_MESSAGE, "id", "There is no message with this id here.");
+              ProblemType.UNKNOWN_MESSAGE, "id", "That message isn't here. It may have been deleted.");
       case UNKNOWN_THREAD ->
           Problem.ofField(
               ProblemType.UNKNOWN_THREAD,
@@ -198,7 +198,12 @@ public final class Rejections {
           Problem.ofField(
               ProblemType.WRONG_FIELD_TYPE,
               "remindAt",
-              "This time is in the past. remindAt must be in the future.");
+              "The time must be in the future.");
+      case TOO_MANY_REPORTS ->
+          Problem.of(
+              ProblemType.NOT_ALLOWED,
+              "This report wasn't sent, because you have reported this message several times."
+                  + " The moderators have your earlier reports.");
       case TOO_MANY_REACTIONS ->
           Problem.ofField(
               ProblemType.TOO_MANY_REACTIONS,
@@ -237,7 +242,8 @@ public final class Rejections {
       case INVITATION_INVALID ->
           Problem.of(
               ProblemType.INVITATION_INVALID,
-              "You need a valid invitation to register. Ask a moderator for one.");
+              "You need a valid invitation to register. If you have one, it is used up, expired or"
+ + " revoked. Ask a moderator for a new one.");
       case SSO_NOT_ADMITTED ->
           Problem.of(
               ProblemType.SSO_NOT_ADMITTED,
@@ -303,7 +309,7 @@ public final class Rejections {
               AsMember(_, ChatCommand.RoomAdd _) ->
               "Only moderators may create rooms.";
           case ModerationCommand.Restrict restrict when restrict.room().isEmpty() ->
-              "Only moderators may do this, and only to people with a lower role.";
+              "This needs a moderator or owner whose role is higher than that person's.";
           case ModerationCommand.Restrict restrict ->
               "Only moderators and the room's owner may do this, and only to people with a lower"
                   + " role.";

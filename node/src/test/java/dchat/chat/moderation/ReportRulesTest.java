@@ -18,6 +18,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import dchat.chat.command.MessageCommand.EditMessage;
+import dchat.chat.command.Conversation;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReportRulesTest {
@@ -71,5 +73,42 @@ class ReportRulesTest {
   @Test
   void a_stranger_cannot_report_in_a_private_room() {
     assertThat(people.answer(report(people.by("olga")))).isEqualTo("unknown-room");
+  }
+
+  private String reportAgain(String id, String reason) {
+    return people.answer(new Report(people.by("bob"), id, "plans", "m1", reason));
+  }
+
+  private void edit(String text) {
+    people.accepted(
+        new EditMessage(people.session("rita"), new Conversation.InRoom("plans"), "m1", text));
+  }
+
+  @Test
+  void a_second_report_is_kept_if_its_text_or_reason_is_new() throws SQLException {
+    reportAgain("same", "spam");
+    reportAgain("bare", "");
+    assertThat(node.rows("chat_report")).hasSize(1);
+
+    edit("a threat");
+    reportAgain("r2", "");
+    reportAgain("r3", "she means it");
+
+    assertThat(node.rows("chat_report")).hasSize(3).anyMatch(row -> row.contains("she means it"));
+    assertThat(node.rows("chat_reported").toString()).contains("rude", "a threat");
+  }
+
+  @Test
+  void the_sixth_report_of_a_message_is_refused_until_one_is_closed() throws SQLException {
+    for (int i = 2; i <= 5; i++) {
+      assertThat(reportAgain("r" + i, "reason " + i)).isEqualTo("ok");
+    }
+    assertThat(reportAgain("r6", "reason 6")).isEqualTo("too-many-reports");
+    edit("calmer");
+    assertThat(reportAgain("r5", "reason 5")).as("a retry").isEqualTo("ok");
+
+    people.accepted(new CloseReport(people.by("olga"), "r1"));
+    assertThat(reportAgain("r6", "reason 6")).isEqualTo("ok");
+    assertThat(node.rows("chat_report")).hasSize(5);
   }
 }
