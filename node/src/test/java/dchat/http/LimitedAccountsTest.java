@@ -450,7 +450,7 @@ class LimitedAccountsTest extends HttpTest {
     GET /v1/restrictions
     GET /v1/reports
     GET /v1/rooms/project/preview
-    GET /v1/accounts/ann/export
+    GET /v1/accounts/bob/export
     PUT /v1/rooms/project/members/bob
     PUT /v1/rooms/general/members/ann
     POST /chat {'type':'room_add','user':'ann','room':'general'}
@@ -724,5 +724,35 @@ class LimitedAccountsTest extends HttpTest {
     Map<String, String> values = Map.of("limited.add", "moderators", "two-factor", "owners");
     assertThat(LogCommand.formatOf(new ChangePolicy(PopulatedChat.ADMINISTRATOR, values).encoded()))
         .isEqualTo(12);
+  }
+
+  @Test
+  void the_own_export_has_nothing_that_the_account_cannot_see() {
+    chat.join("carl");
+    chat.createRoom("ann", "merger");
+    done("ann", "PUT /v1/rooms/merger/members/eve");
+    String lost = chat.post("eve", "merger", "out of reach");
+    done("eve", "PUT /v1/rooms/merger/messages/" + lost + "/saved");
+    done("eve", "PUT /v1/rooms/merger/messages/" + lost + "/reactions/%F0%9F%91%8D");
+    done("eve", "PUT /v1/rooms/merger/read-marker {'index':" + node.chat.lastAppliedIndex() + "}");
+    done("olga", "PUT /v1/restrictions/b1 {'kind':'ban','account':'eve','room':'merger'}");
+    done("olga", "PUT /v1/restrictions/b2 {'kind':'mute','account':'eve','room':'general'}");
+    done("olga", "PUT " + LIMIT + " {'rooms':['project']}");
+    done("carl", "PUT /v1/dms/eve/star");
+    chat.post("eve", "project", "in reach");
+    done("bob", "PUT /v1/dms/eve/messages/d1 {'text':'hello'}");
+    done("eve", "PUT /v1/dms/bob/messages/d2 {'text':'in private'}");
+    done("olga", "PUT /v1/restrictions/b3 {'kind':'mute','account':'eve','room':'project'}");
+
+    JsonNode own = done("eve", "GET /v1/accounts/eve/export");
+
+    assertThat(own.path("messages").findValuesAsText("text"))
+        .containsExactly("in reach", "in private");
+    assertThat(own.path("restrictions").findValuesAsText("room")).containsExactly("project");
+    assertThat(List.of("audit", "reactions", "savedMessages"))
+        .allMatch(list -> own.path(list).isEmpty());
+    assertThat(own.toString()).doesNotContain("merger", "general", "olga", "carl");
+    assertThat(done("administrator", "GET /v1/accounts/eve/export").toString())
+        .contains("out of reach", "merger", "olga");
   }
 }

@@ -4,7 +4,6 @@ import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.command.Conversation;
 import dchat.chat.conversation.Conversations;
-import dchat.chat.conversation.Visibility;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.moderation.ModerationHistory;
 import dchat.chat.moderation.ModerationHistory.AuditEntry;
@@ -21,8 +20,8 @@ import org.jdbi.v3.core.statement.Query;
 
 /**
  * Reads everything that is stored about one person. The {@code reader} is the account that may see
- * only what it sees elsewhere: no direct messages, and nothing from private rooms of others. It is
- * empty for the person and for administrators, who get everything. All methods block on the disk.
+ * only what it sees elsewhere: an owner, or the person if their account is limited. It is empty for
+ * those who get everything. All methods block on the disk.
  */
 public final class PersonHistory {
   private final ReadOnlyJdbi reading;
@@ -156,7 +155,7 @@ public final class PersonHistory {
                                 + BY_PERSON
                                 + " AND type = 'chat' AND text IS NOT NULL"
                                 + " AND log_index > :after"
-                                + visible(reader.isEmpty())
+                                + ExportScope.of(person, reader).events()
                                 + " ORDER BY log_index LIMIT :max"),
                         person,
                         reader)
@@ -176,11 +175,6 @@ public final class PersonHistory {
     return where.room().orElseGet(() -> "@" + where.name());
   }
 
-  /** Restricts rows of {@code chat_event} to those that the reader gets. */
-  static String visible(boolean complete) {
-    return complete ? "" : " AND " + Visibility.READABLE_IN_ROOMS;
-  }
-
   /** A reaction to a message, whose index it names. */
   public record Reaction(long message, String emoji) {}
 
@@ -191,12 +185,7 @@ public final class PersonHistory {
    */
   public Page<Reaction> reactionsOf(
       Person person, OptionalLong reader, Optional<Reaction> after, int limit) {
-    String visible =
-        reader.isPresent()
-            ? " AND EXISTS (SELECT 1 FROM chat_event WHERE log_index = message"
-                + visible(false)
-                + ")"
-            : "";
+    String visible = ExportScope.of(person, reader).messages("chat_reaction.message");
     return Page.of(
         reading.withHandle(
             handle ->
@@ -221,7 +210,12 @@ public final class PersonHistory {
    * people's addresses are empty.
    */
   public Page<AuditEntry> auditOf(Person person, OptionalLong reader, long after, int limit) {
-    String visible = reader.isPresent() ? " AND" + ModerationHistory.ENTRY_IS_VISIBLE : "";
+    ExportScope scope = ExportScope.of(person, reader);
+    if (scope == ExportScope.LIMITED) {
+      // Entries name moderators, inviters and rooms, which may be beyond the limit.
+      return new Page<>(List.of(), false);
+    }
+    String visible = scope.condition(ModerationHistory.ENTRY_IS_VISIBLE);
     String concernsPerson =
         person.account() == 0
             ? "(account = 0 AND lower(actor) = '~' || :lowerName OR subject = 0 AND"
@@ -260,7 +254,8 @@ public final class PersonHistory {
   /** Returns the details after {@code after}, as many as a page allows. */
   public Page<Detail> details(
       PersonDetails kind, Person person, OptionalLong reader, long after, int limit) {
-    if (reader.isPresent() && !kind.isForEveryReader()) {
+    ExportScope scope = ExportScope.of(person, reader);
+    if (scope == ExportScope.OTHER_PERSON && !kind.isForEveryReader()) {
       return new Page<>(List.of(), false);
     }
     return Page.of(
@@ -268,7 +263,7 @@ public final class PersonHistory {
             handle ->
                 bind(
                         handle.createQuery(
-                            kind.query(reader.isEmpty()) + " LIMIT :max OFFSET :after"),
+                            kind.query(scope) + " LIMIT :max OFFSET :after"),
                         person,
                         reader)
                     .bind("after", after)

@@ -2,6 +2,7 @@
 /** Dialogs about the reader's own account. */
 
 import { h } from '../preact.js';
+import { OWN_EXPORT } from '../page/confirmations.js';
 import { NAME, accountFor, guestsWrite, personOf, pictureOf, statusOf } from './directory.js';
 import { faceOf, nameWithAccount } from './faces.js';
 import { Approval } from './code-dialogs.js';
@@ -129,8 +130,9 @@ export const ACCOUNT_DIALOGS = {
           h(Devices, { model, actions }),
           h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'enter-code' }) }, 'Add a device …')),
           advanced(h('p', { class: 'buttons' },
-            !isLimited(model) && h('button', { disabled: state.isExporting, onClick: actions.exportData }, state.isExporting ? 'One moment …' : 'Download my data'),
-            h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …'))),
+            h('button', { disabled: state.isExporting, onClick: actions.exportData }, state.isExporting ? 'One moment …' : 'Download my data'),
+            h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …')),
+            h('p', { class: 'faint' }, OWN_EXPORT, isLimited(model) && ' It leaves out rooms that you can’t see.')),
         ]
       : [
           h('p', { class: 'faint' }, model.me?.ended || 'You are a guest. Anyone can use this name until someone registers it.'),

@@ -9,6 +9,7 @@
  */
 
 import { h } from '../preact.js';
+import { OWN_EXPORT } from '../page/confirmations.js';
 import { isName, personOf, shownName } from '../accounts/directory.js';
 import { faceOf, nameWithAccount } from '../accounts/faces.js';
 import { lastUse } from '../accounts/people.js';
@@ -220,7 +221,7 @@ function dataRows(props) {
   const save = changeButton(props, 'Download', () => saveExport(props));
   const erase = opener(props, 'Erase …', { kind: 'erase-person', name }, { class: 'danger' });
   return [
-    isOwner(model) && row('export', 'Export', own ? 'Everything the chat stores about you.' : partial, save),
+    isOwner(model) && row('export', 'Export', own ? OWN_EXPORT : partial, save),
     !own && row('erase', 'Erase everything', 'Removes the name and all messages, for good.', erase),
   ];
 }

@@ -24,3 +24,6 @@ const SENTENCES = {
 /** @param {{kind: string} | null} dialog @param {import('../api/calls.js').Call} call what it has sent */
 export const confirmationOf = (dialog, { method }) =>
   SENTENCES[dialog?.kind ?? '']?.(dialog, method === 'DELETE') ?? 'Done.';
+
+export const OWN_EXPORT =
+  'The download has your profile, settings and messages. It lists your files, without their contents or your picture.';

@@ -235,7 +235,6 @@ final class AccessModeration {
               boolean isOwn = other == login.user && "export".equals(detail);
               run.to("read " + detail)
                   .by(login, isOwn ? Rank.MEMBER : Rank.OWNER)
-                  .unless(isOwn && other.isLimited, "limited")
                   .send("GET /v1/accounts/" + other.name + "/" + detail);
             });
   }

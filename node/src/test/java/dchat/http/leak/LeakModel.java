@@ -269,7 +269,8 @@ final class LeakModel {
     if (text.gone.isPresent()) {
       return text.gone;
     }
-    if (reader.equals(ADMINISTRATOR) || way == Way.EXPORT && reader.equals(text.author)) {
+    boolean isOwnExport = way == Way.EXPORT && reader.equals(text.author);
+    if (reader.equals(ADMINISTRATOR) || isOwnExport && !limited.contains(reader)) {
       return Optional.empty();
     }
     if (text.kind != Kind.TOPIC && text.message.isEmpty()) {
@@ -290,7 +291,7 @@ final class LeakModel {
     boolean showsEarlier =
         switch (way) {
           case VERSIONS -> reader.equals(text.author) || moderates(reader) && !text.place.isDirect;
-          case EXPORT -> "owner".equals(roles.get(reader));
+          case EXPORT -> isOwnExport || "owner".equals(roles.get(reader));
           default -> false;
         };
     return showsEarlier ? Optional.empty() : Optional.of("that was replaced");

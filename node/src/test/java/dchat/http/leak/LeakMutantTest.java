@@ -81,6 +81,13 @@ class LeakMutantTest {
             "a live stream shows MESSAGE beyond the limit"),
         arguments(
             Mutant.of(
+                "a limited account exports the messages of rooms that it has lost",
+                CHAT + "account/ExportScope.java",
+                "case LIMITED -> Visibility.READABLE;",
+                "case LIMITED -> \"TRUE\";"),
+            "export shows MESSAGE beyond the limit"),
+        arguments(
+            Mutant.of(
                 "anybody can take a page",
                 CHAT + "paging/PageEndings.java",
                 "!batch.tables().messages().mayRead(id, account)",

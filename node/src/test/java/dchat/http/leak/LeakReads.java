@@ -364,16 +364,23 @@ final class LeakReads {
               .orElse(dice.of(ACCOUNTS));
       boolean isOwn = ACCOUNTS.contains(reader) && !(dice.percent(70) && model.moderates(reader));
       String person = isOwn ? reader : other;
-      boolean isComplete =
-          isOwn && model.isLetIn(reader) && !model.limited.contains(reader)
-              || reader.equals(LeakModel.ADMINISTRATOR);
+      boolean isComplete = isOwn && model.isLetIn(reader) || reader.equals(LeakModel.ADMINISTRATOR);
+      boolean isLimited = model.limited.contains(reader);
       get(
           "/v1/accounts/" + person + "/export",
           Way.EXPORT,
           model.messages.stream()
               .filter(message -> isComplete && message.author.equals(person) && message.exists())
+              .filter(message -> !isLimited || isExportedWithLimit(message))
               .flatMap(message -> message.versions.stream())
               .toList());
+    }
+
+    private boolean isExportedWithLimit(Message message) {
+      boolean isOwed = model.isOwed(reader, message.text());
+      run.situations.count(
+          "a limited account exports its data with " + (isOwed ? "a visible" : "a lost") + " message");
+      return isOwed;
     }
 
     private void get(String path, Stream<Text> contents) {

@@ -66,6 +66,8 @@ class LeakTest {
         FILE_CONTENT beyond the limit; TOPIC beyond the limit; a limit is lifted
         a limited account asks for a hidden room; a limited account asks for a stranger
         a limited account mentions a stranger; a limited account is in a room that was private
+        a limited account exports its data with a visible message
+        a limited account exports its data with a lost message
         """);
   }
 

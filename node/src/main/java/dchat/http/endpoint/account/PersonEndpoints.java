@@ -140,8 +140,9 @@ public final class PersonEndpoints extends Endpoint {
         return audited;
       }
     }
-    // Owners see no more than elsewhere. Administrators could read a backup anyway.
-    return export(person, own ? OptionalLong.empty() : by.account());
+    // Owners and limited accounts see no more than elsewhere. Administrators could read a backup.
+    boolean isComplete = own && !services.moderation().isLimited(by.id());
+    return export(person, isComplete ? OptionalLong.empty() : by.account());
   }
 
   /**
@@ -172,7 +173,7 @@ public final class PersonEndpoints extends Endpoint {
     LongAnswer answer =
         new LongAnswer(blocking)
             .with(about(person))
-            .with(query(() -> profile(person.account(), reader.isEmpty())))
+            .with(query(() -> profile(person.account(), reader.orElse(person.account()) == person.account())))
             .with(postingRights(person.account(), reader))
             .<Written>with(
                 "messages",
