@@ -55,6 +55,10 @@ public record HookBody(ContentType type, byte[] bytes) {
         .orElseGet(() -> ProgramMessage.of(text, gitHubEvent));
   }
 
+  boolean isEphemeral() {
+    return ProgramMessage.isEphemeral(Encoding.text(bytes, Encoding.declared(type)).strip());
+  }
+
   private static Optional<ProgramMessage> ofForm(
       List<Map.Entry<String, String>> fields, Optional<String> gitHubEvent) {
     List<Map.Entry<String, String>> rest = new ArrayList<>(fields);

@@ -4,6 +4,7 @@ import dchat.chat.command.WebhookCommand.AddHook.Target;
 import dchat.http.api.AllowedTargets;
 import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemException;
+import dchat.http.message.ProblemType;
 import java.util.Optional;
 
 /** The program to which a new webhook sends messages, if it has one. */
@@ -20,6 +21,11 @@ final class HookTarget {
       return Optional.empty();
     }
     String url = allowed.checkedUrl("to", fields.required("to").strip());
-    return Optional.of(new Target(url, fields.text("word", MAX_WORD_LENGTH).strip()));
+    String word = fields.text("word", MAX_WORD_LENGTH).strip();
+    if (word.startsWith("/")) {
+      throw ProblemType.WRONG_FIELD_TYPE.exception(
+          "word", "A slash begins one of DChat's own commands. Choose a word such as !deploy.");
+    }
+    return Optional.of(new Target(url, word));
   }
 }

@@ -157,6 +157,10 @@ public final class OutgoingHooks {
     }
     try {
       ProgramMessage answer = body.read(Optional.empty());
+      if (!answer.text().isEmpty() && body.isEphemeral()) {
+        throw new NoAnswerException(
+            "its answer was marked as ephemeral, and DChat can't show a message to only one person");
+      }
       return answer.text().isEmpty() ? "" : answer.textFor(room, maxTextLength);
     } catch (ProblemException e) {
       throw new NoAnswerException("its answer isn't valid JSON or text", e);

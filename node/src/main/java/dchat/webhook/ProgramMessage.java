@@ -91,6 +91,12 @@ record ProgramMessage(
         : slack;
   }
 
+  /** Returns whether an answer is meant only for the person who has called the program. */
+  static boolean isEphemeral(String content) {
+    return content.startsWith("{")
+        && "ephemeral".equalsIgnoreCase(json(content).path("response_type").asText());
+  }
+
   /**
    * Returns the whole text. A webhook has one room, so if the program wants another one, the text
    * names it.

@@ -299,4 +299,24 @@ class OutgoingHooksTest extends HttpTest {
             + " isn't allowed; an administrator can add it to dchat.http.hooks.allowed-targets.");
     assertThat(received).isEmpty();
   }
+
+  @Test
+  void an_answer_for_the_sender_alone_is_not_posted() {
+    add(origin());
+    chat.post("bob", "ops", "!deploy 200 {\"response_type\":\"ephemeral\"}");
+    chat.post("bob", "ops", "!deploy 200 {\"response_type\":\"ephemeral\",\"text\":\"1234\"}");
+    chat.post("bob", "ops", "!deploy 200 {\"response_type\":\"in_channel\",\"text\":\"done\"}");
+    awaitAnswers(
+        "deploy didn't answer: its answer was marked as ephemeral, and DChat can't show a message"
+            + " to only one person.",
+        "done");
+  }
+
+  @Test
+  void a_word_that_clients_take_for_a_command_is_refused() {
+    String hook = "{\"name\":\"w\",\"room\":\"ops\",\"to\":\"%s\",\"word\":\" /weather\"}";
+    Reply reply = chat.ask("mona", "POST", "/v1/hooks", hook.formatted(origin()));
+    assertThat(reply.status()).isEqualTo(400);
+    assertThat(reply.json().path("field").asText()).isEqualTo("word");
+  }
 }
