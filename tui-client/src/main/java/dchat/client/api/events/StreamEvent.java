@@ -75,8 +75,16 @@ public sealed interface StreamEvent {
     }
   }
 
-  /** Somebody has another display name. */
-  record PeopleChanged() implements StreamEvent {}
+  /**
+   * Somebody has another display name.
+   *
+   * @param authors whether an account was deleted or restored, which changes its messages
+   */
+  record PeopleChanged(boolean authors) implements StreamEvent {
+    public PeopleChanged() {
+      this(false);
+    }
+  }
 
   /** A report that the reader may read was added or closed. */
   record ReportsChanged(boolean added) implements StreamEvent {}

@@ -37,6 +37,12 @@ public record ThreadSummary(
     repliedBy = List.copyOf(repliedBy);
   }
 
+  /** Returns this summary after its page was stopped. A page that was taken stays. */
+  public ThreadSummary withoutOpenPage() {
+    Optional<PageStatus> taken = page.filter(status -> status.state() == PageState.TAKEN);
+    return new ThreadSummary(replies, lastReply, lastReplyAt, repliedBy, state, taken, version);
+  }
+
   /** Returns the later of two summaries, because a page may arrive after a newer event. */
   public ThreadSummary updatedBy(ThreadSummary received) {
     return version > received.version ? this : received;

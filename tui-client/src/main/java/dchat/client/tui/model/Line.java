@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.Set;
 
 /**
@@ -147,7 +148,7 @@ public record Line(
     return switch (change.type()) {
       case MESSAGE_EDIT ->
           isMeant && !isTakenBack() ? edited(change) : quoting(change.id(), change.text());
-      case MESSAGE_DELETE -> isMeant ? takenBack() : quoting(change.id(), "");
+      case MESSAGE_DELETE -> (isMeant ? takenBack() : quoting(change.id(), "")).afterDeletion(change);
       case MESSAGE_CHANGE -> isMeant ? details(details.flagged(change.details().flags())) : this;
       case REACTION_ADD, REACTION_DELETE ->
           isMeant
@@ -157,6 +158,20 @@ public record Line(
               : this;
       case CHAT, ROOM_ADD, ROOM_DELETE, ROOM_TOPIC, ROOM_CHANGE -> this;
     };
+  }
+
+  /** Deleting a root stops its page, and the event may have no summary that says so. */
+  private Line afterDeletion(ChatEvent deletion) {
+    UnaryOperator<ThreadSummary> next =
+        old -> deletion.summary().map(old::updatedBy).orElseGet(old::withoutOpenPage);
+    if (root().isEmpty()) {
+      return isMessage(deletion.id()) ? summary(next.apply(summary())) : this;
+    }
+    return root()
+        .filter(root -> root.id().equals(deletion.id()))
+        .map(root -> new ThreadRoot(root.id(), root.index(), root.user(), "", next.apply(root.summary())))
+        .map(root -> details(details.in(Threading.replyTo(root))))
+        .orElse(this);
   }
 
   /** Replaces the text of another message, where this one shows it as a quote or as its root. */

@@ -61,7 +61,7 @@ final class Forgetting {
             .map(Conversation::id);
     Step step =
         erased.messages().isEmpty()
-            ? recheck(model, next)
+            ? recheck(model, Badges.stale(next))
             : forget(model, next, one -> erased.affects(one.index()));
     return step.then(m -> RoomLookup.check(m, rooms));
   }

@@ -242,7 +242,9 @@ public final class Update {
       case StreamEvent.Happened(ChatEvent happened) -> Events.apply(model, happened, timeline);
       case StreamEvent.Typing(String user, ConversationId conversation, Optional<String> thread) ->
           Step.of(onTyping(model, user, new Place(conversation, thread)));
-      case StreamEvent.PeopleChanged p -> People.read(model).then(Posting::recheck);
+      case StreamEvent.PeopleChanged(boolean authors) ->
+          (authors ? Forgetting.onErased(model, new StreamEvent.Erased(Optional.empty())) : Step.of(model))
+              .then(People::read).then(Posting::recheck);
       case StreamEvent.Erased erased -> Forgetting.onErased(model, erased);
       case StreamEvent.ReportsChanged(boolean added) ->
           Step.of(added ? model.note("a message was reported: /reports shows it") : model);

@@ -41,6 +41,7 @@ import java.util.stream.Collectors;
  *   <li>Drafts survive the end of the client.
  *   <li>The bell rings for what concerns the user, unless something silences it.
  *   <li>The outbox sends what the user meant, in order, and forgets nothing.
+ *   <li>When the network is quiet, the client shows what a newly started one shows.
  * </ol>
  */
 final class Invariants {
@@ -66,6 +67,7 @@ final class Invariants {
 
   private boolean awaitsMove;
   private int steps;
+  private int rests;
 
   /** A conversation or thread as the user recognizes it, because rooms change their names. */
   private record Target(String topicOrName, Optional<String> thread) {
@@ -291,6 +293,10 @@ final class Invariants {
     new SameAsNode(simulation).check();
     if (!simulation.isWild) {
       simulation.reading.checkAtRest();
+      // A second client is expensive.
+      if (rests++ % 8 == 0) {
+        new SameAsNewClient(simulation).check();
+      }
     }
   }
 }

@@ -136,7 +136,7 @@ record SameAsNode(Simulation simulation) {
   }
 
   /** The stream leaves out deleted direct messages, so it may never report such a conversation. */
-  private boolean isEmptyDirect(ConversationId id) {
+  boolean isEmptyDirect(ConversationId id) {
     return id.isDirect() && stored(Place.of(id), 0, 0).filter(List::isEmpty).isPresent();
   }
 

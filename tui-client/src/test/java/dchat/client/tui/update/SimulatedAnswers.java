@@ -23,6 +23,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.Map;
+import java.util.stream.Collectors;
+import dchat.client.tui.model.Request;
+import dchat.client.tui.model.DisplayNames;
+import dchat.client.tui.model.Mentionable;
 import java.util.stream.Stream;
 
 /** Reads a {@link SimulatedNode}. Pages are short, so that the client has to load many. */
@@ -45,6 +50,16 @@ record SimulatedAnswers(SimulatedNode node) {
           default -> SimulatedNode.rejected("not-simulated");
         };
     return body.map(json -> new Reply(json, false));
+  }
+
+  Request.People.Answer people() {
+    Set<String> deactivated =
+        node.standings.keySet().stream()
+            .filter(name -> node.standings.get(name) == SimulatedNode.Standing.DEACTIVATED)
+            .collect(Collectors.toSet());
+    return new Request.People.Answer(
+        new DisplayNames(Map.of(), deactivated, Map.of()),
+        new Mentionable(Map.of(), Optional.of(List.of())));
   }
 
   Outcome<ObjectNode> room(ConversationId id) {
@@ -159,6 +174,9 @@ record SimulatedAnswers(SimulatedNode node) {
             .put("at", time(post.index))
             .put("cause", post.cause)
             .put("pinned", post.isPinned);
+    if (node.standings.get(post.say.user()) == SimulatedNode.Standing.DELETED) {
+      json.put("authorKind", "gone");
+    }
     if (post.isEdited) {
       json.put("editedAt", time(post.index));
     }
@@ -194,6 +212,9 @@ record SimulatedAnswers(SimulatedNode node) {
   }
 
   private static ObjectNode summary(Post root, ObjectNode json) {
+    if (root.isPaging) {
+      json.putObject("page").put("id", root.index).put("state", "waiting");
+    }
     return json.put("replies", root.replies.size())
         .put("lastReply", root.replies.isEmpty() ? 0 : root.replies.getLast().index)
         .put("threadVersion", root.version);
@@ -406,6 +427,12 @@ record SimulatedAnswers(SimulatedNode node) {
     ObjectNode fields = entry.fields();
     String type = fields.path("type").asText();
     ConversationId id = ConversationId.parse(fields.path("room").asText());
+    if ("people".equals(type)) {
+      return Optional.of(new StreamEvent.PeopleChanged(fields.path("authors").asBoolean()));
+    }
+    if ("erased".equals(type)) {
+      return Optional.of(new StreamEvent.Erased(Optional.empty()));
+    }
     if (!entry.conv().isReadable
         && !Set.of("room_add", "room_delete", "room_change", "preferences").contains(type)) {
       return Optional.empty();
@@ -445,7 +472,7 @@ record SimulatedAnswers(SimulatedNode node) {
     if (!"chat".equals(type) && !"message_delete".equals(type)) {
       json.remove("thread");
     }
-    if ("message_delete".equals(type) && post.replies.isEmpty()) {
+    if ("message_delete".equals(type) && (post.replies.isEmpty() || !id.isDirect())) {
       json.remove("replies");
     }
     boolean isInScope =

@@ -45,6 +45,15 @@ final class SimulatedCluster implements SimulationCluster {
     return nodes.getFirst().apply(log.getLast());
   }
 
+  void setStanding(String account, SimulatedNode.Standing standing) {
+    commit(node -> node.setStanding(account, standing));
+  }
+
+  @Override
+  public boolean isErased(String account) {
+    return nodes.getFirst().standings.get(account) == SimulatedNode.Standing.ERASED;
+  }
+
   @Override
   public void setClock(Instant time) {
     now = time;
@@ -106,6 +115,7 @@ final class SimulatedCluster implements SimulationCluster {
           case Request.OneRoom(ConversationId id) -> answers.room(id).map(Room::of);
           case Request.Message(MessageLink link) -> answers.message(link.index());
           case Request.Quoted(MessageLink link) -> answers.message(link.index());
+          case Request.People _ -> new Outcome.Done<>(answers.people());
           case Request.Reach reach -> new Outcome.Done<>(Audience.NOBODY);
           case Request.Away away -> new Outcome.Done<>(Audience.NOBODY);
           case Request.OwnEmail email -> new Outcome.Rejected<>("not-found", "no mail");

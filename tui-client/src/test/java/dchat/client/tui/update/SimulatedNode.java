@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +34,11 @@ import java.util.stream.Stream;
  * SimulationIT} runs the same simulation against a real node.
  */
 final class SimulatedNode {
+  /** A message that mentions this group starts a page, which calls somebody else. */
+  static final String PAGING_GROUP = "@oncall";
+
+  static final String ERASED_NAME = "account-17";
+
   final String reader;
   final boolean hasQuietHours;
 
@@ -50,6 +56,16 @@ final class SimulatedNode {
   final List<Entry> entries = new ArrayList<>();
   private final Map<String, Long> executed = new HashMap<>();
   private long index;
+
+  /** The accounts whose state has ever changed. */
+  final Map<String, Standing> standings = new HashMap<>();
+
+  enum Standing {
+    ACTIVE,
+    DEACTIVATED,
+    DELETED,
+    ERASED
+  }
 
   /** A room, or direct messages. */
   static final class Conv {
@@ -93,6 +109,7 @@ final class SimulatedNode {
     Optional<Post> root = Optional.empty();
     boolean isEdited;
     boolean isPinned;
+    boolean isPaging;
     boolean reachesFollower;
     String cause = "";
     long item;
@@ -150,7 +167,7 @@ final class SimulatedNode {
         .filter(
             conv -> !conv.isDeleted && (conv.id.equals(id) || conv.formerNames.contains(id.key())))
         .findFirst()
-        .or(() -> Optional.of(id).filter(ConversationId::isDirect).map(this::add));
+        .or(() -> Optional.of(id).filter(it -> it.isDirect() && standings.get(it.name()) != Standing.ERASED).map(this::add));
   }
 
   private Outcome<Conv> find(String user, ConversationId id) {
@@ -242,6 +259,8 @@ final class SimulatedNode {
     post.conv = conv;
     post.say = say;
     post.text = say.text();
+    post.isPaging = say.text().contains(PAGING_GROUP);
+    post.version = post.isPaging ? index : 0;
     post.isFollowed = say.user().equals(reader) || conv.id.isDirect();
     resolve(post);
     post.root.ifPresent(root -> reply(root, post));
@@ -419,12 +438,48 @@ final class SimulatedNode {
       return hadItem && post.item == 0 && !post.conv.isJoined ? preferences() : done();
     }
     post.reactions.clear();
+    post.version = post.isPaging ? index : post.version;
+    post.isPaging = false;
     post.root.ifPresent(
         root -> {
           root.replies.remove(post);
           root.version = index;
         });
     return log(post, event("message_delete", user));
+  }
+
+  Outcome<Reply> setStanding(String account, Standing standing) {
+    boolean authors = standings.put(account, standing) == Standing.DELETED || standing == Standing.DELETED;
+    if (standing == Standing.ERASED) {
+      erase(account);
+    }
+    posts.values().forEach(post -> post.parsed.clear());
+    return log(conversations.getFirst(), event(standing == Standing.ERASED ? "erased" : "people", account).put("authors", authors));
+  }
+
+  /** A root with other people's replies stays as a deleted message, under a reserved name. */
+  private void erase(String account) {
+    Predicate<Post> isTheirs = post -> post.say.user().equals(account);
+    for (Post post : posts.values()) {
+      post.version = post.replies.removeIf(isTheirs) ? index : post.version;
+      post.reactions.values().removeIf(users -> users.remove(account) && users.isEmpty());
+    }
+    Predicate<Post> goes =
+        isTheirs.and(post -> posts.values().stream().filter(isTheirs.negate()).noneMatch(other -> other.root.equals(Optional.of(post))));
+    List<Post> gone = posts.values().stream().filter(goes).toList();
+    posts.values().removeAll(gone);
+    entries.removeIf(entry -> entry.post().filter(isTheirs).isPresent());
+    for (Post root : posts.values().stream().filter(isTheirs).toList()) {
+      root.say = new Command.Say(root.say.id(), ERASED_NAME, root.say.conversation(), "erased");
+      root.text = "";
+      root.reactions.clear();
+      resolve(root);
+    }
+    for (Conv conv : conversations) {
+      conv.posts.removeAll(gone);
+      conv.id = conv.id.equals(ConversationId.direct(account)) ? ConversationId.direct(ERASED_NAME) : conv.id;
+    }
+    standings.put(ERASED_NAME, Standing.DELETED);
   }
 
   private Outcome<Reply> pause(JsonNode body) {

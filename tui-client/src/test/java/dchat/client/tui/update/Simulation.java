@@ -92,6 +92,7 @@ final class Simulation {
   private int streamNode;
   private boolean isConnected;
   private boolean hasFaults = true;
+  private boolean isEnding;
   private Msg.Recalled disk = new Msg.Recalled(List.of(), List.of(), true);
 
   Simulation(SimulationCluster cluster, long seed, String suffix, boolean isWild) {
@@ -191,7 +192,17 @@ final class Simulation {
       connect();
     }
     rest();
+    if (!isWild && cluster instanceof SimulatedCluster simulated) {
+      hasFaults = false;
+      isEnding = true;
+      new RareEvents(this, simulated).run();
+    }
     return reached;
+  }
+
+  /** The list of people changes only in {@link RareEvents}, so it isn't read before them. */
+  boolean readsPeople() {
+    return isEnding;
   }
 
   private void rest() {
@@ -268,7 +279,9 @@ final class Simulation {
       System.out.println(Trace.of(msg, c));
     }
     openings.note(c.model);
-    invariants.checkStep(before, msg);
+    if (!isEnding) {
+      invariants.checkStep(before, msg);
+    }
     List.copyOf(c.commands).forEach(this::execute);
   }
 
@@ -341,7 +354,7 @@ final class Simulation {
       // Their answers are only shown.
       case Request.Action<T>(Call<T> call) -> cluster.ask(0, new Request.Api<>(call));
       case Request.Names names -> {}
-      case Request.People people -> {}
+      case Request.People _ when !readsPeople() -> {}
       default -> responses.add(query.replied(ask(query.request())));
     }
   }
@@ -353,7 +366,9 @@ final class Simulation {
     int node = random.nextInt(SimulationCluster.NODES);
     // This is the effect of X-DChat-Min-Index.
     cluster.catchUp(node, Math.max(written, received.orElse(0)));
-    return reading.check(request, () -> cluster.ask(node, request));
+    return isEnding
+        ? cluster.ask(node, request)
+        : reading.check(request, () -> cluster.ask(node, request));
   }
 
   private void respond() {
@@ -408,12 +423,16 @@ final class Simulation {
     if (!isConnected) {
       connect();
     } else if (random.nextInt(3) == 0) {
-      isConnected = false;
-      stream.clear();
-      send(new Msg.Streamed(new StreamEvent.Offline(List.of(), Duration.ofSeconds(1))));
+      disconnect();
     } else if (random.nextInt(6) == 0) {
       startOver();
     }
+  }
+
+  void disconnect() {
+    isConnected = false;
+    stream.clear();
+    send(new Msg.Streamed(new StreamEvent.Offline(List.of(), Duration.ofSeconds(1))));
   }
 
   private void connect() {

@@ -53,6 +53,10 @@ interface SimulationCluster {
   /** Sets the time of the next entries, if the cluster's clock is simulated. */
   default void setClock(Instant now) {}
 
+  default boolean isErased(String account) {
+    return false;
+  }
+
   default boolean supports(Ingredient ingredient) {
     return true;
   }
