@@ -47,10 +47,10 @@ final class HookFiles {
     Policy policy = services.policy();
     long since = services.clock().millis() - Duration.ofDays(1).toMillis();
     if (!policy.maySendFiles(Role.MODERATOR) || file.size() > policy.maxFileBytes()) {
-      return Optional.of("files.from or the largest size of files doesn't allow it");
+      return Optional.of("the chat allows no files, or only smaller ones");
     }
     if (history.sent(AddHookFilePart.ACCOUNT, since, "") + file.size() > policy.fileBytesPerDay()) {
-      return Optional.of("webhooks have used up files.mib-per-day");
+      return Optional.of("webhooks have used up their daily allowance for files");
     }
     if (policy.totalFileBytes().stream().anyMatch(max -> history.total("") + file.size() > max)) {
       return Optional.of("files.total-mib is used up");

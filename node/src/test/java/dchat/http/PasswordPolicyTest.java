@@ -131,4 +131,14 @@ class PasswordPolicyTest extends SsoTest {
 
     assertProblem(olga().patch("/v1/policy", "{\"passwords\":\"owners\"}"), 400, "invalid-policy");
   }
+
+  @Test
+  void an_unlinked_member_is_asked_for_the_password_that_no_longer_signs_in() {
+    Person ann = Person.registered(node, "ann");
+    policy("passwords", "owners");
+    after(Duration.ofMinutes(11));
+
+    assertThat(delete(ann, "ann").body()).contains("enter its password");
+    assertThat(delete(ann, Person.PASSWORD).status()).isEqualTo(200);
+  }
 }

@@ -227,4 +227,12 @@ class RemindersTest extends HttpTest {
         .map(ActivityHistory.Item::cause)
         .containsExactly("reminder");
   }
+
+  @Test
+  void an_item_has_the_time_at_which_its_reminder_fired() {
+    done(bob.put(SAVED, soon));
+    passMinutes(2);
+    assertThat(Instant.parse(reminders(bob).getFirst().path("firedAt").asText()))
+        .isEqualTo(Instant.ofEpochMilli(node.nowMillis));
+  }
 }

@@ -76,8 +76,9 @@ public final class ActivityHistory {
    *
    * @param index of the entry that caused it: the message, an edit of it, or a reminder
    * @param message for {@link Cause#ADDED}, the event that made the room appear
+   * @param firedAtMillis for a reminder
    */
-  public record Item(long index, String cause, boolean read, ChatEvent message) {}
+  public record Item(long index, String cause, boolean read, ChatEvent message, Optional<Long> firedAtMillis) {}
 
   /**
    * A page of items, newest first.
@@ -161,8 +162,16 @@ public final class ActivityHistory {
                     row.index(),
                     row.cause().apiCode(),
                     !row.isUnread(),
-                    row.cause() == Cause.ADDED ? notice(handle, row) : messages.get(row.message())))
+                    row.cause() == Cause.ADDED ? notice(handle, row) : messages.get(row.message()),
+                    Optional.of(row).filter(_ -> row.cause() == Cause.REMINDER).flatMap(_ -> firedAt(handle, account, row))))
         .toList();
+  }
+
+  private static Optional<Long> firedAt(Handle handle, long account, Row reminder) {
+    return handle
+        .select("SELECT fired_at FROM chat_reminder WHERE message = ? AND account = ?", reminder.message(), account)
+        .mapTo(Long.class)
+        .findOne();
   }
 
   private static int countUnread(Handle handle, long account) {

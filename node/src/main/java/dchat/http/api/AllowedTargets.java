@@ -147,21 +147,21 @@ public final class AllowedTargets {
   public String checkedUrl(String field, String text) {
     // Java takes a lone surrogate in a URL, and fails later when it encodes it.
     if (ChatSyntax.forbiddenCharacter(text).isPresent()) {
-      throw invalid(field, field + " isn't a URL.");
+      throw invalid(field, "The URL isn't valid.");
     }
     URI url;
     try {
       url = URI.create(text);
     } catch (IllegalArgumentException e) {
-      throw invalid(field, field + " isn't a URL.");
+      throw invalid(field, "The URL isn't valid.");
     }
     boolean isHttp =
         "https".equalsIgnoreCase(url.getScheme()) || "http".equalsIgnoreCase(url.getScheme());
     if (!isHttp || url.getHost() == null || text.length() > MAX_URL_LENGTH) {
-      throw invalid(field, field + " must be a URL such as https://ci.example.org/deploy.");
+      throw invalid(field, "The URL must look like https://ci.example.org/deploy.");
     }
     if (url.getRawUserInfo() != null || url.getRawFragment() != null) {
-      throw invalid(field, field + " must be a URL without a password and without #.");
+      throw invalid(field, "The URL must not contain a password or #.");
     }
     refusal(url)
         .ifPresent(

@@ -31,7 +31,7 @@ public final class Valid {
   public static String name(String field, String value) {
     if (!ChatSyntax.isName(value)) {
       throw ProblemType.INVALID_NAME.exception(
-          field, field + " must be 1 to 32 characters of A-Z a-z 0-9 _ . -.");
+          field, FieldWords.subject(field) + " must be 1 to 32 characters of A-Z a-z 0-9 _ . -.");
     }
     return value;
   }
@@ -163,14 +163,14 @@ public final class Valid {
     if (length > maxLength) {
       throw ProblemType.TEXT_TOO_LONG.exception(
           field,
-          "%s has %d characters; at most %d are allowed.".formatted(field, length, maxLength));
+          "%s has %d characters; at most %d are allowed.".formatted(FieldWords.subject(field), length, maxLength));
     }
     OptionalInt forbidden = ChatSyntax.forbiddenCharacter(value);
     if (forbidden.isPresent()) {
       throw ProblemType.FORBIDDEN_CHARACTER.exception(
           field,
           "%s contains the character U+%04X; newline and tab are the only control characters"
-                  .formatted(field, forbidden.getAsInt())
+                  .formatted(FieldWords.subject(field), forbidden.getAsInt())
               + " allowed.");
     }
     return value;
@@ -199,7 +199,7 @@ public final class Valid {
 
   public static String notBlank(String field, String value) {
     if (value.isBlank()) {
-      throw ProblemType.BLANK_FIELD.exception(field, field + " is blank.");
+      throw ProblemType.BLANK_FIELD.exception(field, FieldWords.subject(field) + " is blank.");
     }
     return value;
   }

@@ -90,7 +90,7 @@ export function knownAccounts(model) {
   const authors = chats.flatMap(({ lines }) => lines.filter((line) => line.member).map((line) => line.user).reverse());
   const all = [...partners, ...model.people.connected, ...authors, ...everybody(model).map(({ name }) => name)];
   const me = model.me?.token ? [model.me.name] : [];
-  return [...new Set([...all.filter((name) => !me.includes(name)), ...me])];
+  return [...new Set([...all.filter((name) => name !== 'dchat' && !me.includes(name)), ...me])];
 }
 
 /** "Müller" and "MULLER" are the same to somebody who types in a hurry. @param {string} text */

@@ -68,9 +68,11 @@ export const maySetPassword = (model) =>
  */
 export function Proof({ model, actions, label, name, kind, tooOld }) {
   const signInAgain = () => actions.visitProvider({ takeover: true, next: { kind } });
+  // The provider can't vouch for an unlinked account, but its password still can.
+  const { linked, hasPassword } = model.data[signInApi.link().path] ?? {};
   return [
     withProvider({ model, actions }, () => h(Quietly, { model, actions, call: signInApi.link(), show: () => null })),
-    usesPassword(model)
+    usesPassword(model) || (hasPassword && !linked)
       ? field(label, { name, type: 'password', autocomplete: 'current-password', autofocus: true })
       : field(`To confirm, type ${model.me?.name}`, { name, type: 'text', autocomplete: 'off', autofocus: true }),
     tooOld && h('button', { type: 'button', onClick: signInAgain }, 'Sign in again'),

@@ -5,7 +5,7 @@
  * @import { Actions } from '../app/actions.js'
  * @import { Model } from '../state/model.js'
  * @typedef {{model: Model, actions: Actions}} Props
- * @typedef {{index: number, cause: string, read: boolean, message: any}} Item
+ * @typedef {{index: number, cause: string, read: boolean, firedAt?: string, message: any}} Item
  */
 
 import { kindOf, shownName, titleOf } from '../accounts/directory.js';
@@ -50,7 +50,7 @@ export function ActivityPanel({ model, actions }) {
 }
 
 /** @param {Item} item @param {Model} model @param {Actions} actions */
-function row({ index, cause, read, message }, model, actions) {
+function row({ index, cause, read, firedAt, message }, model, actions) {
   const chat = conversationOf(keyIn(message, model.me?.name));
   function open() {
     // This item stands for all unread replies, so its thread opens at the first of them.
@@ -63,7 +63,8 @@ function row({ index, cause, read, message }, model, actions) {
     else actions.jump(message);
   }
   const author = shownName(model, message.from ?? message.user, cause === 'added' || kindOf(model, message));
-  const { at, quote, root, text } = message;
+  const { quote, root, text } = message;
+  const at = firedAt ?? message.at;
   const asked = (cause === 'reply' ? quote : root)?.text;
   return h(
     'button',

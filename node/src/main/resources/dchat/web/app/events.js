@@ -238,7 +238,7 @@ function cluster(model, { leader, term, node, nodes: members, publicNodes, clust
   const since = phase === model.link.phase && stale === model.link.stale ? model.link.since : model.now;
   const other = model.started && clusterId && clusterId !== model.cluster;
   return [
-    { ...model, link: { phase, since, node, leader: leader ?? '', term, urls: nodes, stale, ...(atRisk && { atRisk }) } },
+    { ...model, ...('banned' in model.link && { notice: '' }), link: { phase, since, node, leader: leader ?? '', term, urls: nodes, stale, ...(atRisk && { atRisk }) } },
     [
       { do: 'know-nodes', nodes, ...(publicNodes && { named: true }) },
       ...(other ? [{ do: 'restart' }] : []),

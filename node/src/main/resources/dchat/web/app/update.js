@@ -80,7 +80,7 @@ const HANDLERS = {
     // Another chat at the same address has never known this session.
     const other = cluster && model.cluster && cluster !== model.cluster;
     if (model.me?.token) return [model, [{ do: 'end-session', detail: other ? '' : detail }]];
-    if (banned) return { ...withoutSecrets(model), notice: detail, dialog: model.dialog?.line ? null : model.dialog, link: { ...model.link, phase: 'connecting' } };
+    if (banned) return { ...withoutSecrets(model), notice: detail, dialog: model.dialog?.line ? null : model.dialog, link: { ...model.link, phase: 'connecting', banned } };
     // Nobody who is writing wants a dialog, unless they have followed a link.
     const next = { ...model, membersOnly: true };
     return model.me?.ended && !model.linked ? next : withSignIn(next);

@@ -39,7 +39,7 @@ export const linkedMessages = (message, model, actions) =>
           'p',
           null,
           refused
-            ? h('em', null, 'You don’t have access to this forwarded message.')
+            ? h('em', null, 'This forwarded message is gone, or you can’t read it.')
             : h('a', { href }, 'Forwarded message'),
         )
       );

@@ -8,13 +8,13 @@ import { Remote, field, form } from '../page/forms.js';
 import { shownName } from '../accounts/directory.js';
 import { chatOf } from '../state/model.js';
 import { linesIn } from '../state/panes.js';
-import { clean, momentOf } from './text.js';
+import { clean, firstLines, momentOf } from './text.js';
 import { conversationOf } from '../state/conversation.js';
 import { api } from '../api/calls.js';
 import { newId } from '../composer/outbox.js';
 
 /** @param {string} text */
-const beginning = (text) => h('blockquote', null, clean(text).slice(0, 200));
+const beginning = (text) => h('blockquote', null, firstLines(clean(text)).slice(0, 200));
 
 /** @type {Record<string, (props: any) => any>} */
 export const MESSAGE_DIALOGS = {
@@ -27,7 +27,7 @@ export const MESSAGE_DIALOGS = {
   report: ({ actions, chat, line, ...state }) =>
     form({ title: 'Report this message', done: 'Send to the moderators', submit: ({ reason }) => actions.submit(api.report(newId(Date.now()), { room: conversationOf(chat).name, message: line.id, reason: reason || undefined })), ...state },
       beginning(line.text),
-      field('What is wrong with it?', { name: 'reason', required: false, autocomplete: 'off', autofocus: true })),
+      field('What is wrong with it?', { name: 'reason', required: false, maxLength: 256, autocomplete: 'off', autofocus: true })),
 
   react: ({ actions, chat, line }) => h(EmojiPicker, { title: 'React', actions, choose: (emoji) => actions.react(line, emoji, chat) }),
 

@@ -17,6 +17,7 @@ import { linkedMessages, ownText } from './linked.js';
 import { SAVED, isSaved } from './saved.js';
 import { dayOf, mentions, momentOf, oneLine, timeOf } from './text.js';
 import { pageOf } from '../paging/pages.js';
+import { isModerator } from '../state/model.js';
 import { openThread } from '../state/panes.js';
 import { summaryButton, threadNote } from '../threads/summary.js';
 import { alertState, hasNew, summaryOf } from '../threads/threads.js';
@@ -35,6 +36,7 @@ export const inputsOf = (line, model) => [
   model.data[SAVED],
   pinningOf(line, model)?.restricted,
   statusOf(model, line.user),
+  isModerator(model),
   summaryOf(model, line),
   summaryOf(model, line).replies && dayOf(model.now),
   hasNew(model, line),
@@ -91,7 +93,6 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
   const text = ownText(line, model);
   const typed =
     text && h('span', { class: 'typed' }, content({ ...line, text, called: Boolean(called) }, model, found, actions));
-  const showVersions = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
   return h(
     'article',
     {
@@ -115,9 +116,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       quote(line, model, actions),
       line.deleted ? h('em', null, 'deleted') : typed,
       line.files && !line.deleted && h(Files, { files: line.files, actions }),
-      line.editedAt &&
-        !line.deleted &&
-        h('button', { class: 'edited', title: momentOf(line.editedAt), onClick: showVersions }, 'edited'),
+      line.editedAt && !line.deleted && editedMark(line, momentOf(line.editedAt), model, actions),
       line.pinned && h('small', { class: 'pin', title: 'Everyone here finds it under Pinned' }, ' pinned'),
       saved && h('small', { class: 'pin', title: 'Only you see that you have saved it' }, ' saved'),
       hinted?.trim() === line.text.trim() && h('p', { class: 'unreached' }, `Only you can see this: ${hint}`),
@@ -127,6 +126,18 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
     summaryButton(line, model, actions),
     active && h(DeedBar, { deeds: deedsFor(line, model, actions), refresh: pinningReader(line, model, actions) }),
   );
+}
+
+/**
+ * Only the author, and moderators in rooms, may read earlier texts.
+ *
+ * @param {Line} line @param {string} title @param {Model} model @param {Actions} actions
+ */
+function editedMark(line, title, model, actions) {
+  const onClick = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
+  return line.user === model.me?.name || (line.room && isModerator(model))
+    ? h('button', { class: 'edited', title, onClick }, 'edited')
+    : h('small', { class: 'edited', title }, 'edited');
 }
 
 /** No event reports who may pin, so the first bar in a room reads it, and each menu again. @param {Line} line @param {Model} model @param {Actions} actions */

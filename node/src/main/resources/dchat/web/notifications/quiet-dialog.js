@@ -171,6 +171,7 @@ export function localTimeWords({ timeZone, localTime }, now) {
     weekday: 'short',
     hour: '2-digit',
     minute: '2-digit',
+    hourCycle: 'h23',
   });
   return `Local time: ${time} (${timeZone})`;
 }

@@ -7,7 +7,7 @@ const WEEKDAYS = ['sunday', 'monday', 'tuesday', 'wednesday', 'thursday', 'frida
 const MORNING = '9:00';
 
 const AMOUNT = /(\d{1,5} ?|an? )(m(?:in(?:ute)?s?)?|h(?:(?:ou)?rs?)?|d(?:ays?)?|w(?:eeks?)?)(?![a-z])(?: and)? ?/g;
-const DAY = /\b(?:on )?(next )?(today|tomorrow|(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*|\d{4}-\d\d-\d\d)t?/;
+const DAY = /\b(?:on )?(next )?(today|tomorrow|(?:mon(?!th)|tue|wed|thu|fri|sat|sun)[a-z]*|\d{4}-\d\d-\d\d)t?/;
 const WITH_OFFSET = /^[\d-]{10}t[\d:.]+(z|[+-][\d:]+)$/;
 const CLOCK = /^(?:at )?(\d\d?)(?:[:.]([0-5]\d))? ?(am|pm)?$/;
 
@@ -20,11 +20,16 @@ export const LEADING_TIME = /^((\d{1,4}[mhdw])+|\d\d?(:\d\d|(:\d\d)?[ap]m)|\d{4}
 /** @param {string} typed */
 const normalized = (typed) =>
   typed
+    // "1M" may be meant as a month.
+    .replace(/^(\d+)M$/, '$1 months')
     .toLowerCase()
     .replace(/[\s,]+/g, ' ')
     .trim()
     .replace(/^(me )?(in |for |until )?/, '')
     .replace(/\b(12 )?noon\b/, '12pm')
+    .replace(/^(at )?midnight$/, '12am')
+    .replace(/^tonight$/, 'today 8pm')
+    .replace(/ morning$/, ' 9am')
     .replace(/([ap])\.m\.?/, '$1m');
 
 /** Returns the question to ask if the hour is ambiguous. @param {string} typed */
@@ -37,8 +42,7 @@ export function questionAbout(typed) {
 /** Returns the end of a pause or status, or NaN unless it is in the future. A date means its beginning. @param {string} typed @param {number} now */
 export function endFrom(typed, now) {
   const end = timeFrom(normalized(typed).replace(/^[\d-]{10}$/, '$& 00:00'), now);
-  // "1M" may be meant as a month.
-  return end > now && !/^\d+M$/.test(typed) ? end : NaN;
+  return end > now ? end : NaN;
 }
 
 /** Returns NaN if the text is ambiguous or isn't understood. The time may be in the past. @param {string} typed @param {number} now */

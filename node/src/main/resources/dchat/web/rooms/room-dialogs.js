@@ -103,7 +103,7 @@ export const ROOM_DIALOGS = {
 };
 
 /** @param {string} retention */
-const keptWords = (retention) => (retention === 'forever' ? 'Messages are kept for ever.' : `Messages are erased after ${parseInt(retention, 10)} days.`);
+const keptWords = (retention) => (retention === 'forever' ? 'Messages are kept for ever.' : `Messages are erased after ${parseInt(retention, 10)} day${retention === '1d' ? '' : 's'}.`);
 
 /** What a change of a room would do. @param {any} props */
 const About = ({ room, model, actions, words }) =>

@@ -26,7 +26,7 @@ public final class TypedTime {
   private static final Pattern DAY =
       Pattern.compile(
           "\\b(?:on )?(next )?"
-              + "(today|tomorrow|(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*|\\d{4}-\\d\\d-\\d\\d)t?");
+              + "(today|tomorrow|(?:mon(?!th)|tue|wed|thu|fri|sat|sun)[a-z]*|\\d{4}-\\d\\d-\\d\\d)t?");
   private static final Pattern CLOCK =
       Pattern.compile("(?:at )?(\\d\\d?)(?:[:.](\\d\\d))? ?(am|pm)?");
 
@@ -58,8 +58,7 @@ public final class TypedTime {
   /** Returns the end of a pause or status, if it is in the future. A date means its beginning. */
   public static Optional<Instant> end(String typed, ZonedDateTime now) {
     return parse(normalized(typed).replaceFirst("^[\\d-]{10}$", "$0 00:00"), now)
-        // "1M" may be meant as a month.
-        .filter(end -> end.isAfter(now.toInstant()) && !typed.matches("\\d+M"));
+        .filter(end -> end.isAfter(now.toInstant()));
   }
 
   /** Returns empty if the text is ambiguous or isn't understood. The time may be in the past. */
@@ -96,11 +95,16 @@ public final class TypedTime {
 
   private static String normalized(String typed) {
     return typed
+        // "1M" may be meant as a month.
+        .replaceFirst("^(\\d+)M$", "$1 months")
         .toLowerCase(Locale.ROOT)
         .replaceAll("(?U)[\\s,]+", " ")
         .strip()
         .replaceFirst("^(me )?(in |for |until )?", "")
         .replaceFirst("\\b(12 )?noon\\b", "12pm")
+        .replaceFirst("^(at )?midnight$", "12am")
+        .replaceFirst("^tonight$", "today 8pm")
+        .replaceFirst(" morning$", " 9am")
         .replaceFirst("([ap])\\.m\\.?", "$1m");
   }
 

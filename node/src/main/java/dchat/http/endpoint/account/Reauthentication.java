@@ -86,6 +86,10 @@ record Reauthentication(Services services, Executor blocking) {
           "Your account has no password. To confirm, enter its name: " + member.name());
     }
     if (!isRecent(sessionOf(member))) {
+      if (use.exists() && read(links -> links.of(member.id())).isEmpty()) {
+        throw ProblemType.WRONG_FIELD_TYPE.exception(
+            "Your account isn't linked to single sign-on. To confirm, enter its password.");
+      }
       throw ProblemType.SIGN_IN_TOO_OLD.exception(
           "To confirm that it is you, sign in again with single sign-on. Then repeat this within"
               + " ten minutes.");

@@ -55,7 +55,10 @@ public final class ActivityEndpoints extends Endpoint {
     int limit = parameters.number("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
     boolean onlyUnread = parameters.flag("unread", false);
     await(consistency.await(request, parameters));
-    return Json.response(query(() -> history.activity(member.id(), before, limit, onlyUnread)));
+    var page = query(() -> history.activity(member.id(), before, limit, onlyUnread));
+    ObjectNode json = Json.object();
+    json.putArray("items").addAll(page.items().stream().map(ActivityEndpoints::json).toList());
+    return Json.response(json.put("more", page.more()).put("unread", page.unread()));
   }
 
   private HttpResponse markRead(Request request, Caller member, String index) {
@@ -84,6 +87,12 @@ public final class ActivityEndpoints extends Endpoint {
                         DEFAULT_LIMIT),
                 ActivityEndpoints::json)
             .response());
+  }
+
+  private static ObjectNode json(ActivityHistory.Item item) {
+    ObjectNode json = Json.object().put("index", item.index()).put("cause", item.cause()).put("read", item.read());
+    item.firedAtMillis().ifPresent(at -> json.put("firedAt", Json.time(at)));
+    return json.putPOJO("message", item.message());
   }
 
   private static ObjectNode json(ActivityHistory.Saved saved) {

@@ -136,8 +136,7 @@ public final class FileEndpoints extends Endpoint {
   private void requireRight(Caller member) {
     if (!services.policy().maySendFiles(services.moderation().role(member.id()))) {
       throw ProblemType.NOT_ALLOWED.exception(
-          "You can't send files here. An owner of the chat can allow it: the setting is"
-              + " files.from.");
+          "You can't upload files or pictures in this chat. An owner can allow it.");
     }
   }
 
