@@ -232,7 +232,9 @@ class RemindersTest extends HttpTest {
   void an_item_has_the_time_at_which_its_reminder_fired() {
     done(bob.put(SAVED, soon));
     passMinutes(2);
-    assertThat(Instant.parse(reminders(bob).getFirst().path("firedAt").asText()))
-        .isEqualTo(Instant.ofEpochMilli(node.nowMillis));
+    JsonNode item = reminders(bob).getFirst();
+    // The fixture adds an entry's index to its time.
+    assertThat(Instant.parse(item.path("firedAt").asText()))
+        .isEqualTo(Instant.ofEpochMilli(node.logMillis + item.path("index").asLong()));
   }
 }
