@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Line;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
  *   <li>Notices, and lines such as "set the topic": only the client that saw them has them.
  *   <li>The scroll position, and how much is loaded: the new client loads as much as the other.
  *   <li>The order of the list: conversations keep the numbers that they got when they appeared.
+ *   <li>The order of reactions: on the screen, an emoji keeps its place while anybody has it.
  *   <li>A conversation that is open or has a draft: it stays listed, even if it is closed.
  *   <li>A direct conversation without messages: it is listed once the user has opened it.
  *   <li>A room that is neither joined nor open: the stream skips it, and opening reloads it.
@@ -171,6 +174,7 @@ final class SameAsNewClient {
   private List<String> drawn(Stream<Line> lines) {
     Timeline timeline = fresh.view.timeline();
     return lines
+        .map(SameAsNewClient::withSortedReactions)
         .map(
             line -> {
               List<Row> rows = new ArrayList<>(timeline.rows(fresh.model, line, 200));
@@ -182,6 +186,14 @@ final class SameAsNewClient {
               return rows.stream().flatMap(row -> row.spans().stream()).map(Row.Span::text).collect(Collectors.joining()) + root.orElse("");
             })
         .toList();
+  }
+
+  private static Line withSortedReactions(Line line) {
+    MessageDetails it = line.details();
+    var sorted = new TreeMap<>(it.reactions());
+    return line.details(
+        new MessageDetails(
+            it.answered(), sorted, it.flags(), it.files(), it.mentions(), it.threading()));
   }
 
   /** Answers what the new client reads. It must change nothing, so its writes are dropped. */
