@@ -227,4 +227,14 @@ class RemindersTest extends HttpTest {
         .map(ActivityHistory.Item::cause)
         .containsExactly("reminder");
   }
+
+  @Test
+  void an_item_has_the_time_at_which_its_reminder_fired() {
+    done(bob.put(SAVED, soon));
+    passMinutes(2);
+    JsonNode item = reminders(bob).getFirst();
+    // The fixture adds an entry's index to its time.
+    assertThat(Instant.parse(item.path("firedAt").asText()))
+        .isEqualTo(Instant.ofEpochMilli(node.logMillis + item.path("index").asLong()));
+  }
 }
