@@ -3,6 +3,7 @@ package dchat.client.browser;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,6 +21,12 @@ class BrowserWalkIT {
     Walk.run(seed, 150, data, profile -> {});
   }
 
+  @Test
+  void after_rare_events_an_open_page_shows_what_a_new_one_shows(@TempDir Path data)
+      throws Exception {
+    Walk.runRareEvents(data);
+  }
+
   static IntStream seeds() {
     String[] range = System.getProperty("dchat.walk.seeds", "3-6").split("-");
     return IntStream.rangeClosed(
@@ -31,6 +38,6 @@ class BrowserWalkIT {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   void a_long_walk_finds_no_fault(int seed, @TempDir Path data) throws Exception {
-    Walk.run(seed, Integer.getInteger("dchat.walk.steps", 500), data, profile -> {});
+    Walk.runComparing(seed, Integer.getInteger("dchat.walk.steps", 500), data);
   }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Two people use the page at random, while others post, delete, remove them and erase. */
+/** Two people use the page at random, while others post, page, delete and change accounts. */
 final class Walk {
   private static final int STEPS_PER_TURN = 25;
   private static final String SLIP = "/dm.ben the door code";
@@ -31,6 +31,18 @@ final class Walk {
           "long".repeat(30));
   private static final List<String> KEYS =
       List.of("Tab", "Tab", "Shift+Tab", "Shift+Tab", "Enter", "Enter", "ArrowUp", "ArrowDown");
+
+  private static final List<String> PLACES =
+      List.of(
+          "/general",
+          "/general",
+          "/general/activity",
+          "/general/threads",
+          "/general/pages",
+          "/@olga",
+          "/@olga",
+          "admin/reports",
+          "admin/people");
 
   private record Size(int width, int height) {}
 
@@ -47,12 +59,14 @@ final class Walk {
   private final int seed;
   private final WalkChoices choices;
   private final WalkChat chat;
+  private final WalkColleagues colleagues;
   private final WalkJudge judge;
   private final List<Walker> walkers = new ArrayList<>();
   private final List<String> log = new ArrayList<>();
   private Walker walker;
   private WalkView view;
   private int step;
+  private boolean compares;
 
   /**
    * Walks through a new chat, so that no seed depends on another one.
@@ -62,13 +76,34 @@ final class Walk {
    */
   static void run(int seed, int steps, Path data, Consumer<BrowserContext> prepare)
       throws Exception {
+    start(seed, "moderator", data, prepare, walk -> walk.take(steps));
+  }
+
+  /** The same with rare events, the owner's pages, and comparisons with a newly loaded page. */
+  static void runComparing(int seed, int steps, Path data) throws Exception {
+    String role = seed % 4 < 2 ? "moderator" : "owner";
+    start(seed, role, data, _ -> {}, walk -> walk.comparing().take(steps));
+  }
+
+  /** Takes the shortest way to the rare events that an open page has missed before. */
+  static void runRareEvents(Path data) throws Exception {
+    start(0, "moderator", data, _ -> {}, walk -> walk.comparing().visitRareEvents());
+  }
+
+  private interface Course {
+    void take(Walk walk) throws IOException;
+  }
+
+  private static void start(
+      int seed, String role, Path data, Consumer<BrowserContext> prepare, Course course)
+      throws Exception {
     // After each change, the walk waits for two heartbeats.
     List<String> options =
         List.of(
             "-Ddchat.http.events.gather-for=1ms", "-Ddchat.http.events.heartbeat-interval=100ms");
     try (var demo = DemoInBrowser.start(1, data, options);
-        var chat = new WalkChat(demo.page(""), WalkChat.WALKERS.get(seed % 2))) {
-      new Walk(seed, demo, chat, prepare).take(steps);
+        var chat = new WalkChat(demo.page(""), WalkChat.WALKERS.get(seed % 2), role)) {
+      course.take(new Walk(seed, demo, chat, prepare));
     }
   }
 
@@ -77,10 +112,29 @@ final class Walk {
     this.seed = seed;
     this.chat = chat;
     choices = new WalkChoices(seed);
+    colleagues = new WalkColleagues(chat);
     judge = new WalkJudge(chat, demo.browser);
     for (String name : WalkChat.WALKERS) {
       walkers.add(new Walker(demo, name, !walkers.isEmpty(), prepare));
     }
+  }
+
+  private Walk comparing() {
+    compares = true;
+    colleagues.begin();
+    return this;
+  }
+
+  private void visitRareEvents() {
+    turnTo(walkers.getFirst());
+    meanwhile(colleagues.startPage());
+    rarely(colleagues.endPage("deletes"));
+    rarely(colleagues.delete());
+    rarely(colleagues.restore());
+    meanwhile(colleagues.write());
+    rarely(colleagues.erase());
+    followLink("/@olga");
+    rarely(colleagues.retract(walker.name));
   }
 
   private void take(int steps) throws IOException {
@@ -116,12 +170,16 @@ final class Walk {
     note("looks at the " + (walker.touch ? "phone" : "laptop"));
     chat.mayHaveChanged();
     view = judge.after(Move.OTHER, walker, true);
+    if (compares && step > 1) {
+      compare();
+    }
   }
 
   private List<Option> options() {
     boolean online = walker.isOnline();
     double writing = view.composer().isEmpty() ? 0 : online ? 7 : 40;
     double beside = view.besideCover().isEmpty() ? 0 : view.hasUnsaved() ? 60 : 4;
+    double rare = compares ? 2 : 0;
     return List.of(
         new Option("control", view.controls().isEmpty() ? 0 : 70, this::useControl),
         new Option("write", writing, this::write),
@@ -136,7 +194,37 @@ final class Walk {
         new Option("post", 3, () -> meanwhile("posts " + chat.postSomething(choices, walker.name))),
         new Option("delete", view.marks().isEmpty() ? 0 : view.isCovered() ? 4 : 1, this::delete),
         new Option("membership", 2, () -> meanwhile(chat.toggleMembership(walker.name))),
-        new Option("erase", 0.4, this::erase));
+        new Option("erase", 0.4, this::erase),
+        new Option("account", rare, () -> rarely(colleagues.changeAccount(choices))),
+        new Option("page", rare, () -> rarely(colleagues.changePage(choices))),
+        new Option("retract", rare / 4, () -> rarely(colleagues.retract(walker.name))),
+        new Option("device", rare, this::useSecondDevice),
+        new Option("link", view.isCovered() ? 0 : 2 * rare, () -> followLink(choices.any("place", PLACES))));
+  }
+
+  /** Clicks alone seldom lead to the places where the rare events show. */
+  private void followLink(String place) {
+    note("follows a link to " + place);
+    walker.page.evaluate("place => { location.hash = place; }", place);
+    check(Move.OTHER);
+  }
+
+  private void useSecondDevice() {
+    note(colleagues.onSecondDevice(choices, walker.name));
+    chat.mayHaveChanged();
+    check(Move.OF_THE_OWNER);
+    compare();
+  }
+
+  /** Compares at once, because the next steps may load the page's data again. */
+  private void rarely(String action) {
+    meanwhile(action);
+    compare();
+  }
+
+  private void compare() {
+    judge.compareWithNewPage(walker);
+    check(Move.OTHER);
   }
 
   private void useControl() {

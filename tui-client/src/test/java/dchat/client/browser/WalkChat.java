@@ -25,7 +25,9 @@ import javax.imageio.ImageIO;
  */
 final class WalkChat implements AutoCloseable {
   static final List<String> WALKERS = List.of("ann", "ben");
-  private static final String OWNER = "olga";
+  static final String OWNER = "olga";
+  static final String GENERAL = "rooms/general";
+  static final String LUNCH = "rooms/lunch-and-other-plans-for-friday";
   private static final String BOARD = "rooms/board";
   private static final List<String> TEXTS =
       List.of(
@@ -35,7 +37,7 @@ final class WalkChat implements AutoCloseable {
           "secret %s " + "unbroken".repeat(12),
           "secret %s" + "\nand so on".repeat(12));
 
-  private record Posted(String path, long index) {}
+  private record Posted(String author, String path, long index) {}
 
   private final JsonClient http = new JsonClient();
   private final URI node;
@@ -46,15 +48,13 @@ final class WalkChat implements AutoCloseable {
   private int marks;
   private int guests;
 
-  WalkChat(URI node, String moderator) throws IOException {
+  WalkChat(URI node, String moderator, String role) throws IOException {
     this.node = node;
     for (String name : List.of(OWNER, "ann", "ben")) {
-      var account = Map.of("name", name, "password", PASSWORD);
-      http.send("POST", url("accounts"), "", account);
-      tokens.put(name, http.send("POST", url("session"), "", account).path("token").asText());
+      register(name);
     }
-    put(OWNER, "accounts/" + moderator + "/role", Map.of("role", "moderator"));
-    put(OWNER, "rooms/lunch-and-other-plans-for-friday", Map.of());
+    put(OWNER, "accounts/" + moderator + "/role", Map.of("role", role));
+    put(OWNER, LUNCH, Map.of());
     put(OWNER, BOARD, Map.of("private", true));
     for (String name : WALKERS) {
       put(OWNER, BOARD + "/members/" + name, Map.of());
@@ -62,9 +62,19 @@ final class WalkChat implements AutoCloseable {
       post("dms/" + name, TEXTS.getFirst(), Map.of());
     }
     postAsGuest();
-    for (String room : List.of("rooms/general", BOARD)) {
+    for (String room : List.of(GENERAL, BOARD)) {
       fill(room);
     }
+  }
+
+  void register(String name) {
+    attempt("", "POST", "accounts", Map.of("name", name, "password", PASSWORD));
+    signIn(name);
+  }
+
+  void signIn(String name) {
+    attempt("", "POST", "session", Map.of("name", name, "password", PASSWORD))
+        .ifPresent(session -> tokens.put(name, session.path("token").asText()));
   }
 
   /** Puts copies of messages into as many parts of the page as possible. */
@@ -90,23 +100,40 @@ final class WalkChat implements AutoCloseable {
   }
 
   String postSomething(WalkChoices choices, String reader) {
-    String place = choices.any("place", List.of("rooms/general", BOARD, "dms/" + reader));
+    String place = choices.any("place", List.of(GENERAL, BOARD, "dms/" + reader));
     return post(place, choices.any("text", TEXTS), Map.of()).orElse("nothing") + " in " + place;
   }
 
   private Optional<String> post(String place, String text, Map<String, Object> more) {
+    return post(OWNER, place, text, more);
+  }
+
+  /** Returns the new message's mark. */
+  Optional<String> post(String author, String place, String text, Map<String, Object> more) {
     String mark = "zq" + ++marks + "z";
     String path = place + "/messages/" + idOf(mark);
     Map<String, Object> message = new HashMap<>(more);
     message.put("text", text.formatted(mark));
-    Optional<JsonNode> answer = attempt(OWNER, "PUT", path, message);
-    answer.ifPresent(found -> posted.put(mark, new Posted(path, found.path("index").asLong())));
+    Optional<JsonNode> answer = attempt(author, "PUT", path, message);
+    answer.ifPresent(found -> posted.put(mark, new Posted(author, path, found.path("index").asLong())));
     return answer.map(found -> mark);
   }
 
   /** An id isn't secret, so it must not contain the mark. */
-  private static String idOf(String mark) {
+  static String idOf(String mark) {
     return mark.replace("zq", "m");
+  }
+
+  String pathOf(String mark) {
+    return posted.get(mark).path();
+  }
+
+  long indexOf(String mark) {
+    return posted.get(mark).index();
+  }
+
+  long lastIndex() {
+    return posted.values().stream().mapToLong(Posted::index).max().orElseThrow();
   }
 
   private void postAsGuest() {
@@ -116,13 +143,15 @@ final class WalkChat implements AutoCloseable {
     http.sendIfAllowed("PUT", url(path), "", message)
         .ifPresent(
             answer -> {
-              posted.put(mark, new Posted(path, answer.path("index").asLong()));
+              posted.put(mark, new Posted(OWNER, path, answer.path("index").asLong()));
               guestMarks.add(mark);
             });
   }
 
   void delete(String mark) {
-    attempt(OWNER, "DELETE", posted.get(mark).path(), Map.of());
+    Posted message = posted.get(mark);
+    String by = message.path().startsWith("dms/") ? message.author() : OWNER;
+    attempt(by, "DELETE", message.path(), Map.of());
   }
 
   /** Removes a member from the private room, or adds them again. Returns which it was. */
@@ -171,8 +200,8 @@ final class WalkChat implements AutoCloseable {
   }
 
   /** The walkers may have archived or renamed any room, so a refusal is no fault. */
-  private Optional<JsonNode> attempt(String name, String method, String path, Object body) {
-    return http.sendIfAllowed(method, url(path), tokens.get(name), body);
+  Optional<JsonNode> attempt(String name, String method, String path, Object body) {
+    return http.sendIfAllowed(method, url(path), tokens.getOrDefault(name, ""), body);
   }
 
   private URI url(String path) {

@@ -63,6 +63,12 @@ final class WalkJudge {
     }
   }
 
+  void compareWithNewPage(Walker walker) {
+    if (walker.isOnline()) {
+      WalkComparison.check(walker, browser);
+    }
+  }
+
   private Stream<String> refused(Walker walker, List<String> marks, String place) {
     return chat.refusedTo(walker.name, marks).stream()
         .map(mark -> FORGETS + ": " + mark + " is still " + place);

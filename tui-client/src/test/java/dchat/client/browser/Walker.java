@@ -1,16 +1,20 @@
 package dchat.client.browser;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ReducedMotion;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import dchat.client.browser.WalkView.Control;
 import dchat.client.browser.WalkView.Point;
+import dchat.client.fake.WebBrowser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -59,7 +63,7 @@ final class Walker {
             .setReducedMotion(ReducedMotion.REDUCE);
     page = demo.browser.visit(URI.create("about:blank"), options);
     prepare.accept(page.context());
-    page.addInitScript(script());
+    page.context().addInitScript(script());
     // With a listener, the browser opens no window for choosing a file.
     page.onFileChooser(chooser -> {});
     page.onDialog(question -> question.accept());
@@ -71,7 +75,7 @@ final class Walker {
 
   private static String script() throws IOException {
     var script = new StringBuilder();
-    for (String part : List.of("watch", "controls", "promises")) {
+    for (String part : List.of("watch", "controls", "promises", "shown")) {
       try (InputStream source = Walker.class.getResourceAsStream("/walk/" + part + ".js")) {
         script.append(new String(source.readAllBytes(), StandardCharsets.UTF_8));
       }
@@ -85,6 +89,24 @@ final class Walker {
             "id", id, "move", move, "online", online, "touch", touch, "withStorage", withStorage);
     Object answer = page.evaluate("json => walk.look(json)", JSON.valueToTree(question).toString());
     return parsed(answer, WalkView.class);
+  }
+
+  /** Opens the same URL in another tab, at which nobody looks. So it marks nothing as read. */
+  Page openAnew(WebBrowser browser) {
+    Page fresh = browser.another(page.context(), URI.create("about:blank"));
+    fresh.addInitScript("document.hasFocus = () => false");
+    fresh.setViewportSize(page.viewportSize().width, page.viewportSize().height);
+    fresh.navigate(page.url());
+    fresh
+        .locator("nav .state.live")
+        .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
+    return fresh;
+  }
+
+  /** Waits for a tab to come to rest, and returns the lines of text in each of its parts. */
+  static Map<String, List<String>> shown(Page tab) {
+    Object answer = tab.evaluate("walk.settle().then(walk.shown)");
+    return JSON.convertValue(parsed(answer, Object.class), new TypeReference<>() {});
   }
 
   /** Scrolls to a control. Returns nothing if it has gone meanwhile. */

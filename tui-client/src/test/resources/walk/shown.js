@@ -1,0 +1,63 @@
+/* global document, walk */
+/** Describes what a page shows, so that it can be compared with a newly loaded one. */
+
+{
+  /** The elements that may differ, with the reasons. */
+  const MAY_DIFFER = {
+    'It depends on what was done in this tab.': '.deeds, .unreached, .outgoing, .secret, .problem, .empty',
+    'It depends on when the reader came.': '.day, .for-you',
+    'Linked messages are read only near the screen.': '.what > :is(.linked, p:not([class]))',
+    'Presence is polled.': '.people-list > :is(h3, ul)',
+  };
+
+  /** The parts that are left out while the open page has one of these, with the reasons. */
+  const NOT_COMPARED = {
+    'The URL has no search words and no filters.': '.search, :has(.filters > :last-child[aria-pressed=true])',
+    'It shows measurements.': '.cluster',
+  };
+
+  /** A new page may have loaded fewer of the older messages. */
+  const MESSAGES = 20;
+  const MARKS = ['unread', 'muted', 'gone', 'visited', 'called', 'fresh'];
+
+  const all = (selector, within = document) => [...within.querySelectorAll(selector)];
+  const isIn = (table, element) => element.matches(Object.values(table).join());
+
+  function wordsOf(node) {
+    if (!node.matches) return node.textContent;
+    if (isIn(MAY_DIFFER, node) || node.matches('.head .status')) return '';
+    const marks = [...MARKS.filter((mark) => node.classList.contains(mark)), node.ariaPressed === 'true' && 'on'];
+    const words = [...node.childNodes].map(wordsOf).join('');
+    const line = marks.reduce((text, mark) => (mark ? `${text} [${mark}]` : text), words);
+    return node.matches('li, p, h3, tr') ? `\n${line}\n` : node.matches('div, button, time') ? ` ${line} ` : line;
+  }
+
+  const oneLine = (text) => text.replace(/\s+/g, ' ').trim();
+  const lineOf = (element) => oneLine(wordsOf(element));
+  const linesOf = (element) => wordsOf(element).split('\n').map(oneLine).filter(Boolean);
+
+  /** A status is only in the first message of a group, and the "New" line begins another group. */
+  function timeline(pane) {
+    const rows = all('article[data-id]', pane);
+    const statuses = all('.head:has(.status)', pane).map((head) => all('.name, .status', head).map((one) => one.textContent));
+    return [...rows.slice(-MESSAGES).map(lineOf), ...new Set(statuses.map(String).sort())];
+  }
+
+  const isFiltered = (part) => all('[type=search], .filters select', part).some((field) => field.value);
+
+  /** Returns lines of text for each part of the page. */
+  walk.shown = () => {
+    const parts = {
+      title: [document.title],
+      list: all('nav header button, nav li, nav footer :is(.me, .paused)').map(lineOf),
+      bars: all('.page-bar, .join, .obstacle, .thread-page').map(lineOf),
+    };
+    for (const pane of all('main .pane')) {
+      const name = pane.matches('.thread') ? 'thread' : 'conversation';
+      parts[name] = [...all('.top', pane).map(lineOf), ...timeline(pane)];
+    }
+    for (const part of all('aside, .admin .sheet'))
+      if (!isIn(NOT_COMPARED, part) && !isFiltered(part)) parts[part.localName === 'aside' ? 'panel' : 'admin'] = linesOf(part);
+    return JSON.stringify(parts);
+  };
+}
