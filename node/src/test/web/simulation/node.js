@@ -16,8 +16,6 @@ const ok = (data) => ({ status: 200, data });
 const refused = (status, code) => ({ status, data: { code, detail: code } });
 const isNews = (message) => !message.deleted && message.user !== READER;
 const hasReplies = (root) => root.replies.some(({ deleted }) => !deleted);
-/** A deleted direct message leaves nothing behind, unless it has replies. */
-const isStored = (message) => !message.deleted || !message.where.direct || hasReplies(message);
 const isInRoom = (message) => !message.root || message.alsoInRoom;
 const isUnseenEdit = ({ index, message }, seen) => index !== message.index && index > seen;
 const causeOf = ({ user, text, quoted }) =>
@@ -390,8 +388,7 @@ export class SimulatedNode {
       this.place(where, user),
       !deleted && { editedAt, cause, pinned, files },
       Object.keys(reactions).length && { reactions },
-      quoted &&
-        isStored(quoted) && { replyTo: quoted.id, quote: { user: quoted.user, text: quoted.text || undefined } },
+      quoted && { replyTo: quoted.id, quote: { user: quoted.user, text: quoted.text || undefined } },
       root && { thread: root.id, alsoInRoom, root: this.rootOf(root) },
       this.summary(message),
       message.following && { following: true, newReplies: this.unreadIn(message).length > 0 },
@@ -401,7 +398,7 @@ export class SimulatedNode {
   history = ({ messages }, { threads }) => (threads === 'collapsed' ? messages.filter(isInRoom) : messages);
 
   page(all, { before = Infinity, after }) {
-    const found = all.filter(isStored).filter(({ index }) => index < before && index > (after ?? 0));
+    const found = all.filter(({ index }) => index < before && index > (after ?? 0));
     const messages = after === undefined ? found.slice(-this.pageSize) : found.slice(0, this.pageSize);
     return { messages: messages.map((message) => this.line(message)), more: found.length > messages.length };
   }
@@ -521,7 +518,8 @@ export class SimulatedNode {
       if (type === 'reminder' && !this.reminded().some(({ index, read }) => index === event.id && !read)) return [];
       if (where && (where.deleted || !where.readable) && !type.startsWith('room_')) return [];
       const about = message ?? where?.byId.get(data.message);
-      if (about && !type.endsWith('_delete') && !isStored(about)) return [];
+      // The changes of a direct message go with its text.
+      if (about?.deleted && where.direct && data.message && type !== 'dm_delete') return [];
       if (about?.root && data.root) data.root = this.rootOf(about.root);
       if (type === 'room_add' && where.deleted && !where.private)
         return { ...event, data: { ...data, conversationId: undefined } };

@@ -312,14 +312,9 @@ export class Referee {
     if (!lines.length && older) return;
     const [from, to] = [older ? lines[0].index : 0, live ? Infinity : lines.at(-1)?.index];
     const expected = all.filter(({ index }) => index >= from && index <= to).map((one) => this.node.line(one));
-    // A page shows a stub for a deleted direct message, of which nodes keep nothing.
-    const present = (list) =>
-      list.filter(
-        ({ room, deleted, index }) => room || !deleted || this.node.summary(this.node.messageAt(index)).replies,
-      );
     assert.deepEqual(
-      present(lines).map((line) => (summaryOf(model, line) === line ? ownLooks(line) : looks(model, line))),
-      present(expected).map(ownLooks),
+      lines.map((line) => (summaryOf(model, line) === line ? ownLooks(line) : looks(model, line))),
+      expected.map(ownLooks),
       `stale message: in ${name}`,
     );
     for (const line of lines.filter((one) => summaryOf(model, one).replies)) {
@@ -381,7 +376,7 @@ export class Referee {
     let title = 0;
     for (const where of this.node
       .readable()
-      .filter(({ direct, messages }) => !direct || messages.some(({ deleted }) => !deleted)))
+      .filter(({ direct, messages }) => !direct || messages.length))
       title += this.checkConversation(
         model,
         where,

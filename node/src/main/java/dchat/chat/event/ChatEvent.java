@@ -195,7 +195,7 @@ public record ChatEvent(
     return type == Type.MESSAGE_DELETE ? text.orElse("") : details.aboutId();
   }
 
-  /** Returns whether this deletes a direct message that stays, because it has replies. */
+  /** Returns whether this deletes a direct message that has replies. */
   public boolean deletesRoot() {
     return type == Type.MESSAGE_DELETE
         && details.threading() instanceof Threading.Within thread

@@ -35,6 +35,11 @@ public class Rules0120 extends RuleSet {
   }
 
   @Override
+  public boolean keepsPlaceOfDeletedDirects() {
+    return false;
+  }
+
+  @Override
   public boolean auditsValues() {
     return false;
   }

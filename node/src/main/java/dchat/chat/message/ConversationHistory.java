@@ -182,7 +182,7 @@ public final class ConversationHistory {
    *
    * @param account the reader's; empty for a guest
    * @param collapsed whether to leave out the replies that are only in a thread, and to include
-   *     deleted roots
+   *     deleted direct messages
    * @return empty if the reader can't see such a room
    */
   public Optional<Opened> open(
@@ -219,15 +219,12 @@ public final class ConversationHistory {
         });
   }
 
-  /** A deleted direct message has a row only for the sake of its thread. */
+  /** Programs that know nothing of threads don't expect deleted direct messages either. */
   private static String shown(Conversation where, boolean collapsed) {
-    if (where.room().isPresent()) {
-      return collapsed ? " AND thread_only IS NULL" : "";
+    if (collapsed) {
+      return " AND thread_only IS NULL";
     }
-    return collapsed
-        ? " AND thread_only IS NULL AND (text IS NOT NULL OR EXISTS (SELECT 1 FROM chat_thread"
-            + " WHERE root = log_index))"
-        : " AND text IS NOT NULL";
+    return where.room().isPresent() ? "" : " AND text IS NOT NULL";
   }
 
   /** Returns only the messages of {@link #open}, with all replies. */

@@ -117,13 +117,16 @@ public class MessageRules {
           : new Accepted(now.index(), true);
     }
     long index = message.get().index();
-    Optional<Long> root = rootOf(message.get());
-    if (batch.tables().threads().hasEvents(index)) {
+    Optional<Long> ownRoot = rootOf(message.get());
+    boolean isRoot = batch.tables().threads().hasEvents(index);
+    if (batch.ruleSet().keepsPlaceOfDeletedDirects()) {
+      tables.deleteDirectText(index);
+    } else if (isRoot) {
       tables.deleteDirectRoot(index);
-      root = Optional.of(index);
     } else {
       tables.deleteDirect(index);
     }
+    Optional<Long> root = isRoot ? Optional.of(index) : ownRoot;
     return deleted(new Change(author, place.get(), message.get(), now), root);
   }
 

@@ -82,7 +82,19 @@ public record MessageTables(Statements sql) {
     Schema.delete(sql, Schema.Use.OF_TEXT, "?", message);
   }
 
-  /** Deletes a direct message. Only the event of its deletion remains. */
+  /** Deletes the text of a direct message, with the events that have changed it. Quotes stay. */
+  void deleteDirectText(long message) throws SQLException {
+    deleteChangingEvents(message);
+    sql.update(
+        """
+        DELETE FROM chat_reference WHERE message = ? AND NOT EXISTS
+          (SELECT 1 FROM chat_event e WHERE e.log_index = chat_reference.log_index)
+        """,
+        message);
+    deleteText(message);
+  }
+
+  /** Deletes a direct message as 0.12.0 did. Only the event of its deletion remains. */
   void deleteDirect(long message) throws SQLException {
     sql.update("DELETE FROM chat_event WHERE log_index = ?", message);
     new FollowerTables(sql).forgetRoot(message);
@@ -97,11 +109,15 @@ public record MessageTables(Statements sql) {
   }
 
   private void forgetReferences(long message) throws SQLException {
+    deleteChangingEvents(message);
+    sql.update("DELETE FROM chat_reference WHERE message = ?", message);
+  }
+
+  private void deleteChangingEvents(long message) throws SQLException {
     sql.update(
         "DELETE FROM chat_event WHERE type <> 'chat'"
             + " AND log_index IN (SELECT log_index FROM chat_reference WHERE message = ?)",
         message);
-    sql.update("DELETE FROM chat_reference WHERE message = ?", message);
   }
 
   /** Returns whether an account may read a message, or could before it was deleted. */

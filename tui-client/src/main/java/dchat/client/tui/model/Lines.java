@@ -272,11 +272,6 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     return found;
   }
 
-  /** Removes a message without leaving anything in its place. */
-  Lines without(String id) {
-    return all(all.stream().filter(line -> !line.isMessage(id)).toList());
-  }
-
   /** Changes each line. Returns the same object if none has changed. */
   Lines each(UnaryOperator<Line> change) {
     List<Line> next = null;

@@ -147,10 +147,10 @@ class DirectMessagesTest {
   }
 
   @Test
-  void a_deleted_direct_message_disappears_and_a_deleted_room_message_becomes_a_stub() {
+  void a_deleted_message_becomes_a_stub() {
     c.sentDirect("bob", "oops");
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "bob", "@bob", "", "dm-2");
-    assertThat(texts("@bob")).isEmpty();
+    assertThat(texts("@bob")).containsExactly("");
     c.happened(ChatEvent.Type.CHAT, "bob", "general", "oops", "line");
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "bob", "general", "", "line");
     assertThat(c.screen()).containsPattern("bob +\\(deleted\\)");

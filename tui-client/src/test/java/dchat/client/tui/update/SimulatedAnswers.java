@@ -72,7 +72,7 @@ record SimulatedAnswers(SimulatedNode node) {
   }
 
   private MessagePage page(Stream<Post> posts, Part part) {
-    List<Post> all = posts.filter(SimulatedAnswers::isListed).toList();
+    List<Post> all = posts.toList();
     long next =
         switch (part) {
           case Part.Before(long before) -> before;
@@ -91,9 +91,7 @@ record SimulatedAnswers(SimulatedNode node) {
         forwards && to < all.size());
   }
 
-  private static boolean isListed(Post post) {
-    return !post.conv.id.isDirect() || !post.text.isEmpty() || !post.replies.isEmpty();
-  }
+
 
   Outcome<ThreadPage> replies(ConversationId id, String message, Part part) {
     return node.readable(id)
@@ -101,7 +99,7 @@ record SimulatedAnswers(SimulatedNode node) {
             conv ->
                 Optional.ofNullable(node.posts.get(message))
                     .map(post -> post.root.orElse(post))
-                    .filter(root -> root.conv == conv && isListed(root))
+                    .filter(root -> root.conv == conv)
                     .<Outcome<ThreadPage>>map(
                         root ->
                             new Outcome.Done<>(
@@ -454,9 +452,7 @@ record SimulatedAnswers(SimulatedNode node) {
             || "message_delete".equals(type)
             || !post.cause.isEmpty() && !type.startsWith("reaction");
     boolean isErased =
-        "chat".equals(type)
-            ? !isListed(post)
-            : post.text.isEmpty() && !"message_delete".equals(type);
+        post.text.isEmpty() && !"chat".equals(type) && !"message_delete".equals(type);
     return Optional.<StreamEvent>of(new StreamEvent.Happened(parsed(json)))
         .filter(any -> isInScope && !isErased);
   }
