@@ -3,9 +3,11 @@ import { test } from 'node:test';
 import { api } from './api/calls.js';
 import { effects } from './app/effects.js';
 import { update } from './app/update.js';
+import { obstacle } from './composer/writing.js';
 import { Trouble } from './page/trouble.js';
-import { ownPages } from './paging/pages.js';
+import { ownPages, pageOf } from './paging/pages.js';
 import { remind } from './reminders/remind.js';
+import { summaryOf } from './state/lines.js';
 import { withChat } from './state/model.js';
 import { MEMBER, after, line, opened, receive, texts, typed, withLoader, wordsIn } from './sample.js';
 
@@ -55,7 +57,8 @@ function pageWith(context, model, node) {
     const [, room] = path.match(/^\/v1\/rooms\/(\w+)\/messages/) ?? [];
     if (index) return node.messages.find((one) => one.index === Number(index));
     const messages = node.messages.filter((one) => !room || one.room === room);
-    return { messages, items: node.items ?? [], pages: node.pages ?? [], more: false, rooms: [], dms: [], cursor: 0 };
+    const { items = [], pages = [], dms = [] } = node;
+    return { messages, items, pages, dms, more: false, rooms: [], cursor: 0 };
   }
   async function ask(method, path) {
     page.paths.push(path);
@@ -162,6 +165,42 @@ test('a page is still shown after missed events', async (context) => {
   page.receive('missed', { index: null });
   await page.pass(30);
   assert.deepEqual(ownPages(page.model), [pageAbout(FIRST_CALL)]);
+});
+
+test('a page ends with its message if no thread can say so', () => {
+  const root = line(3, { page: { id: 3, state: 'waiting' }, threadVersion: 3 });
+  const [model] = receive(opened({ me: MEMBER }, ['chat', root]), ['message_delete', { ...DELETION[1], room: 'general' }]);
+  assert.equal(pageOf(model, model.chats['#general'].lines.at(-1)), undefined);
+});
+
+test('the messages of a deleted account change in place', async (context) => {
+  const page = pageWith(context, opened({ me: MEMBER }), { messages: [line(1), line(2, { authorKind: 'gone' })] });
+  const { pane, chats } = page.model;
+  page.receive('people', { index: 9, authors: true });
+  await page.pass(30);
+  const [first, second] = page.model.chats['#general'].lines;
+  assert.equal(second.authorKind, 'gone');
+  assert.equal(first, chats['#general'].lines[0]);
+  assert.equal(page.model.pane, pane);
+  assert.equal(page.paths.filter((path) => path.includes('/messages')).length, 1);
+});
+
+test('an erased reply leaves the summary of its thread', async (context) => {
+  const root = { index: 2, user: 'bob', text: 'line 2', replies: 1, repliedBy: ['dan'], threadVersion: 3 };
+  const before = opened({ me: MEMBER }, ['chat', line(3, { thread: 'm2', root })]);
+  const page = pageWith(context, before, { messages: [line(1), line(2)] });
+  page.receive('erased', { index: 9 });
+  await page.pass(30);
+  assert.equal(summaryOf(page.model, page.model.chats['#general'].lines[1]).repliedBy, undefined);
+});
+
+test('a conversation with an erased person stays in the list, under the new name', async (context) => {
+  const dms = [{ user: 'account-17', lastIndex: 3, gone: true }];
+  const page = pageWith(context, withChat(opened({ me: MEMBER }), '@dan', {}), { messages: [line(1), line(2)], dms });
+  page.receive('erased', { index: 9 });
+  await page.pass(30);
+  assert.deepEqual([page.model.chats['@dan'], page.model.chats['@account-17']?.lastIndex], [undefined, 3]);
+  assert.match(obstacle(after(page.model, { type: 'unread', cursor: 9, rooms: [], dms }), '@account-17'), /deleted/);
 });
 
 test('a node that lags behind a loaded message has no say about it', async (context) => {

@@ -317,6 +317,12 @@ public final class CommandBatch {
     events.add(new PersonalEvent.HistoryChanged(now.index(), 0));
   }
 
+  /** Records that an account was deleted or restored, or has become or ceased to be a bot. */
+  public void authorsChanged(Moment now) {
+    markStale(now);
+    tellOnce(new PersonalEvent.PeopleChanged(now.index(), Optional.empty(), true));
+  }
+
   /** Records an event that only some accounts may see. */
   public void tell(PersonalEvent event) {
     events.add(event);

@@ -343,6 +343,35 @@ class ConversationsTest extends HttpTest {
   }
 
   @Test
+  void a_deleted_direct_message_keeps_its_place_and_stays_quoted() {
+    ann.put("/v1/dms/bob/messages/d1", "{\"text\":\"psst\"}");
+    bob.put("/v1/dms/ann/messages/d2", "{\"text\":\"yes\",\"replyTo\":\"d1\"}");
+    ann.delete("/v1/dms/bob/messages/d1");
+
+    JsonNode page = bob.get("/v1/dms/ann/messages?threads=collapsed").json();
+    assertThat(texts(page)).containsExactly("", "yes");
+    assertThat(page.at("/messages/0/deleted").asBoolean()).isTrue();
+    assertThat(page.at("/messages/1/quote")).hasToString("{\"user\":\"ann\"}");
+  }
+
+  @Test
+  void streams_learn_that_an_author_was_deleted_or_restored() throws Exception {
+    try (EventReader stream = eventsOf(ann, "/v1/events?after=" + node.chat.lastAppliedIndex())) {
+      bob.ask("DELETE", "/v1/accounts/me", "{\"password\":\"" + PASSWORD + "\"}");
+      ann.say("m1", "gone");
+      assertThat(stream.nextChange().data().path("authors").asBoolean()).isTrue();
+      next(stream, "chat");
+
+      JsonNode code = ann.ask("POST", "/v1/accounts/bob/reset", "{}").json().path("code");
+      String change = "{\"resetCode\":%s,\"new\":\"%s\"}".formatted(code, PASSWORD);
+      assertThat(Person.ask(node, "PUT", "/v1/accounts/bob/password", change).status())
+          .isEqualTo(200);
+      ann.say("m2", "back");
+      assertThat(stream.nextChange().data().path("authors").asBoolean()).isTrue();
+    }
+  }
+
+  @Test
   void a_conversation_outlives_the_other_members_account() {
     bob.put("/v1/dms/ann/messages/d1", "{\"text\":\"farewell\"}");
     bob.ask("DELETE", "/v1/accounts/me", "{\"password\":\"" + PASSWORD + "\"}");

@@ -98,13 +98,11 @@ public final class DeactivationRules {
     roomMembers.handOverAll(now);
   }
 
-  /** Removes the mark, and returns whether the account had it. */
-  boolean forget(long account) throws SQLException {
-    if (!batch.moderation().isDeactivated(account)) {
-      return false;
+  /** Removes the mark of a deleted account. */
+  void forget(long account) throws SQLException {
+    if (batch.moderation().isDeactivated(account)) {
+      tables.remove(account);
+      batch.change(batch.moderation().withDeactivated(tables.accounts()));
     }
-    tables.remove(account);
-    batch.change(batch.moderation().withDeactivated(tables.accounts()));
-    return true;
   }
 }

@@ -76,10 +76,10 @@ public final class ProfileRules {
     return new Accepted(now.index(), false);
   }
 
-  /** Removes what is stored about a deleted account, and returns whether others could see any. */
-  boolean forget(long account) throws SQLException {
+  /** Removes what is stored about a deleted account. */
+  void forget(long account) throws SQLException {
     tables.endPause(account);
-    boolean hadStatus = tables.clearStatus(account);
-    return new GroupTables(tables.sql()).leaveAll(account) || hadStatus;
+    tables.clearStatus(account);
+    new GroupTables(tables.sql()).leaveAll(account);
   }
 }

@@ -346,7 +346,7 @@ public class SignInRules {
         () -> {
           if (living.isEmpty()) {
             accountTables.restore(account.orElseThrow());
-            batch.markStale(now);
+            batch.authorsChanged(now);
             batch.accounts().setDeletedNames(accountTables.loadDeletedNames());
           }
 

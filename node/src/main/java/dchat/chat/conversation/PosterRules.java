@@ -104,13 +104,11 @@ public final class PosterRules {
     return room.allowsPosts(account, batch.moderation().role(account), groups);
   }
 
-  /** Takes a deleted account off all lists, and returns whether it was on any. */
-  public boolean forgetAccount(long account) throws SQLException {
-    boolean wasListed = tables.forgetAccount(account);
-    if (wasListed) {
+  /** Takes a deleted account off all lists. */
+  public void forgetAccount(long account) throws SQLException {
+    if (tables.forgetAccount(account)) {
       batch.reloadRooms();
     }
-    return wasListed;
   }
 
   /** Takes a deleted group off all lists, so that a new one with its name inherits nothing. */

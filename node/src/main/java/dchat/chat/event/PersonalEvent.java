@@ -80,8 +80,14 @@ public sealed interface PersonalEvent extends Event {
    * Somebody has another display name or picture, or some accounts see other people now.
    *
    * @param readers empty for everybody
+   * @param authors whether earlier messages have another kind of author now
    */
-  record PeopleChanged(long index, Optional<Set<Long>> readers) implements PersonalEvent {
+  record PeopleChanged(long index, Optional<Set<Long>> readers, boolean authors)
+      implements PersonalEvent {
+    public PeopleChanged(long index, Optional<Set<Long>> readers) {
+      this(index, readers, false);
+    }
+
     public PeopleChanged(long index) {
       this(index, Optional.empty());
     }

@@ -103,8 +103,7 @@ public final class PolicyRules {
     Role before = batch.moderation().role(account.id());
     set(account, role);
     if ((before == Role.BOT) != (role == Role.BOT)) {
-      // Its messages have another kind of author now.
-      batch.markStale(now);
+      batch.authorsChanged(now);
     }
     if (!role.includes(before)) {
       accountRules.revokePreparedAccess(account, now);

@@ -252,6 +252,8 @@ public final class ChatJson {
         json.writeFieldName("messageIndexes");
         json.writeArray(indexes, 0, indexes.length);
       }
+      case PersonalEvent.PeopleChanged changed ->
+          ThreadJson.writeFlag(json, "authors", changed.authors());
       case PersonalEvent.ReportsChanged changed -> json.writeBooleanField("added", changed.added());
       default -> {}
     }

@@ -124,7 +124,7 @@ const HANDLERS = {
     notice: roleWords(role),
     data: { ...model.data, [api.me().path]: { ...model.data[api.me().path], role } },
   }, rights(model)],
-  people: (model) => [model, [{ do: 'people' }, ...rights(model)]],
+  people: (model, { authors }) => [model, [{ do: 'people' }, ...rights(model), ...(authors ? [{ do: 'recheck', keepsTexts: true }, { do: 'unread' }] : [])]],
   reports: (model, { index, added }) => ({ ...model, reportsAt: index, ...(added && isModerator(model) && { notice: 'A message was reported. See Admin > Reports.' }) }),
   access: (model) => [model, [{ do: 'policy' }]],
   // A banned guest keeps the name, so that the next stream is refused.

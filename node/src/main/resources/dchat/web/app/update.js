@@ -16,7 +16,7 @@ import { goBack, withPlaces } from '../reading/places.js';
 import { PREFERENCES, withLocalSaved, withoutLocal } from '../rooms/preferences.js';
 import { roomFound, roomMissing } from '../rooms/archiving.js';
 import { QUOTES } from '../messages/quotes.js';
-import { withOpened } from '../threads/threads.js';
+import { withOpened, withoutErasedReplies } from '../threads/threads.js';
 import { homeOf, isLimited } from '../accounts/limited.js';
 import { PEOPLE } from '../accounts/directory.js';
 import { GROUPS, PAGES, hasPaging, pagingGroups, reloadPages } from '../paging/pages.js';
@@ -155,7 +155,7 @@ const HANDLERS = {
       const [next, commands] = reloaded(known, chat);
       return [next, [...commands, RECOUNT]];
     }
-    const changed = withoutKnown(withChat(known, chat, { ...withPage(old, place, lines, more), loading: false }), lines);
+    const changed = withoutKnown(withChat(withoutErasedReplies(known, lines, page.since), chat, { ...withPage(old, place, lines, more), loading: false }), lines);
     if (!isOpen(model, chat)) return changed;
     const { start, atEnd } = model.pane;
     // A whole page of the reader's own messages may come before the first unread one.

@@ -86,7 +86,7 @@ export class Copier {
   }
 
   /** @param {Message} message */
-  follow({ type, events = [], change, isAffected, isUrgent }) {
+  follow({ type, events = [], change, isAffected, isUrgent, dropsTexts }) {
     const token = this.world.model().me?.token;
     if (token !== this.token) this.enter(token);
     this.isChanged ||= events.some(isLogged) || type === 'unread' || type === 'rooms' || Boolean(change?.data);
@@ -95,7 +95,7 @@ export class Copier {
       this.heardAt = Date.now();
     }
     if (type === 'erased' && !isUrgent) this.backAt = Date.now();
-    if (type === 'erased' && isUrgent)
+    if (dropsTexts && isUrgent)
       for (const [key, part] of this.parts)
         if (part.lines.some(isAffected)) this.parts.set(key, { ...part, isStale: true });
     if (type === 'cut') {

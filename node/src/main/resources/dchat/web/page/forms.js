@@ -54,7 +54,7 @@ export const copyable = (link) =>
 
 /**
  * Shows the answer to a GET request, which is sent when this appears and again after changes: by the reader, of the session,
- * or of the revision.
+ * of the revision, or after an erasure.
  *
  * @extends {Component<{model: import('../state/model.js').Model, call: import('../api/calls.js').Call, actions: any, show: (found: any) => any, revision?: number}>}
  */
@@ -72,7 +72,7 @@ export class Remote extends Component {
   componentDidUpdate(old) {
     const { model, call, revision } = this.props;
     const canRetry = old.model.link.phase !== 'live' && model.link.phase === 'live' && (model.data[call.path]?.problem || model.data[call.path]?.outdated);
-    if (canRetry || old.call.path !== call.path || old.revision !== revision || old.model.me?.token !== model.me?.token) this.componentDidMount();
+    if (canRetry || old.call.path !== call.path || old.revision !== revision || old.model.rechecks !== model.rechecks || old.model.me?.token !== model.me?.token) this.componentDidMount();
   }
 
   render() {

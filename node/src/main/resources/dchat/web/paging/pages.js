@@ -41,7 +41,11 @@ export function callingGroups(model) {
 export const isTakeable = (page) => page?.state === 'waiting' || page?.state === 'unanswered';
 
 /** Returns the present page of the thread that a message begins or replies to. @param {Model} model @param {Line} line */
-export const pageOf = (model, line) => summaryOf(model, line.root ?? line).page;
+export function pageOf(model, line) {
+  const { page, replies } = summaryOf(model, line.root ?? line);
+  // A deleted root without replies takes no notice, so no event says that its page has ended.
+  return replies || (line.root ? line.root.text !== undefined : !line.deleted) ? page : undefined;
+}
 
 /** @param {Model} model @returns {Listed[]} */
 const listed = (model, path = PAGES) => model.data[path]?.pages ?? [];

@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * Asks a node about the page's copies of messages after an erasure or expiry. The event has no text and may name messages
- * that have only changed, so nothing on the screen is dropped before the answer.
+ * Asks a node about the page's copies of messages after an erasure, an expiry, or the deletion or return of an account.
+ * The event has no text and may name messages that have only changed, so nothing on the screen is dropped before the
+ * answer.
  *
  * @typedef {(line: {index?: number}) => boolean} IsAffected
  * @import { Call } from '../api/calls.js'
@@ -13,12 +14,14 @@
 import { api } from '../api/calls.js';
 import { hasText } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
+import { RECOUNT } from '../reading/counts.js';
+import { withoutErasedReplies } from '../threads/threads.js';
 import { directKey } from './conversation.js';
 import { forget, listedIn, singleCopies } from './forget.js';
-import { asLine, summaryOf } from './lines.js';
-import { reloaded } from './model.js';
+import { asLine, replayed } from './lines.js';
+import { newChat, reloaded, withChat } from './model.js';
 import { inLines, pageReader } from './pages.js';
-import { isOpen, openThread } from './panes.js';
+import { isOpen, openThread, withThread } from './panes.js';
 
 /** A large erasure sends several events a second, and a node that has taken over a crowd is busy. */
 const PAUSE = 10_000;
@@ -30,53 +33,65 @@ const HANDLERS = {
     const stale = Object.values(model.chats).filter(({ key, lines }) => !isOpen(model, key) && lines.some(isAffected));
     const quotes = new Map(model.quotes);
     for (const [index, quote] of quotes) if (isAffected({ index })) quotes.set(index, { ...quote, dueAt: 0 });
-    return stale.reduce((next, { key }) => reloaded(next, key)[0], /** @type {Model} */ ({ ...model, quotes }));
+    /** @type {Model} */ const counted = { ...model, quotes, rechecks: model.rechecks + 1 };
+    return stale.reduce((next, { key }) => reloaded(next, key)[0], counted);
   },
   reload: (model, { chat }) => reloaded(model, chat),
+  /** Replaces the changed messages where they are, so the reader keeps the place, the focus and any selection. */
+  checked(model, { chat, lines, since }) {
+    const fresh = replayed(model, chat, { lines, since, place: 'before', more: true }, () => false);
+    if (!fresh || !model.chats[chat]) return reloaded(model, chat);
+    /** @param {Line[]} old */
+    function updated(old) {
+      const next = old.map((line) => fresh?.find((now) => now.index === line.index && !isSame(now, line)) ?? line);
+      return next.every((line, at) => line === old[at]) ? old : next;
+    }
+    const next = withChat(withoutErasedReplies(model, fresh, since), chat, { lines: updated(model.chats[chat].lines) });
+    const thread = openThread(model);
+    return thread?.root ? withThread(next, { root: updated([thread.root])[0], lines: updated(thread.lines) }) : next;
+  },
   forget: (model, { chat, id }) => forget(model, (key, message) => key === chat && message.id === id),
-  /** An erased person's name would stay in the list. */
-  directs(model, { dms }) {
-    const keys = dms.map((/** @type {{user: string}} */ { user }) => directKey(user));
-    const stays = Object.entries(model.chats).filter(
-      ([, { kind, key }]) => kind === 'room' || keys.includes(key) || isOpen(model, key) || hasText(model, key),
+  /** A conversation with an erased person has another name now, or is gone. */
+  directs(model, /** @type {{dms: {user: string, lastIndex: number}[]}} */ { dms }) {
+    const listed = Object.fromEntries(
+      dms.map(({ user, lastIndex }) => [directKey(user), { ...newChat(directKey(user)), lastIndex }]),
     );
-    return { ...model, chats: Object.fromEntries(stays) };
+    const stays = Object.entries(model.chats).filter(
+      ([, { kind, key }]) => kind === 'room' || listed[key] || isOpen(model, key) || hasText(model, key),
+    );
+    const isRenamed = Object.keys(listed).some((key) => !model.chats[key]);
+    return [{ ...model, chats: { ...listed, ...Object.fromEntries(stays) } }, isRenamed ? [RECOUNT] : []];
   },
 };
 
-/** Returns what an erasure can change in a message. @param {Line} line @param {{replies?: number}} summary */
-const looks = ({ user, text, quote, root, reactions = {}, files }, { replies }) =>
-  JSON.stringify([
-    user,
-    text || '',
-    quote?.text,
-    root?.text,
-    Object.values(reactions).flat().sort(),
-    files?.length,
-    replies || 0,
-  ]);
+/** @param {Line} one @param {Line} other */
+const isSame = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
 /** @param {import('../page/requests.js').World} world @param {() => number} spread */
 export function rechecker(world, spread) {
   const { model, dispatch } = world;
   const { refresh } = requests(world);
   const readPage = pageReader(world);
-  /** @type {{indexes: Set<number>, isAll: boolean, isUrgent: boolean} | null} */ let due = null;
+  /** @type {{indexes: Set<number>, isAll: boolean, isUrgent: boolean, dropsTexts: boolean} | null} */ let due = null;
   let checkedAt = -Infinity;
 
-  /** @param {{indexes?: number[], isMissed?: boolean}} event without indexes, any message may be affected */
-  function recheck({ indexes, isMissed }) {
+  /**
+   * @param {{indexes?: number[], isMissed?: boolean, keepsTexts?: boolean}} event without indexes, any message may be
+   *     affected; keepsTexts: the offline copy, which costs a request per conversation, may stay
+   */
+  function recheck({ indexes, isMissed, keepsTexts }) {
     if (!due) setTimeout(run, Math.max(isMissed ? PAUSE : 0, checkedAt + PAUSE - Date.now()) + spread());
-    due ??= { indexes: new Set(), isAll: false, isUrgent: false };
+    due ??= { indexes: new Set(), isAll: false, isUrgent: false, dropsTexts: false };
     for (const index of indexes ?? []) due.indexes.add(index);
     due.isAll ||= !indexes;
     due.isUrgent ||= !isMissed;
+    due.dropsTexts ||= !keepsTexts;
   }
 
   function run() {
     if (!due) return;
     if (!due.isUrgent && world.nodes.isBusy()) return void setTimeout(run, PAUSE);
-    const { indexes, isAll, isUrgent } = due;
+    const { indexes, isAll, isUrgent, dropsTexts } = due;
     [due, checkedAt] = [null, Date.now()];
     /** @type {IsAffected} */ const isAffected = ({ index }) => isAll || !index || indexes.has(index);
     /** Resolves to null if no node can tell yet. A loaded message may be ahead of the stream. @param {Call} call */
@@ -96,13 +111,9 @@ export function rechecker(world, spread) {
         const { messages = [], root, more = false } = answer.ok ? answer.data : {};
         const fresh = inLines(root ? [root, ...messages] : messages);
         const from = more ? messages[0].index : 0;
-        const differs = (/** @type {Line} */ line) => {
-          const now = fresh.find(({ index }) => index === line.index);
-          // Nodes keep nothing of a deleted direct message.
-          return now ? looks(now, now) !== looks(line, summaryOf(model(), line)) : line.room || !line.deleted;
-        };
-        if (left.some((line) => line.index >= from && differs(line)))
+        if (left.some((line) => line.index >= from && !fresh.some(({ index }) => index === line.index)))
           return dispatch({ type: 'reload', chat }, HANDLERS);
+        dispatch({ type: 'checked', chat, lines: fresh, since: answer.since }, HANDLERS);
         left = left.filter(({ index }) => index < from);
       }
     }
@@ -114,7 +125,7 @@ export function rechecker(world, spread) {
       if (answer && (!now || now.deleted || (files && !now.files))) dispatch({ type: 'forget', chat, id }, HANDLERS);
     }
 
-    dispatch({ type: 'erased', isAffected, isUrgent }, HANDLERS);
+    dispatch({ type: 'erased', isAffected, isUrgent, dropsTexts }, HANDLERS);
     const {
       pane: { chat },
       chats,
@@ -130,7 +141,7 @@ export function rechecker(world, spread) {
       .forEach(checkCopy);
     for (const path of Object.keys(data)) if (listedIn(data[path]).some(isAffected)) refresh({ method: 'GET', path });
     if (search.found?.some(isAffected)) dispatch({ type: 'search', text: search.text });
-    if (isAll && isUrgent && me?.token)
+    if (isAll && isUrgent && dropsTexts && me?.token)
       read(api.unread()).then((answer) => answer?.ok && dispatch({ type: 'directs', ...answer.data }, HANDLERS));
   }
 

@@ -59,6 +59,16 @@ export function alertState(model, line) {
 export const withSummary = (model, root) =>
   root ? withKnown(model, root.index, { summary: summaryOf(model, root) }) : model;
 
+/**
+ * Nodes state no summary once all replies are erased, and no event brings one. So a response outdates the earlier ones.
+ *
+ * @param {Model} model @param {Line[]} lines @param {number} since the index from which the response is
+ */
+export const withoutErasedReplies = (model, lines, since) =>
+  lines
+    .filter(({ index, threadVersion }) => !threadVersion && model.threads.get(index)?.summary)
+    .reduce((next, { index }) => withSummary(next, { index, threadVersion: since }), model);
+
 /** @param {Model} model @param {Line} root */
 export const isFollowing = (model, root) => Boolean(model.threads.get(root.index)?.following ?? root.following);
 
