@@ -169,7 +169,10 @@ test('a page is still shown after missed events', async (context) => {
 
 test('a page ends with its message if no thread can say so', () => {
   const root = line(3, { page: { id: 3, state: 'waiting' }, threadVersion: 3 });
-  const [model] = receive(opened({ me: MEMBER }, ['chat', root]), ['message_delete', { ...DELETION[1], room: 'general' }]);
+  const [model] = receive(opened({ me: MEMBER }, ['chat', root]), [
+    'message_delete',
+    { ...DELETION[1], room: 'general' },
+  ]);
   assert.equal(pageOf(model, model.chats['#general'].lines.at(-1)), undefined);
 });
 
@@ -201,6 +204,14 @@ test('a conversation with an erased person stays in the list, under the new name
   await page.pass(30);
   assert.deepEqual([page.model.chats['@dan'], page.model.chats['@account-17']?.lastIndex], [undefined, 3]);
   assert.match(obstacle(after(page.model, { type: 'unread', cursor: 9, rooms: [], dms }), '@account-17'), /deleted/);
+});
+
+test('a conversation that begins during an erasure stays in the list', async (context) => {
+  const model = withChat(opened({ me: MEMBER }), '@eve', { lastIndex: 10 });
+  const page = pageWith(context, model, { messages: [line(1), line(2)] });
+  page.receive('erased', { index: 9 });
+  await page.pass(30);
+  assert.equal(page.model.chats['@eve']?.lastIndex, 10);
 });
 
 test('a node that lags behind a loaded message has no say about it', async (context) => {

@@ -59,7 +59,12 @@ async function compareEvents(after) {
   // Earlier changes of a deleted message have no effect on a page.
   const isErased = ({ type, where, data }) =>
     where?.deleted || (/edit|reaction/.test(type) && where.messages.find(({ id }) => id === data.message).deleted);
-  const isKept = ({ index }) => index && !node.events.some((event) => event.id === index && isErased(event));
+  // A stored edit has the message's current text, which the last edit repeats.
+  const isEditedAgain = ({ id, type, data }) =>
+    type.endsWith('_edit') &&
+    node.events.some((later) => later.id > id && later.type === type && later.data.message === data.message);
+  const isKept = ({ index }) =>
+    index && !node.events.some((event) => event.id === index && (isErased(event) || isEditedAgain(event)));
   const simulated = node.missed(after).map(({ data }) => data);
   compare(simulated.filter(isKept), events.filter(isKept), `events after ${after}`);
 }

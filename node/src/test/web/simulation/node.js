@@ -124,7 +124,8 @@ export class SimulatedNode {
     if (part === 'unread') return this.markUnread(this.messageAt(body.index));
     if (part === 'members') return this.admit(where, user, method === 'PUT');
     if (part === 'read-marker') return this.read(where, body);
-    if (!id) return ok({ ...this.page(this.history(where, query), query), conversationId: where.id });
+    const isListed = ({ deleted }) => !deleted || !where.direct || query.threads;
+    if (!id) return ok({ ...this.page(this.history(where, query).filter(isListed), query), conversationId: where.id });
     const message = where.byId.get(id);
     if (method === 'PUT' && !action) return message ? ok({ index: message.index }) : this.post(where, user, id, body);
     const root = message?.root ?? message;

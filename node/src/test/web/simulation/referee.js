@@ -374,9 +374,7 @@ export class Referee {
   checkBadges(model) {
     const { threads, activity, pausedUntil, quietHours } = this.node.unread();
     let title = 0;
-    for (const where of this.node
-      .readable()
-      .filter(({ direct, messages }) => !direct || messages.length))
+    for (const where of this.node.readable().filter(({ direct, messages }) => !direct || messages.length))
       title += this.checkConversation(
         model,
         where,

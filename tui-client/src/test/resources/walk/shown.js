@@ -39,7 +39,9 @@
   /** A status is only in the first message of a group, and the "New" line begins another group. */
   function timeline(pane) {
     const rows = all('article[data-id]', pane);
-    const statuses = all('.head:has(.status)', pane).map((head) => all('.name, .status', head).map((one) => one.textContent));
+    const statuses = all('.head:has(.status)', pane).map((head) =>
+      all('.name, .status', head).map((one) => one.textContent),
+    );
     return [...rows.slice(-MESSAGES).map(lineOf), ...new Set(statuses.map(String).sort())];
   }
 
@@ -57,7 +59,8 @@
       parts[name] = [...all('.top', pane).map(lineOf), ...timeline(pane)];
     }
     for (const part of all('aside, .admin .sheet'))
-      if (!isIn(NOT_COMPARED, part) && !isFiltered(part)) parts[part.localName === 'aside' ? 'panel' : 'admin'] = linesOf(part);
+      if (!isIn(NOT_COMPARED, part) && !isFiltered(part))
+        parts[part.localName === 'aside' ? 'panel' : 'admin'] = linesOf(part);
     return JSON.stringify(parts);
   };
 }

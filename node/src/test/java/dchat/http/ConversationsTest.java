@@ -4,6 +4,7 @@ import static dchat.http.Person.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.RetentionCommand;
 import dchat.http.HttpFixture.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -344,6 +345,7 @@ class ConversationsTest extends HttpTest {
 
   @Test
   void a_deleted_direct_message_keeps_its_place_and_stays_quoted() {
+    node.apply(new RetentionCommand.CleanUp().encoded());
     ann.put("/v1/dms/bob/messages/d1", "{\"text\":\"psst\"}");
     bob.put("/v1/dms/ann/messages/d2", "{\"text\":\"yes\",\"replyTo\":\"d1\"}");
     ann.delete("/v1/dms/bob/messages/d1");
@@ -356,13 +358,15 @@ class ConversationsTest extends HttpTest {
 
   @Test
   void streams_learn_that_an_author_was_deleted_or_restored() throws Exception {
+    node.apply(new RetentionCommand.CleanUp().encoded());
     try (EventReader stream = eventsOf(ann, "/v1/events?after=" + node.chat.lastAppliedIndex())) {
       bob.ask("DELETE", "/v1/accounts/me", "{\"password\":\"" + PASSWORD + "\"}");
       ann.say("m1", "gone");
       assertThat(stream.nextChange().data().path("authors").asBoolean()).isTrue();
       next(stream, "chat");
 
-      JsonNode code = ann.ask("POST", "/v1/accounts/bob/reset", "{}").json().path("code");
+      var administrator = new Person(node, "", node.adminToken.orElseThrow().text());
+      JsonNode code = administrator.ask("POST", "/v1/accounts/bob/reset", "").json().path("code");
       String change = "{\"resetCode\":%s,\"new\":\"%s\"}".formatted(code, PASSWORD);
       assertThat(Person.ask(node, "PUT", "/v1/accounts/bob/password", change).status())
           .isEqualTo(200);

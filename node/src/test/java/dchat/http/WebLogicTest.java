@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.chat.command.RetentionCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,6 +95,7 @@ class WebLogicTest extends HttpTest {
   void the_simulated_node_answers_like_a_real_one() throws Exception {
     copyScripts(TESTS);
     start();
+    node.apply(new RetentionCommand.CleanUp().encoded());
     var tokens = new ObjectMapper().createObjectNode();
     for (String name : List.of("ann", "bob", "carl")) {
       tokens.put(name, Person.registered(node, name).token());

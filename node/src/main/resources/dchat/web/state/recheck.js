@@ -52,12 +52,14 @@ const HANDLERS = {
   },
   forget: (model, { chat, id }) => forget(model, (key, message) => key === chat && message.id === id),
   /** A conversation with an erased person has another name now, or is gone. */
-  directs(model, /** @type {{dms: {user: string, lastIndex: number}[]}} */ { dms }) {
+  directs(model, /** @type {{cursor: number, dms: {user: string, lastIndex: number}[]}} */ { cursor, dms }) {
     const listed = Object.fromEntries(
       dms.map(({ user, lastIndex }) => [directKey(user), { ...newChat(directKey(user)), lastIndex }]),
     );
+    // The stream may have brought a new conversation since.
     const stays = Object.entries(model.chats).filter(
-      ([, { kind, key }]) => kind === 'room' || listed[key] || isOpen(model, key) || hasText(model, key),
+      ([, { kind, key, lastIndex }]) =>
+        kind === 'room' || listed[key] || lastIndex > cursor || isOpen(model, key) || hasText(model, key),
     );
     const isRenamed = Object.keys(listed).some((key) => !model.chats[key]);
     return [{ ...model, chats: { ...listed, ...Object.fromEntries(stays) } }, isRenamed ? [RECOUNT] : []];

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,6 +150,6 @@ class GroupRulesTest {
     assertThat(node.rows("chat_pause")).isEmpty();
     assertThat(node.rows("chat_quiet_hours")).isEmpty();
     assertThat(node.rows("chat_breakthrough")).isEmpty();
-    assertThat(node.events).contains(new PersonalEvent.PeopleChanged(index));
+    assertThat(node.events).contains(new PersonalEvent.PeopleChanged(index, Optional.empty(), true));
   }
 }

@@ -248,7 +248,7 @@ class MessageChangesTest {
     assertThat(node.queries.eventsAfter(0, 100, OptionalLong.of(ann.account())))
         .filteredOn(event -> event instanceof ChatEvent stored && stored.isDirect())
         .extracting(event -> ((ChatEvent) event).wireType())
-        .containsExactly("dm", "dm_delete");
+        .containsExactly("dm_delete");
   }
 
   @Test
