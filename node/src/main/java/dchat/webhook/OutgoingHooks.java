@@ -159,7 +159,8 @@ public final class OutgoingHooks {
       ProgramMessage answer = body.read(Optional.empty());
       if (!answer.text().isEmpty() && body.isEphemeral()) {
         throw new NoAnswerException(
-            "its answer was marked as ephemeral, and DChat can't show a message to only one person");
+            "its answer was marked as ephemeral, and DChat can't show a message to only one"
+                + " person");
       }
       return answer.text().isEmpty() ? "" : answer.textFor(room, maxTextLength);
     } catch (ProblemException e) {

@@ -168,7 +168,10 @@ class DatabasesAgreeTest {
       answers.add(feed.poll(100, 200, scope).join());
       answers.add(personal.partner(account, name.toUpperCase(Locale.ROOT)));
       for (OptionalLong reader :
-          List.of(OptionalLong.empty(), OptionalLong.of(accounts.getFirst()), OptionalLong.of(account))) {
+          List.of(
+              OptionalLong.empty(),
+              OptionalLong.of(accounts.getFirst()),
+              OptionalLong.of(account))) {
         for (var person :
             List.of(account(account, name), PersonHistory.Person.guest("user" + account % 16))) {
           answers.add(people.writtenBy(person, reader, 0, 50));

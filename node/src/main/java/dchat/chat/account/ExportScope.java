@@ -31,7 +31,8 @@ enum ExportScope {
 
   /** Restricts rows by the message whose index is in this column. */
   String messages(String column) {
-    return condition("EXISTS (SELECT 1 FROM chat_event WHERE log_index = " + column + events() + ")");
+    return condition(
+        "EXISTS (SELECT 1 FROM chat_event WHERE log_index = " + column + events() + ")");
   }
 
   /** Restricts conversations {@code c}. A direct one without messages may name a stranger. */

@@ -25,7 +25,9 @@ public enum PersonDetails {
     String query(ExportScope scope) {
       return "SELECT id AS \"id\", at AS \"at\", message AS \"message\", name AS \"name\","
           + " type AS \"type\", size AS \"size\" FROM chat_file"
-          + " WHERE account = :account AND message > 0" + scope.messages("chat_file.message") + " ORDER BY log_index";
+          + " WHERE account = :account AND message > 0"
+          + scope.messages("chat_file.message")
+          + " ORDER BY log_index";
     }
   },
   /** Topics that the person has set. */
@@ -85,7 +87,9 @@ public enum PersonDetails {
           + " 'guest' AND :account = 0 AND lower(value) = :lowerName)"
           + scope.condition(
               "(room IS NULL OR room IN (SELECT name FROM chat_conversation c WHERE c.state <>"
-                  + " 'deleted' AND " + Visibility.KNOWN + "))")
+                  + " 'deleted' AND "
+                  + Visibility.KNOWN
+                  + "))")
           + " ORDER BY id";
     }
   },
@@ -143,7 +147,9 @@ public enum PersonDetails {
     String query(ExportScope scope) {
       return "SELECT s.message AS \"index\", w.due_at AS \"remindAt\" FROM chat_saved s LEFT JOIN"
           + " chat_reminder w ON w.message = s.message AND w.account = s.account WHERE s.account ="
-          + " :account" + scope.messages("s.message") + " ORDER BY s.message";
+          + " :account"
+          + scope.messages("s.message")
+          + " ORDER BY s.message";
     }
   },
   TAKEN_PAGES("takenPages", false) {

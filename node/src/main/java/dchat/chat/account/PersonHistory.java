@@ -262,8 +262,7 @@ public final class PersonHistory {
         reading.withHandle(
             handle ->
                 bind(
-                        handle.createQuery(
-                            kind.query(scope) + " LIMIT :max OFFSET :after"),
+                        handle.createQuery(kind.query(scope) + " LIMIT :max OFFSET :after"),
                         person,
                         reader)
                     .bind("after", after)

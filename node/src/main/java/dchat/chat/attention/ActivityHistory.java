@@ -78,7 +78,8 @@ public final class ActivityHistory {
    * @param message for {@link Cause#ADDED}, the event that made the room appear
    * @param firedAtMillis for a reminder
    */
-  public record Item(long index, String cause, boolean read, ChatEvent message, Optional<Long> firedAtMillis) {}
+  public record Item(
+      long index, String cause, boolean read, ChatEvent message, Optional<Long> firedAtMillis) {}
 
   /**
    * A page of items, newest first.
@@ -163,13 +164,18 @@ public final class ActivityHistory {
                     row.cause().apiCode(),
                     !row.isUnread(),
                     row.cause() == Cause.ADDED ? notice(handle, row) : messages.get(row.message()),
-                    Optional.of(row).filter(_ -> row.cause() == Cause.REMINDER).flatMap(_ -> firedAt(handle, account, row))))
+                    Optional.of(row)
+                        .filter(_ -> row.cause() == Cause.REMINDER)
+                        .flatMap(_ -> firedAt(handle, account, row))))
         .toList();
   }
 
   private static Optional<Long> firedAt(Handle handle, long account, Row reminder) {
     return handle
-        .select("SELECT fired_at FROM chat_reminder WHERE message = ? AND account = ?", reminder.message(), account)
+        .select(
+            "SELECT fired_at FROM chat_reminder WHERE message = ? AND account = ?",
+            reminder.message(),
+            account)
         .mapTo(Long.class)
         .findOne();
   }

@@ -25,17 +25,12 @@ record Confirmations(Statements sql, boolean remembersStops) {
 
   private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
-  /** Counted from the request. Not for ever, because people also stop their own by mistake. */
+  /** Not for ever, because people also stop their own by mistake. */
   private static final long STOP_MILLIS = 30 * DAY_MILLIS;
 
   /** Returns why an account may not ask for a confirmation to this address. */
   Optional<Reason> refusal(long account, String address, Moment now) throws SQLException {
-    if (sql.exists(
-        "SELECT 1 FROM chat_mail_request WHERE is_stop = 1 AND account = ? AND recipient = ? AND at"
-            + " > ?",
-        account,
-        recipient(address),
-        now.atMillis() - STOP_MILLIS)) {
+    if (isStopped(account, address, now)) {
       return Optional.of(Reason.CONFIRMATIONS_STOPPED);
     }
     return today("account", account, now) >= PER_ACCOUNT
@@ -83,6 +78,31 @@ record Confirmations(Statements sql, boolean remembersStops) {
             index,
             account)
         > 0;
+  }
+
+  /** Stops an account's present address, whose request may be old or forgotten. */
+  void stopFromNow(MailAddress to, Moment now) throws SQLException {
+    if (remembersStops) {
+      sql.update(
+          """
+          INSERT INTO chat_mail_request (log_index, account, mailbox, at, recipient, secret, is_stop)
+          VALUES (?, ?, '', ?, ?, ?, 1)
+          """,
+          now.index(),
+          to.account(),
+          now.atMillis(),
+          recipient(to.address()),
+          to.secret());
+    }
+  }
+
+  boolean isStopped(long account, String address, Moment now) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_mail_request WHERE is_stop = 1 AND account = ? AND recipient = ? AND at"
+            + " > ?",
+        account,
+        recipient(address),
+        now.atMillis() - STOP_MILLIS);
   }
 
   void forgetOld(Moment now) throws SQLException {

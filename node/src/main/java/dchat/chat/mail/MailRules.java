@@ -119,10 +119,19 @@ public final class MailRules {
   public ChatResult stop(StopMail command, Moment now) throws SQLException {
     Optional<MailAddress> found = addressed(command.account(), command.since());
     boolean wasRequested = confirmations.stop(command.account(), command.since());
-    if (found.isPresent()) {
-      change(found.get(), Status.STOPPED);
-    } else if (!wasRequested) {
+    if (found.isEmpty() && !wasRequested) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
+    }
+    for (MailAddress to : tables.of(command.account())) {
+      boolean isUnconfirmed = to.status() == Status.UNCONFIRMED;
+      if (to.since() == command.since() && isUnconfirmed) {
+        confirmations.stopFromNow(to, now);
+      }
+      // The account may have set the same address again, and that confirmation may still wait.
+      if (to.since() == command.since()
+          || isUnconfirmed && confirmations.isStopped(to.account(), to.address(), now)) {
+        change(to, Status.STOPPED);
+      }
     }
     return new Accepted(now.index(), false);
   }

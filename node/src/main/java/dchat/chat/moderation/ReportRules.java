@@ -17,8 +17,8 @@ import dchat.chat.event.PersonalEvent;
 import dchat.chat.message.MessageTables.Message;
 import java.sql.SQLException;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**

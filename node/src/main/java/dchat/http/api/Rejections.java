@@ -146,7 +146,9 @@ public final class Rejections {
               ProblemType.UNKNOWN_ACCOUNT, "user", "There is no account " + about + ".");
       case UNKNOWN_MESSAGE ->
           Problem.ofField(
-              ProblemType.UNKNOWN_MESSAGE, "id", "That message isn't here. It may have been deleted.");
+              ProblemType.UNKNOWN_MESSAGE,
+              "id",
+              "That message isn't here. It may have been deleted.");
       case UNKNOWN_THREAD ->
           Problem.ofField(
               ProblemType.UNKNOWN_THREAD,
@@ -196,9 +198,7 @@ public final class Rejections {
                   .formatted(AttentionCommand.Save.MAX_SAVED));
       case TIME_PASSED ->
           Problem.ofField(
-              ProblemType.WRONG_FIELD_TYPE,
-              "remindAt",
-              "The time must be in the future.");
+              ProblemType.WRONG_FIELD_TYPE, "remindAt", "The time must be in the future.");
       case TOO_MANY_REPORTS ->
           Problem.of(
               ProblemType.NOT_ALLOWED,
@@ -243,7 +243,7 @@ public final class Rejections {
           Problem.of(
               ProblemType.INVITATION_INVALID,
               "You need a valid invitation to register. If you have one, it is used up, expired or"
- + " revoked. Ask a moderator for a new one.");
+                  + " revoked. Ask a moderator for a new one.");
       case SSO_NOT_ADMITTED ->
           Problem.of(
               ProblemType.SSO_NOT_ADMITTED,

@@ -1,9 +1,9 @@
 package dchat.http.endpoint;
 
+import dchat.http.message.FieldWords;
 import dchat.http.message.ProblemType;
 import dchat.time.Durations;
 import java.time.Duration;
-import dchat.http.message.FieldWords;
 import java.time.temporal.ChronoUnit;
 
 /** Parses the durations in requests. */
@@ -21,6 +21,8 @@ public final class Periods {
         .orElseThrow(
             () ->
                 ProblemType.WRONG_FIELD_TYPE.exception(
-                    field, FieldWords.subject(field) + " must be a duration such as 90s, 10m, 7d or 1d12h."));
+                    field,
+                    FieldWords.subject(field)
+                        + " must be a duration such as 90s, 10m, 7d or 1d12h."));
   }
 }

@@ -223,6 +223,7 @@ public final class JsonFields {
   }
 
   public static ProblemException wrongType(String field, String wanted) {
-    return ProblemType.WRONG_FIELD_TYPE.exception(field, FieldWords.subject(field) + " must be " + wanted + ".");
+    return ProblemType.WRONG_FIELD_TYPE.exception(
+        field, FieldWords.subject(field) + " must be " + wanted + ".");
   }
 }

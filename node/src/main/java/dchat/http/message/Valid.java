@@ -163,7 +163,8 @@ public final class Valid {
     if (length > maxLength) {
       throw ProblemType.TEXT_TOO_LONG.exception(
           field,
-          "%s has %d characters; at most %d are allowed.".formatted(FieldWords.subject(field), length, maxLength));
+          "%s has %d characters; at most %d are allowed."
+              .formatted(FieldWords.subject(field), length, maxLength));
     }
     OptionalInt forbidden = ChatSyntax.forbiddenCharacter(value);
     if (forbidden.isPresent()) {

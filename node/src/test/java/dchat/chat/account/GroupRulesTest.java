@@ -21,10 +21,10 @@ import dchat.chat.event.PersonalEvent;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -150,6 +150,7 @@ class GroupRulesTest {
     assertThat(node.rows("chat_pause")).isEmpty();
     assertThat(node.rows("chat_quiet_hours")).isEmpty();
     assertThat(node.rows("chat_breakthrough")).isEmpty();
-    assertThat(node.events).contains(new PersonalEvent.PeopleChanged(index, Optional.empty(), true));
+    assertThat(node.events)
+        .contains(new PersonalEvent.PeopleChanged(index, Optional.empty(), true));
   }
 }

@@ -128,6 +128,28 @@ class MailRulesTest {
   }
 
   @Test
+  void stopping_an_earlier_confirmation_stops_a_waiting_one_to_the_same_address() {
+    long first = people.accepted(set("bob", "stranger@example.org"));
+    people.accepted(set("bob", "other@example.org"));
+    people.accepted(set("bob", "stranger@example.org"));
+
+    people.accepted(new StopMail(people.account("bob"), first));
+
+    assertThat(of("bob").toConfirm()).isFalse();
+  }
+
+  @Test
+  void a_late_stop_holds_too() {
+    long since = people.accepted(set("bob", "stranger@example.org"));
+    people.now += Duration.ofDays(31).toMillis();
+    people.accepted(new StopMail(people.account("bob"), since));
+
+    var again =
+        new SetAddress(people.signIn("bob", people.account("bob")), "stranger@example.org", "s");
+    assertThat(people.apply(again)).isEqualTo(new Rejected(Reason.CONFIRMATIONS_STOPPED));
+  }
+
+  @Test
   void a_secret_has_a_limited_length() {
     assertThatIllegalArgumentException()
         .isThrownBy(

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
 import dchat.chat.command.ChatCommand.Chat;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.MessageCommand.EditMessage;
 import dchat.chat.command.ModerationCommand.CloseReport;
 import dchat.chat.command.ModerationCommand.Report;
 import dchat.chat.command.ModerationCommand.SetRole;
@@ -18,8 +20,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import dchat.chat.command.MessageCommand.EditMessage;
-import dchat.chat.command.Conversation;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReportRulesTest {

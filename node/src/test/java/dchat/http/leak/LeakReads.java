@@ -379,7 +379,9 @@ final class LeakReads {
     private boolean isExportedWithLimit(Message message) {
       boolean isOwed = model.isOwed(reader, message.text());
       run.situations.count(
-          "a limited account exports its data with " + (isOwed ? "a visible" : "a lost") + " message");
+          "a limited account exports its data with "
+              + (isOwed ? "a visible" : "a lost")
+              + " message");
       return isOwed;
     }
 

@@ -87,7 +87,9 @@ record LeakTraces(LeakModel model, String reader) {
     if (List.of("/v1/unread", "/v1/threads").contains(route) && listsHidden(reply.json())) {
       found.add("the index of a hidden message");
     }
-    if (route.endsWith("/export") && model.limited.contains(reader) && !reply.json().path("audit").isEmpty()) {
+    if (route.endsWith("/export")
+        && model.limited.contains(reader)
+        && !reply.json().path("audit").isEmpty()) {
       found.add("the audit log");
     }
     if ("/v1/activity".equals(route)
@@ -117,7 +119,8 @@ record LeakTraces(LeakModel model, String reader) {
 
   /** A person's export includes their bans, unless the account is limited. */
   private boolean knows(Place room, Way way) {
-    return room.insiders.contains(reader) || way == Way.EXPORT && !model.limited.contains(reader) && room.everBanned.contains(reader);
+    return room.insiders.contains(reader)
+        || way == Way.EXPORT && !model.limited.contains(reader) && room.everBanned.contains(reader);
   }
 
   private boolean listsHidden(JsonNode answer) {

@@ -199,7 +199,10 @@ final class Walk {
         new Option("page", rare, () -> rarely(colleagues.changePage(choices))),
         new Option("retract", rare / 4, () -> rarely(colleagues.retract(walker.name))),
         new Option("device", rare, this::useSecondDevice),
-        new Option("link", view.isCovered() ? 0 : 2 * rare, () -> followLink(choices.any("place", PLACES))));
+        new Option(
+            "link",
+            view.isCovered() ? 0 : 2 * rare,
+            () -> followLink(choices.any("place", PLACES))));
   }
 
   /** Clicks alone seldom lead to the places where the rare events show. */

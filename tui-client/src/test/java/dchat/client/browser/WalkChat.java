@@ -115,7 +115,8 @@ final class WalkChat implements AutoCloseable {
     Map<String, Object> message = new HashMap<>(more);
     message.put("text", text.formatted(mark));
     Optional<JsonNode> answer = attempt(author, "PUT", path, message);
-    answer.ifPresent(found -> posted.put(mark, new Posted(author, path, found.path("index").asLong())));
+    answer.ifPresent(
+        found -> posted.put(mark, new Posted(author, path, found.path("index").asLong())));
     return answer.map(found -> mark);
   }
 

@@ -173,7 +173,11 @@ public final class PersonEndpoints extends Endpoint {
     LongAnswer answer =
         new LongAnswer(blocking)
             .with(about(person))
-            .with(query(() -> profile(person.account(), reader.orElse(person.account()) == person.account())))
+            .with(
+                query(
+                    () ->
+                        profile(
+                            person.account(), reader.orElse(person.account()) == person.account())))
             .with(postingRights(person.account(), reader))
             .<Written>with(
                 "messages",

@@ -90,7 +90,11 @@ public final class ActivityEndpoints extends Endpoint {
   }
 
   private static ObjectNode json(ActivityHistory.Item item) {
-    ObjectNode json = Json.object().put("index", item.index()).put("cause", item.cause()).put("read", item.read());
+    ObjectNode json =
+        Json.object()
+            .put("index", item.index())
+            .put("cause", item.cause())
+            .put("read", item.read());
     item.firedAtMillis().ifPresent(at -> json.put("firedAt", Json.time(at)));
     return json.putPOJO("message", item.message());
   }

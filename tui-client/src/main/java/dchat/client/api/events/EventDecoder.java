@@ -73,7 +73,8 @@ public final class EventDecoder {
               new StreamEvent.Reminded(
                   data.path("index").asLong(), data.path("messageIndex").asLong()));
       case "erased" -> onPersonal(data, erased(data));
-      case "people" -> onEvent(data, new StreamEvent.PeopleChanged(data.path("authors").asBoolean()));
+      case "people" ->
+          onEvent(data, new StreamEvent.PeopleChanged(data.path("authors").asBoolean()));
       case "reports" ->
           onEvent(data, new StreamEvent.ReportsChanged(data.path("added").asBoolean()));
       case "role" -> onEvent(data, new StreamEvent.RoleChanged(Json.text(data, "role")));

@@ -27,7 +27,8 @@ public final class DirectChanges {
     Chat chat = model.chat();
     if (name.isPresent() && !chat.has(name.get())) {
       // Nodes have refused the requests for its messages that used the former name.
-      return Renames.follow(model, known.id(), name.get()).change(name.get(), Conversation::reloaded);
+      return Renames.follow(model, known.id(), name.get())
+          .change(name.get(), Conversation::reloaded);
     }
     boolean wasListed = known.main().reading().cursor() >= 0;
     return wasListed && !chat.isNeeded(known) ? model.chat(chat.removing(known.id())) : model;

@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * A line of a timeline.
@@ -148,7 +148,8 @@ public record Line(
     return switch (change.type()) {
       case MESSAGE_EDIT ->
           isMeant && !isTakenBack() ? edited(change) : quoting(change.id(), change.text());
-      case MESSAGE_DELETE -> (isMeant ? takenBack() : quoting(change.id(), "")).afterDeletion(change);
+      case MESSAGE_DELETE ->
+          (isMeant ? takenBack() : quoting(change.id(), "")).afterDeletion(change);
       case MESSAGE_CHANGE -> isMeant ? details(details.flagged(change.details().flags())) : this;
       case REACTION_ADD, REACTION_DELETE ->
           isMeant
@@ -169,7 +170,10 @@ public record Line(
     }
     return root()
         .filter(root -> root.id().equals(deletion.id()))
-        .map(root -> new ThreadRoot(root.id(), root.index(), root.user(), "", next.apply(root.summary())))
+        .map(
+            root ->
+                new ThreadRoot(
+                    root.id(), root.index(), root.user(), "", next.apply(root.summary())))
         .map(root -> details(details.in(Threading.replyTo(root))))
         .orElse(this);
   }

@@ -243,8 +243,11 @@ public final class Update {
       case StreamEvent.Typing(String user, ConversationId conversation, Optional<String> thread) ->
           Step.of(onTyping(model, user, new Place(conversation, thread)));
       case StreamEvent.PeopleChanged(boolean authors) ->
-          (authors ? Forgetting.onErased(model, new StreamEvent.Erased(Optional.empty())) : Step.of(model))
-              .then(People::read).then(Posting::recheck);
+          (authors
+                  ? Forgetting.onErased(model, new StreamEvent.Erased(Optional.empty()))
+                  : Step.of(model))
+              .then(People::read)
+              .then(Posting::recheck);
       case StreamEvent.Erased erased -> Forgetting.onErased(model, erased);
       case StreamEvent.ReportsChanged(boolean added) ->
           Step.of(added ? model.note("a message was reported: /reports shows it") : model);

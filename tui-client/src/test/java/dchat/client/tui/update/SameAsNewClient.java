@@ -142,10 +142,14 @@ final class SameAsNewClient {
     }
     PlaceState loaded = load(place, first);
     List<String> kept = drawn(Stream.concat(shown.root().stream(), lines.stream()));
-    Stream<Line> range = said(loaded).stream().filter(it -> it.index() >= first && it.index() <= last);
+    Stream<Line> range =
+        said(loaded).stream().filter(it -> it.index() >= first && it.index() <= last);
     List<String> read = drawn(Stream.concat(loaded.root().stream(), range));
     assertThat(kept)
-        .withFailMessage(() -> "8: in %s, only the old client has %s, only the new one %s".formatted(place, without(kept, read), without(read, kept)))
+        .withFailMessage(
+            () ->
+                "8: in %s, only the old client has %s, only the new one %s"
+                    .formatted(place, without(kept, read), without(read, kept)))
         .isEqualTo(read);
   }
 
@@ -163,7 +167,11 @@ final class SameAsNewClient {
       // The client opens a conversation at its first unread message.
       fresh.model = state.loaded().live() ? Keys.wantOlder(fresh.model) : Keys.toNow(fresh.model);
     }
-    throw new AssertionError("the new client doesn't load " + fresh.model.chat().in(place).loaded().wanted() + " in " + place);
+    throw new AssertionError(
+        "the new client doesn't load "
+            + fresh.model.chat().in(place).loaded().wanted()
+            + " in "
+            + place);
   }
 
   private static List<Line> said(PlaceState state) {
@@ -183,7 +191,11 @@ final class SameAsNewClient {
               }
               Optional<String> root =
                   line.root().filter(_ -> !line.isTakenBack()).map(it -> it.user() + it.text());
-              return rows.stream().flatMap(row -> row.spans().stream()).map(Row.Span::text).collect(Collectors.joining()) + root.orElse("");
+              return rows.stream()
+                      .flatMap(row -> row.spans().stream())
+                      .map(Row.Span::text)
+                      .collect(Collectors.joining())
+                  + root.orElse("");
             })
         .toList();
   }

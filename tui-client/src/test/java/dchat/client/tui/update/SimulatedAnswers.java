@@ -13,6 +13,9 @@ import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
 import dchat.client.api.threads.ThreadPage;
 import dchat.client.api.transport.Json;
+import dchat.client.tui.model.DisplayNames;
+import dchat.client.tui.model.Mentionable;
+import dchat.client.tui.model.Request;
 import dchat.client.tui.update.SimulatedNode.Conv;
 import dchat.client.tui.update.SimulatedNode.Entry;
 import dchat.client.tui.update.SimulatedNode.Post;
@@ -20,14 +23,11 @@ import dchat.client.tui.update.SimulationCluster.Numbered;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.Map;
 import java.util.stream.Collectors;
-import dchat.client.tui.model.Request;
-import dchat.client.tui.model.DisplayNames;
-import dchat.client.tui.model.Mentionable;
 import java.util.stream.Stream;
 
 /** Reads a {@link SimulatedNode}. Pages are short, so that the client has to load many. */
@@ -105,8 +105,6 @@ record SimulatedAnswers(SimulatedNode node) {
         from > 0 || part instanceof Part.After,
         forwards && to < all.size());
   }
-
-
 
   Outcome<ThreadPage> replies(ConversationId id, String message, Part part) {
     return node.readable(id)

@@ -167,7 +167,11 @@ final class SimulatedNode {
         .filter(
             conv -> !conv.isDeleted && (conv.id.equals(id) || conv.formerNames.contains(id.key())))
         .findFirst()
-        .or(() -> Optional.of(id).filter(it -> it.isDirect() && standings.get(it.name()) != Standing.ERASED).map(this::add));
+        .or(
+            () ->
+                Optional.of(id)
+                    .filter(it -> it.isDirect() && standings.get(it.name()) != Standing.ERASED)
+                    .map(this::add));
   }
 
   private Outcome<Conv> find(String user, ConversationId id) {
@@ -449,12 +453,15 @@ final class SimulatedNode {
   }
 
   Outcome<Reply> setStanding(String account, Standing standing) {
-    boolean authors = standings.put(account, standing) == Standing.DELETED || standing == Standing.DELETED;
+    boolean authors =
+        standings.put(account, standing) == Standing.DELETED || standing == Standing.DELETED;
     if (standing == Standing.ERASED) {
       erase(account);
     }
     posts.values().forEach(post -> post.parsed.clear());
-    return log(conversations.getFirst(), event(standing == Standing.ERASED ? "erased" : "people", account).put("authors", authors));
+    return log(
+        conversations.getFirst(),
+        event(standing == Standing.ERASED ? "erased" : "people", account).put("authors", authors));
   }
 
   /** A root with other people's replies stays as a deleted message, under a reserved name. */
@@ -465,7 +472,11 @@ final class SimulatedNode {
       post.reactions.values().removeIf(users -> users.remove(account) && users.isEmpty());
     }
     Predicate<Post> goes =
-        isTheirs.and(post -> posts.values().stream().filter(isTheirs.negate()).noneMatch(other -> other.root.equals(Optional.of(post))));
+        isTheirs.and(
+            post ->
+                posts.values().stream()
+                    .filter(isTheirs.negate())
+                    .noneMatch(other -> other.root.equals(Optional.of(post))));
     List<Post> gone = posts.values().stream().filter(goes).toList();
     posts.values().removeAll(gone);
     entries.removeIf(entry -> entry.post().filter(isTheirs).isPresent());
@@ -477,7 +488,10 @@ final class SimulatedNode {
     }
     for (Conv conv : conversations) {
       conv.posts.removeAll(gone);
-      conv.id = conv.id.equals(ConversationId.direct(account)) ? ConversationId.direct(ERASED_NAME) : conv.id;
+      conv.id =
+          conv.id.equals(ConversationId.direct(account))
+              ? ConversationId.direct(ERASED_NAME)
+              : conv.id;
     }
     standings.put(ERASED_NAME, Standing.DELETED);
   }
