@@ -115,6 +115,16 @@ test('a muted room isn’t bold, but a mention there shows and notifies', () => 
   assert.deepEqual([commands.map((command) => command.do), calls(model)], [['notify'], 1]);
 });
 
+test('after a reload, a left conversation has returned for a message, but not for a reaction', () => {
+  const isListed = (lastMessage) => {
+    const unread = { activity: 0, rooms: [], dms: [{ user: 'bob', lastIndex: 9, lastMessage, unread: 0, marker: 9 }] };
+    const left = after(opened({ me: MEMBER }), { type: 'kept', kept: { closed: { '@bob': 5 } } });
+    const [model] = receive(left, snapshot({ cursor: 9, unread }));
+    return conversations(model).directs.length > 0;
+  };
+  assert.deepEqual([isListed(4), isListed(9)], [false, true]);
+});
+
 test('a closed conversation returns when it mentions the reader', () => {
   const rooms = (model) => conversations(model).rooms.map((chat) => chat.key);
   const [there] = update(opened(), { type: 'open', chat: '#ops' });

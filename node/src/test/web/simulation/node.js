@@ -461,6 +461,7 @@ export class SimulatedNode {
       return Object.assign(shared, {
         user: 'bob',
         lastIndex,
+        lastMessage: where.messages.findLast(({ deleted }) => !deleted)?.index ?? 0,
         unread: Math.min(unread.length, MAX_UNREAD),
         marker: where.marker,
       });

@@ -2,7 +2,6 @@ package dchat.webhook;
 
 import dchat.http.message.ProblemType;
 import dchat.slack.Values;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,23 +39,34 @@ public record HookBody(ContentType type, byte[] bytes) {
     if (bytes.length > 1 && bytes[0] == 0x1f && bytes[1] == (byte) 0x8b) {
       throw ProblemType.BAD_REQUEST.exception("The body is compressed. Send it without gzip.");
     }
+    return ofForm(formFields(), gitHubEvent)
+        .orElseGet(() -> ProgramMessage.of(textWithoutForm(), gitHubEvent));
+  }
+
+  boolean isEphemeral() {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(formFields());
+    return take(fields, "response_type").filter("ephemeral"::equalsIgnoreCase).isPresent()
+        || ProgramMessage.isEphemeral(
+            take(fields, "payload").orElseGet(this::textWithoutForm).strip());
+  }
+
+  private String textWithoutForm() {
+    return type.mediaType().isMultipart()
+        ? ""
+        : Encoding.text(bytes, Encoding.declared(type)).strip();
+  }
+
+  private List<Map.Entry<String, String>> formFields() {
     if (type.mediaType().isMultipart()) {
-      return ofForm(MultipartForm.fields(type, bytes), gitHubEvent)
-          .orElseGet(() -> new ProgramMessage(""));
+      return MultipartForm.fields(type, bytes);
     }
-    Charset charset = Encoding.declared(type);
-    String text = Encoding.text(bytes, charset).strip();
+    String text = textWithoutForm();
     // Some senders declare JSON or plain text for their forms.
     boolean mayBeForm =
         !type.mediaType().isText() && !type.mediaType().subType().equals("json")
             || text.startsWith("payload=")
             || text.startsWith("text=");
-    return ofForm(mayBeForm ? UrlEncodedForm.fields(text, charset) : List.of(), gitHubEvent)
-        .orElseGet(() -> ProgramMessage.of(text, gitHubEvent));
-  }
-
-  boolean isEphemeral() {
-    return ProgramMessage.isEphemeral(Encoding.text(bytes, Encoding.declared(type)).strip());
+    return mayBeForm ? UrlEncodedForm.fields(text, Encoding.declared(type)) : List.of();
   }
 
   private static Optional<ProgramMessage> ofForm(

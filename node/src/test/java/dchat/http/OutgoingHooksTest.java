@@ -301,6 +301,16 @@ class OutgoingHooksTest extends HttpTest {
   }
 
   @Test
+  void an_ephemeral_answer_in_a_form_is_not_posted() {
+    add(origin());
+    chat.post(
+        "bob", "ops", "!deploy 200 payload={\"response_type\":\"ephemeral\",\"text\":\"1234\"}");
+    awaitAnswers(
+        "deploy didn't answer: its answer was marked as ephemeral, and DChat can't show a message"
+            + " to only one person.");
+  }
+
+  @Test
   void an_answer_for_the_sender_alone_is_not_posted() {
     add(origin());
     chat.post("bob", "ops", "!deploy 200 {\"response_type\":\"ephemeral\"}");

@@ -53,6 +53,7 @@ public final class ConversationHistory {
    * @param participants the names of everybody in a group; none otherwise
    * @param gone whether the accounts of all partners were deleted
    * @param lastIndex log index of its last event
+   * @param lastMessage log index of its last message that isn't deleted; 0 if there is none
    * @param marker log index up to which the account has read; 0 if never
    */
   public record DirectUnread(
@@ -61,6 +62,7 @@ public final class ConversationHistory {
       List<String> participants,
       boolean gone,
       long lastIndex,
+      long lastMessage,
       int unread,
       long marker,
       Attention attention) {}

@@ -118,7 +118,10 @@ public final class UnreadCounts {
       LEFT JOIN chat_subscription s ON s.conversation = c.id AND s.account = :me
       LEFT JOIN (%s) y ON y.conversation = c.id
     WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index > 0) AND %s)
-    SELECT c.*, %s AS read_until FROM listed c ORDER BY c.last_index DESC, c.id
+    SELECT c.*, %s AS read_until,
+      CASE WHEN c.id < 0 THEN (SELECT max(log_index) FROM chat_event
+        WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL) END AS last_message
+    FROM listed c ORDER BY c.last_index DESC, c.id
     """
         .formatted(
             count,
@@ -212,6 +215,7 @@ public final class UnreadCounts {
         with.participants(ownName),
         all.size() > 1 && row.getBoolean(9),
         row.getLong(5),
+        row.getLong("last_message"),
         row.getInt(7) + attention.indexes().messages().size(),
         Math.max(row.getLong(6), row.getLong("read_until")),
         attention);

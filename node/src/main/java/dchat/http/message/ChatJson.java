@@ -349,6 +349,7 @@ public final class ChatJson {
       json.writeBooleanField("gone", true);
     }
     json.writeNumberField("lastIndex", direct.lastIndex());
+    json.writeNumberField("lastMessage", direct.lastMessage());
     writeCount(json, direct.unread());
     json.writeNumberField("marker", direct.marker());
     writeAttention(json, direct.attention());

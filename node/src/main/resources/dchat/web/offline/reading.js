@@ -12,7 +12,7 @@ import { withPlaces } from '../reading/places.js';
 import { missingStart, withStart } from '../reading/screen.js';
 import { followRenames } from '../rooms/renaming.js';
 import { isInRoom } from '../state/lines.js';
-import { NOTHING_UNREAD, chatOf, isOutage, isShort, withChat, withoutLines } from '../state/model.js';
+import { NOTHING_UNREAD, chatOf, isOutage, isShort, numberOf, withChat, withoutLines } from '../state/model.js';
 import { MAIN, openThread, startAt, threadOf, withPane, withThread } from '../state/panes.js';
 import { update } from '../app/update.js';
 
@@ -24,6 +24,8 @@ const NEEDS_CONNECTION = /^(mark-.*read|follow|star|level|pause)$/;
 /** Muting and leaving are stored, and can be undone until a node has them. @param {Model} model @param {Message} message */
 const needsConnection = (model, { type, chat, muted }) =>
   NEEDS_CONNECTION.test(type) ||
+  // Leaving clears the number, which isn't stored.
+  (type === 'close' && numberOf(model, chatOf(model, chat)) > 0) ||
   (type === 'join' && !model.closed[chat]) ||
   (type === 'mute' && !muted && !model.muted[chat]);
 

@@ -42,7 +42,7 @@ export function withLocalSaved(result) {
   for (const chat of model.personal ? Object.values(model.chats) : []) {
     const { key } = chat;
     // The message may have arrived while the page was closed.
-    if (model.closed[key] !== true) next = [withReturned(next[0], key, chat.lastIndex), next[1]];
+    if (model.closed[key] !== true) next = [withReturned(next[0], key, chat.lastMessage ?? 0), next[1]];
     if (chat.saving || chat.gone || chat.archived) continue;
     const level = chat.level === 'nothing' ? chat.level : 'muted';
     if (model.muted[key]) next = saved(next, key, { level }, api.setLevel(key, level), 'muted');

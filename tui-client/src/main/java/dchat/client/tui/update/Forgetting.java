@@ -34,8 +34,13 @@ final class Forgetting {
     };
   }
 
+  /** Loads the messages again, which show their authors differently. No text has changed. */
+  static Step onAuthorsChanged(Model model) {
+    return Step.of(Badges.stale(reloaded(model, new StreamEvent.Erased(Optional.empty()))));
+  }
+
   /** Loads the affected conversations again. Panes stay where they are. */
-  static Step onErased(Model model, StreamEvent.Erased erased) {
+  private static Model reloaded(Model model, StreamEvent.Erased erased) {
     Model next = model;
     if (model.chat().quotes().byLink().keySet().stream()
         .anyMatch(to -> erased.affects(to.index()))) {
@@ -54,9 +59,15 @@ final class Forgetting {
         }
       }
     }
+    return next;
+  }
+
+  static Step onErased(Model model, StreamEvent.Erased erased) {
+    Model next = reloaded(model, erased);
     // The person may have written a room's topic.
     Stream<ConversationId> rooms =
-        all.stream()
+        model.chat().ids().stream()
+            .map(model.chat()::room)
             .filter(room -> erased.messages().isEmpty() && !room.topic().isEmpty())
             .map(Conversation::id);
     Step step =

@@ -243,9 +243,7 @@ public final class Update {
       case StreamEvent.Typing(String user, ConversationId conversation, Optional<String> thread) ->
           Step.of(onTyping(model, user, new Place(conversation, thread)));
       case StreamEvent.PeopleChanged(boolean authors) ->
-          (authors
-                  ? Forgetting.onErased(model, new StreamEvent.Erased(Optional.empty()))
-                  : Step.of(model))
+          (authors ? Forgetting.onAuthorsChanged(model) : Step.of(model))
               .then(People::read)
               .then(Posting::recheck);
       case StreamEvent.Erased erased -> Forgetting.onErased(model, erased);
