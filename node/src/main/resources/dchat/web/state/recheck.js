@@ -142,7 +142,8 @@ export function rechecker(world, spread) {
       .filter(({ message }) => isAffected(message))
       .forEach(checkCopy);
     for (const path of Object.keys(data)) if (listedIn(data[path]).some(isAffected)) refresh({ method: 'GET', path });
-    if (search.found?.some(isAffected)) dispatch({ type: 'search', text: search.text });
+    // Searching again returns to the first page, which a new mark beside a name isn't worth.
+    if (dropsTexts && search.found?.some(isAffected)) dispatch({ type: 'search', text: search.text });
     if (isAll && isUrgent && dropsTexts && me?.token)
       read(api.unread()).then((answer) => answer?.ok && dispatch({ type: 'directs', ...answer.data }, HANDLERS));
   }
