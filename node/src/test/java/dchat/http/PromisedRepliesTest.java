@@ -47,12 +47,7 @@ class PromisedRepliesTest extends HttpTest {
     }
 
     assertAlike(live);
-    List<JsonNode> resumed = new ArrayList<>(ann.eventsAfter(0));
-    // A deleted direct root keeps its place in the stream. Its deletion follows, and removes it.
-    JsonNode root = firstAbout(resumed, THREADED + "bob0");
-    assertThat(root.toString()).contains("\"text\":\"\",\"deleted\":true");
-    resumed.remove(root);
-    assertAlike(resumed);
+    assertAlike(ann.eventsAfter(0));
     try (EventReader stream = stream()) {
       assertAlike(stream.nextChange().data().path("lines"));
     }
@@ -89,10 +84,6 @@ class PromisedRepliesTest extends HttpTest {
         () -> ann.patch(path + 2, "{\"text\":\"better\"}"),
         () -> ann.delete(path + 1),
         () -> ann.delete(path + 0));
-  }
-
-  private static JsonNode firstAbout(List<JsonNode> events, String id) {
-    return events.stream().filter(event -> event.toString().contains(id)).findFirst().orElseThrow();
   }
 
   private static void done(Reply reply) {

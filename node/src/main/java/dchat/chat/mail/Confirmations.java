@@ -113,7 +113,11 @@ record Confirmations(Statements sql, boolean remembersStops) {
   }
 
   private int today(String column, Object value, Moment now) throws SQLException {
-    String count = "SELECT count(*) FROM chat_mail_request WHERE at > ? AND " + column + " = ?";
+    String count =
+        "SELECT count(*) FROM chat_mail_request WHERE (is_stop = 0 OR mailbox <> '') AND at > ? AND"
+            + " "
+            + column
+            + " = ?";
     return sql.first(count, row -> row.getInt(1), now.atMillis() - DAY_MILLIS, value).orElseThrow();
   }
 

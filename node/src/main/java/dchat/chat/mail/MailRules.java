@@ -124,13 +124,13 @@ public final class MailRules {
     }
     for (MailAddress to : tables.of(command.account())) {
       boolean isUnconfirmed = to.status() == Status.UNCONFIRMED;
-      if (to.since() == command.since() && isUnconfirmed) {
-        confirmations.stopFromNow(to, now);
-      }
       // The account may have set the same address again, and that confirmation may still wait.
       if (to.since() == command.since()
           || isUnconfirmed && confirmations.isStopped(to.account(), to.address(), now)) {
         change(to, Status.STOPPED);
+        if (isUnconfirmed) {
+          confirmations.stopFromNow(to, now);
+        }
       }
     }
     return new Accepted(now.index(), false);

@@ -68,13 +68,13 @@ class ThreadReadingTest {
   }
 
   @Test
-  void the_stub_of_a_direct_thread_disappears_with_its_last_reply() {
+  void a_deleted_direct_root_keeps_its_place_after_its_last_reply_is_gone() {
     String direct = node.connect().post("@bob", "lunch?");
     String reply = node.reply(direct, "or dinner?");
     node.delete(direct);
     assertThat(c.texts("@bob")).containsExactly("");
     node.delete(reply);
-    assertThat(c.texts("@bob")).isEmpty();
+    assertThat(c.texts("@bob")).containsExactly("");
   }
 
   @Test
