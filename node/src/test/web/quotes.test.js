@@ -86,7 +86,10 @@ test('a forward shows its original or the reason why not, but never its URL', ()
   const words = (model) => wordsIn(drawLine(FORWARD, null, MEMBER, { model }, { current: () => '#general' }));
   assert.match(words(quoting), /look ~bob.* secret$/);
   assert.match(words(after(asking, answered({ passing: true }))), /look Forwarded message$/);
-  assert.match(words(after(asking, answered({ status: 404 }))), /look This forwarded message is gone, or you can’t read it/);
+  assert.match(
+    words(after(asking, answered({ status: 404 }))),
+    /look This forwarded message is gone, or you can’t read it/,
+  );
 });
 
 /** Goes through both dialogs. Returns the second one's words, and the text that is sent. */

@@ -123,7 +123,8 @@ export class Admin extends Component {
     }
     const isBack = (model.link.phase === 'live' && before.link.phase !== 'live') || (model.visible && !before.visible);
     const hasClosedDialog = before.dialog && before.dialog.kind !== model.dialog?.kind;
-    if (isBack || hasClosedDialog || before.reportsAt !== model.reportsAt || before.rechecks !== model.rechecks) this.refresh();
+    if (isBack || hasClosedDialog || before.reportsAt !== model.reportsAt || before.rechecks !== model.rechecks)
+      this.refresh();
   }
 
   render() {
