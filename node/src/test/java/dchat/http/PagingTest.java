@@ -76,6 +76,20 @@ class PagingTest extends HttpTest {
   }
 
   @Test
+  void a_round_is_no_new_reply_for_a_bystander_but_hides_none() {
+    long page = page("@oncall help");
+    String read = "GET /v1/rooms/general/messages?threads=collapsed";
+    node.logMillis += 10_000;
+    node.apply(new AdvancePage(page).encoded());
+    assertThat(ask("bob", read, "").toString()).contains("\"replies\":1").doesNotContain("newReplies");
+
+    ask("olga", "PUT /v1/rooms/general/messages/r1", "{'text':'anybody?','thread':'m1'}");
+    node.logMillis += 10_000;
+    node.apply(new AdvancePage(page).encoded());
+    assertThat(ask("bob", read, "").toString()).contains("newReplies");
+  }
+
+  @Test
   void a_round_that_waits_for_the_push_service_is_dropped_when_the_page_is_taken() {
     long page = page("@oncall help");
     pushed("ann", 1);

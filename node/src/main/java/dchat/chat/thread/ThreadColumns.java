@@ -22,20 +22,25 @@ public final class ThreadColumns {
 
   /**
    * A thread that the reader doesn't follow has new replies if the last one came after the reader
-   * has read the thread or, if that never happened, the conversation.
+   * has read the thread or, if that never happened, the conversation. A page's rounds and notices
+   * don't count.
    */
   private static final String IS_NEW =
       """
       CASE WHEN t.root IS NULL OR chat_event.thread IS NOT NULL THEN FALSE
         WHEN f.since IS NOT NULL THEN f.last_reply > f.marker
-        ELSE :me > 0 AND t.last_reply > coalesce(f.marker,
+        ELSE :me > 0 AND (SELECT l.log_index FROM chat_event l
+            WHERE l.thread = t.root AND l.log_index <= t.last_reply AND l.type = 'chat'
+              AND l.text IS NOT NULL AND %s
+            ORDER BY l.log_index DESC LIMIT 1) > coalesce(f.marker,
             (SELECT nullif(own.marker, 0) FROM chat_membership own
               WHERE own.conversation = t.place AND own.account = :me), :me)
           AND NOT EXISTS (SELECT 1 FROM chat_event l
             WHERE l.log_index = t.last_reply AND l.account = :me)
           AND NOT EXISTS (SELECT 1 FROM chat_mark WHERE name = 'imported' AND target = t.last_reply)
       END\
-      """;
+      """
+          .formatted(isForFollowers("l"));
 
   /** The subqueries hide columns that {@code chat_event} has too, which callers don't qualify. */
   private static final String FROM =
