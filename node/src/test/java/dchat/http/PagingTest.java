@@ -81,7 +81,9 @@ class PagingTest extends HttpTest {
     String read = "GET /v1/rooms/general/messages?threads=collapsed";
     node.logMillis += 10_000;
     node.apply(new AdvancePage(page).encoded());
-    assertThat(ask("bob", read, "").toString()).contains("\"replies\":1").doesNotContain("newReplies");
+    assertThat(ask("bob", read, "").toString())
+        .contains("\"replies\":1")
+        .doesNotContain("newReplies");
 
     ask("olga", "PUT /v1/rooms/general/messages/r1", "{'text':'anybody?','thread':'m1'}");
     node.logMillis += 10_000;
