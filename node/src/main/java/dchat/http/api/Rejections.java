@@ -197,7 +197,8 @@ public final class Rejections {
               "You have saved %d messages, which is the limit. Remove some first."
                   .formatted(AttentionCommand.Save.MAX_SAVED));
       case TIME_PASSED ->
-          Problem.ofField(ProblemType.WRONG_FIELD_TYPE, "remindAt", "This time is in the past.");
+          Problem.ofField(
+              ProblemType.WRONG_FIELD_TYPE, "remindAt", "The time must not be in the past.");
       case TOO_MANY_REPORTS ->
           Problem.of(
               ProblemType.NOT_ALLOWED,
