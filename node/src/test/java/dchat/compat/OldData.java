@@ -144,10 +144,20 @@ public final class OldData {
         // How far the node was. It went on afterwards.
         answer.remove(List.of("cursor", "indexedUpTo"));
       }
+      correctNewReplies(request.getValue());
       String[] readerAndPath = request.getKey().split(" ", 2);
       seen.add(new Seen(token(all, readerAndPath[0]), readerAndPath[1], request.getValue()));
     }
     return seen;
+  }
+
+  /** Versions before 0.13.0 took a page's notice for an unread reply. Here it is the only reply. */
+  private static void correctNewReplies(JsonNode answer) {
+    for (JsonNode root : answer.findParents("newReplies")) {
+      if (root.has("page") && root.path("repliedBy").toString().equals("[\"dchat\"]")) {
+        ((ObjectNode) root).remove("newReplies");
+      }
+    }
   }
 
   /** Returns what the version that was unpacked into {@code folder} has refused. */
