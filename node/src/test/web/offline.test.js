@@ -235,6 +235,15 @@ test('messages that were erased during a long interruption leave the copy', asyn
   assert.deepEqual(device.stored(), ['line 2', 'line 3']);
 });
 
+test('the request to wait for a connection ends with the outage', async () => {
+  const page = await openedOffline((await visited()).device);
+  await page.tell({ type: 'star', chat: '#ops', starred: true });
+  assert.match(page.model.notice, /once the chat is connected/);
+  await page.tell({ type: 'connected' });
+  await page.receive(START);
+  assert.equal(page.model.notice, '');
+});
+
 test('a failover causes no reads, and after a long outage they are slow', async () => {
   const { device, page } = await visited();
   async function readsAfter(outage) {

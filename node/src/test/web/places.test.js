@@ -120,6 +120,12 @@ test('going back retraces jumps into other conversations', () => {
     assert.equal(after(left, { type: 'back' }).pane.chat, '#ops');
 });
 
+test('going back skips a room that has been deleted since', () => {
+  const elsewhere = land(after(inMiddle(), open('#ops', { line: line(70, { room: 'ops' }) })), 70, 70, true);
+  const [deleted] = receive(after(elsewhere, open('@bob', { line: line(71) })), ['room_delete', { index: 72, room: 'ops' }]);
+  assert.equal(after(deleted, { type: 'back' }).pane.chat, '#general');
+});
+
 test('next unread goes on to the messages below the screen when nothing else is unread', () => {
   assert.equal(after(catchingUp(), nextStop(catchingUp())).pane.start.index, 10);
   assert.equal(nextStop(inMiddle()), undefined);

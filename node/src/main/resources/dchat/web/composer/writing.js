@@ -9,7 +9,7 @@ import { isDeactivated, titleOf } from '../accounts/directory.js';
 import { NOTHING_UNREAD, chatOf, reloaded, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf, isGroup } from '../state/conversation.js';
 import { forget } from '../state/forget.js';
-import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, threadOf, threadOfDraft, threadPane, turned, withPane, withThread } from '../state/panes.js';
+import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, threadOf, threadOfDraft, threadPane, turned, withPane, withThread, withoutStops } from '../state/panes.js';
 import { caughtUp, withOverlooked } from '../reading/screen.js';
 import { followRenames, sharedId } from '../rooms/renaming.js';
 import { joined } from '../rooms/preferences.js';
@@ -121,7 +121,7 @@ export const unsentOf = (model) => [
  * @returns {Model}
  */
 export function lost(before, key, gone) {
-  const model = forget(before, (chat) => chat === key);
+  const model = withPane(forget(before, (chat) => chat === key), { origin: withoutStops(before.pane.origin, key) });
   if (isOpen(model, key) || hasText(model, key)) {
     const [emptied] = reloaded(withChat(model, key, { gone: undefined }), key);
     const next = isOpen(model, key) ? withThread(emptied, { gone: true, problem: gone }) : emptied;

@@ -21,6 +21,11 @@ const NEEDS_SNAPSHOT = new Set(['load', 'replies', 'find-room', 'find-quoted', '
 /** This browser doesn't store these changes, so closing the page during an outage would lose them. */
 const NEEDS_CONNECTION = /^(mark-.*read|follow|star|level|pause)$/;
 
+const WAIT = 'You can do that once the chat is connected.';
+
+/** @param {Model} model */
+const isCutOff = (model) => model.copiedAt || (model.personal && isOutage(model));
+
 /** Muting and leaving are stored, and can be undone until a node has them. @param {Model} model @param {Message} message */
 const needsConnection = (model, { type, chat, muted }) =>
   NEEDS_CONNECTION.test(type) ||
@@ -104,10 +109,11 @@ function scrolledInCopy(model, { pane, shown: { from: top }, atEnd, moved, start
 /** Wraps `update`. @param {Model} model @param {Message} message @param {Handlers} [own] @returns {Result} */
 export function updateWithCopy(model, message, own) {
   if (message.copied) return withPlaces(model, model.fallback ? scrolledInCopy(model, message) : model, message);
-  if ((model.copiedAt || (model.personal && isOutage(model))) && needsConnection(model, message)) {
-    return [{ ...model, [model.dialog ? 'problem' : 'notice']: 'You can do that once the chat is connected.' }, []];
+  if (isCutOff(model) && needsConnection(model, message)) {
+    return [{ ...model, [model.dialog ? 'problem' : 'notice']: WAIT }, []];
   }
-  const [next, commands] = update(model, message, own);
+  const [updated, commands] = update(model, message, own);
+  const next = updated.notice === WAIT && !isCutOff(updated) ? { ...updated, notice: '' } : updated;
   if (!next.copiedAt) return [next, commands];
   const around = commands.find((command) => command.do === 'load')?.around;
   return [around ? withPane(next, startAt(around)) : next, commands.filter((one) => !NEEDS_SNAPSHOT.has(one.do))];

@@ -121,6 +121,13 @@ export const threadOf = (pane) => (pane.startsWith('thread/') ? pane.slice('thre
 /** @param {Model} model @param {Partial<Pane>} change @returns {Model} */
 export const withPane = (model, change) => ({ ...model, pane: { ...model.pane, ...change } });
 
+/** Returns the way back without its stops in a conversation. @param {Origin | undefined} origin @param {Key} key @returns {Origin | undefined} */
+export function withoutStops(origin, key) {
+  if (!origin) return undefined;
+  const earlier = withoutStops(origin.origin, key);
+  return origin.chat === key ? earlier : { ...origin, origin: earlier };
+}
+
 /** Returns the position with a message at the top, which also outlasts a snapshot. @param {number} index */
 export const startAt = (index) => ({ start: { index, exact: true }, atEnd: false });
 
