@@ -135,6 +135,8 @@ final class Walk {
     rarely(colleagues.erase());
     followLink("/@olga");
     rarely(colleagues.retract(walker.name));
+    followLink("admin/reports");
+    rarely(colleagues.erase());
   }
 
   private void take(int steps) throws IOException {
