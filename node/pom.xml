@@ -415,6 +415,7 @@
               <jvmFlag>-XX:InitiatingHeapOccupancyPercent=60</jvmFlag>
               <jvmFlag>-XX:+UnlockExperimentalVMOptions</jvmFlag>
               <jvmFlag>-XX:G1MaxNewSizePercent=35</jvmFlag>
+              <jvmFlag>-XX:NewSize=24m</jvmFlag>
               <jvmFlag>-XX:G1ExpandByPercentOfAvailable=1</jvmFlag>
               <jvmFlag>-XX:-ClassUnloadingWithConcurrentMark</jvmFlag>
               <jvmFlag>-XX:MetaspaceSize=512m</jvmFlag>

@@ -27,6 +27,12 @@ final class HeapTrimmer {
   /** Only a marking finds what has become garbage, such as the connections of people who left. */
   private static final Duration TRIM_EVERY = Duration.ofSeconds(40);
 
+  /**
+   * Above this share of a core, G1 soon marks the heap by itself. Marking it every 40 seconds too
+   * would cost a loaded node a tenth of its throughput.
+   */
+  private static final double MAX_QUIET_CORES = 0.15;
+
   /** A node that collects every second by itself gets no periodic collections. */
   private static final Duration GIVE_UP_AFTER = Duration.ofSeconds(30);
 
@@ -43,9 +49,15 @@ final class HeapTrimmer {
    *
    * @param retainedBytes what has survived a collection, including old garbage
    * @param paused the sum of all pauses so far
+   * @param worked the CPU time of the process so far
    */
   record Reading(
-      Duration uptime, long committedBytes, long retainedBytes, Duration paused, long markings) {
+      Duration uptime,
+      long committedBytes,
+      long retainedBytes,
+      Duration paused,
+      Duration worked,
+      long markings) {
     /** Returns the size to which G1 shrinks with the {@code MaxHeapFreeRatio} of jvm.options. */
     long neededBytes() {
       return 2 * retainedBytes;
@@ -60,7 +72,8 @@ final class HeapTrimmer {
     }
   }
 
-  private static final Reading AT_START = new Reading(Duration.ZERO, 0, 0, Duration.ZERO, 0);
+  private static final Reading AT_START =
+      new Reading(Duration.ZERO, 0, 0, Duration.ZERO, Duration.ZERO, 0);
 
   private Reading decided = AT_START;
   private Reading trimmed = AT_START;
@@ -118,7 +131,8 @@ final class HeapTrimmer {
       }
     }
     Duration uptime = Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime());
-    return new Reading(uptime, committed, retained, paused, markings);
+    Duration worked = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+    return new Reading(uptime, committed, retained, paused, worked, markings);
   }
 
   /** Returns whether G1 should collect periodically until the next reading. */
@@ -133,7 +147,8 @@ final class HeapTrimmer {
     } else if (now.isAfter(decided, DECIDE_EVERY)) {
       // What the last trim left can't be returned, for example because of -Xms.
       boolean hasGrown = now.spareBytes() - trimmed.spareBytes() >= MIN_GAIN_BYTES;
-      trimming = (hasGrown || now.isAfter(trimmed, TRIM_EVERY)) && canShrink(now);
+      boolean isQuiet = shareOf(now.worked.minus(decided.worked), now) <= MAX_QUIET_CORES;
+      trimming = (hasGrown || isQuiet && now.isAfter(trimmed, TRIM_EVERY)) && canShrink(now);
       decided = now;
     }
     return trimming;
@@ -141,10 +156,13 @@ final class HeapTrimmer {
 
   /** Assumes that a heap of half the size is collected twice as often. */
   private boolean canShrink(Reading now) {
-    double pauseShare =
-        (double) now.paused.minus(decided.paused).toMillis()
-            / now.uptime.minus(decided.uptime).toMillis();
+    double pauseShare = shareOf(now.paused.minus(decided.paused), now);
     return pauseShare * Math.max(now.committedBytes, now.neededBytes())
         <= MAX_PAUSE_SHARE * now.neededBytes();
+  }
+
+  /** Divides by the time since the last decision. */
+  private double shareOf(Duration part, Reading now) {
+    return (double) part.toMillis() / now.uptime.minus(decided.uptime).toMillis();
   }
 }

@@ -20,6 +20,8 @@ class HeapTrimmerTest {
   private long retainedMib = 50;
   private long pauseMillisPerSecond;
   private long pausedMillis;
+  private long workMillisPerSecond;
+  private long workedMillis;
   private long markings;
 
   /** Takes a reading each second, and returns how many of them asked for collections. */
@@ -28,12 +30,14 @@ class HeapTrimmerTest {
     for (int i = 0; i < duration; i++) {
       seconds++;
       pausedMillis += pauseMillisPerSecond;
+      workedMillis += workMillisPerSecond;
       var reading =
           new Reading(
               Duration.ofSeconds(seconds),
               committedMib << 20,
               retainedMib << 20,
               Duration.ofMillis(pausedMillis),
+              Duration.ofMillis(workedMillis),
               markings);
       collecting += trimmer.shouldCollect(reading) ? 1 : 0;
     }
@@ -77,6 +81,14 @@ class HeapTrimmerTest {
     pauseMillisPerSecond = 10;
     assertThat(collectingSecondsOf(600)).isZero();
     pauseMillisPerSecond = 1;
+    assertThat(collectingSecondsOf(10)).isOne();
+  }
+
+  @Test
+  void a_busy_node_is_searched_for_garbage_only_when_it_becomes_quiet() {
+    workMillisPerSecond = 500;
+    assertThat(collectingSecondsOf(600)).isZero();
+    workMillisPerSecond = 50;
     assertThat(collectingSecondsOf(10)).isOne();
   }
 
