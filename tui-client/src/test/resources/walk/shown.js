@@ -16,6 +16,9 @@
     'It shows measurements.': '.cluster',
   };
 
+  /** The open page explains why its room is gone. A new one can't go there, so it has another place. */
+  const LOST_ROOM = 'nav .gone.current';
+
   /** A new page may have loaded fewer of the older messages. */
   const MESSAGES = 20;
   const MARKS = ['unread', 'muted', 'gone', 'visited', 'called', 'fresh'];
@@ -49,6 +52,7 @@
 
   /** Returns lines of text for each part of the page. */
   walk.shown = () => {
+    if (document.querySelector(LOST_ROOM)) return '{}';
     const parts = {
       title: [document.title],
       list: all('nav header button, nav li, nav footer :is(.me, .paused)').map(lineOf),
