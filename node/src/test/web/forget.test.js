@@ -58,7 +58,7 @@ function pageWith(context, model, node) {
     if (index) return node.messages.find((one) => one.index === Number(index));
     const messages = node.messages.filter((one) => !room || one.room === room);
     const { items = [], pages = [], dms = [] } = node;
-    return { messages, items, pages, dms, more: false, rooms: [], cursor: 0 };
+    return { messages, items, pages, dms, more: false, rooms: [], cursor: node.cursor ?? 0 };
   }
   async function ask(method, path) {
     page.paths.push(path);
@@ -204,6 +204,15 @@ test('a conversation with an erased person stays in the list, under the new name
   await page.pass(30);
   assert.deepEqual([page.model.chats['@dan'], page.model.chats['@account-17']?.lastIndex], [undefined, 3]);
   assert.match(obstacle(after(page.model, { type: 'unread', cursor: 9, rooms: [], dms }), '@account-17'), /deleted/);
+});
+
+test('an open conversation with an erased person leaves the list with its reader', async (context) => {
+  const model = after(withChat(opened({ me: MEMBER }), '@dan', { lastIndex: 3 }), { type: 'open', chat: '@dan' });
+  const page = pageWith(context, model, { messages: [], dms: [{ user: 'account-17', lastIndex: 3 }], cursor: 9 });
+  page.receive('erased', { index: 9 });
+  await page.pass(30);
+  assert.ok(page.model.chats['@dan']);
+  assert.equal(after(page.model, { type: 'open', chat: '#general' }).chats['@dan'], undefined);
 });
 
 test('a conversation that begins during an erasure stays in the list', async (context) => {

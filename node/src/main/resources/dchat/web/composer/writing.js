@@ -134,7 +134,7 @@ export function lost(before, key, gone) {
 /** A pane has left a conversation, which may be gone or archived. @param {Model} model @param {Key} key @returns {Model} */
 export function withoutLeft(model, key) {
   const left = isOpen(model, key) ? null : model.chats[key];
-  if ((left?.gone || left?.archived) && !hasText(model, left.key)) {
+  if (left && (left.gone || left.archived || left.lastIndex <= (left.unlistedAt ?? -1)) && !hasText(model, left.key)) {
     const { [left.key]: gone, ...chats } = model.chats;
     return { ...model, chats };
   }

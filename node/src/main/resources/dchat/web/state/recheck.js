@@ -57,10 +57,10 @@ const HANDLERS = {
       dms.map(({ user, lastIndex }) => [directKey(user), { ...newChat(directKey(user)), lastIndex }]),
     );
     // The stream may have brought a new conversation since.
-    const stays = Object.entries(model.chats).filter(
-      ([, { kind, key, lastIndex }]) =>
-        kind === 'room' || listed[key] || lastIndex > cursor || isOpen(model, key) || hasText(model, key),
-    );
+    const stays = Object.entries(model.chats).flatMap(([key, chat]) => {
+      if (chat.kind === 'room' || listed[key] || chat.lastIndex > cursor) return [[key, chat]];
+      return isOpen(model, key) || hasText(model, key) ? [[key, { ...chat, unlistedAt: cursor }]] : [];
+    });
     const isRenamed = Object.keys(listed).some((key) => !model.chats[key]);
     return [{ ...model, chats: { ...listed, ...Object.fromEntries(stays) } }, isRenamed ? [RECOUNT] : []];
   },
