@@ -8,10 +8,10 @@ import { clean } from './messages/text.js';
 function written({ kind, depth, pieces, code, language }) {
   if (kind === 'block') return { block: code, ...(language && { language }) };
   const all = [];
-  for (const { kind: what, text, looks, url } of pieces.filter((piece) => piece.kind !== 'sign')) {
+  for (const { kind: what, text, looks, url, label } of pieces.filter((piece) => piece.kind !== 'sign')) {
     const name = [...(what === 'text' ? [] : [what]), ...looks].join(' ');
     if (!name && typeof all.at(-1) === 'string') all.push(all.pop() + text);
-    else all.push(name ? { [name]: text, ...(url && { url }) } : text);
+    else all.push(name ? { [name]: text, ...(url && { url }), ...(label && { label: written({ kind: 'plain', pieces: label }) }) } : text);
   }
   return kind === 'plain' ? all : { [kind]: all, ...(depth && { depth }) };
 }

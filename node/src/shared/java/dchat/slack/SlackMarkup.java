@@ -8,8 +8,6 @@ import java.util.regex.Pattern;
 
 /** Converts Slack's mrkdwn, and the Markdown that Mattermost takes in its place. */
 final class SlackMarkup {
-  private static final String FENCE = "```";
-
   private static final Pattern CODE = Pattern.compile("```.*?```|`[^`\n]+`", Pattern.DOTALL);
 
   /**
@@ -39,20 +37,12 @@ final class SlackMarkup {
 
   /** Converts a text in which one star makes words bold. */
   String mrkdwn(String text) {
-    return SlackStyles.converted(
-        replaced(text, CODE, code -> withoutLanguage(code(code.group())), this::prose));
+    return SlackStyles.converted(markdown(text));
   }
 
   /** Converts links, mentions and emoji. Bold, italic and struck words stay as they are. */
   String markdown(String text) {
     return replaced(text, CODE, code -> code(code.group()), this::prose);
-  }
-
-  /** Slack's code may begin right after the fence, where clients expect the name of a language. */
-  private static String withoutLanguage(String code) {
-    return code.startsWith(FENCE) && code.indexOf('\n') > FENCE.length()
-        ? FENCE + "\n" + code.substring(FENCE.length())
-        : code;
   }
 
   /** Slack marks links in code, too. */

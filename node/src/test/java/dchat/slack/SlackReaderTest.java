@@ -75,7 +75,8 @@ class SlackReaderTest {
         "see <http://README.md|README.md>= see README.md",
         "<https://a.test/long/path|a.test/long…>= https://a.test/long/path",
         "`curl <https://a.test> &amp;`= `curl https://a.test &`",
-        "```ls\\n\\na.txt```= ```\\nls\\n\\na.txt```",
+        "```json\\n{}\\n```= ```json\\n{}\\n```",
+        "```ls\\n\\na.txt```= ```ls\\n\\na.txt```",
         "```make``` or\\n```\\nls```= ```make``` or\\n```\\nls```",
       })
   void only_what_was_meant_is_changed(String slack, String plain) {

@@ -31,7 +31,8 @@ const UNCOLOURED =
   `text txt plain plaintext console terminal shell-session log output md markdown csv ini conf properties
   php swift scala groovy gradle dart lua perl r elixir erlang haskell clojure objc objective-c powershell ps1 bat fish
   makefile cmake nginx nix zig http graphql proto protobuf scss less vue svelte json5 latex mermaid promql
-  env jinja make vim cmd`.split(/\s+/);
+  env jinja make vim cmd matlab julia asm assembly vb vba pascal fortran lisp ocaml fsharp solidity verilog glsl cuda
+  arduino gdscript tex svg xaml apache regex dax sass pwsh batch`.split(/\s+/);
 
 /** Matches what names a block's language. Any other first line is code. */
 export const LANGUAGE = [...LANGUAGES.flat(), ...UNCOLOURED].join('|').replaceAll('+', '\\+');

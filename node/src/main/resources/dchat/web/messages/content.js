@@ -6,7 +6,7 @@
 import { everybody, shownName } from '../accounts/directory.js';
 import { Folding } from './folding.js';
 import { foldOf } from './folds.js';
-import { linesOf, piecesOfCell } from './format.js';
+import { linesOf, piecesOfCell, wordsOf } from './format.js';
 import { FORWARDED, forwardIn, placeInChat } from './links.js';
 import { cellsOf } from './pasted.js';
 import { EVERYBODY } from '../composer/audience.js';
@@ -56,9 +56,6 @@ function namesOfReader(lines, me, model) {
   return me && names.includes(me) ? [me] : [...new Set(names)].filter((name) => !everybody(model).some((person) => person.name.toLowerCase() === name));
 }
 
-/** @param {Piece[]} pieces */
-const codeOf = (pieces) => pieces.map(({ kind, text }) => (kind === 'sign' ? '' : text)).join('');
-
 /** Joins lines that belong to the same element. @param {Line[]} lines */
 function grouped(lines) {
   /** @type {Line[][]} */ const groups = [];
@@ -77,7 +74,7 @@ function elementOf(group, reader) {
   const inside = (line) => line.pieces.map((piece) => pieceOf(piece, reader));
   switch (kind) {
     case 'block':
-      if (table) return tableOf(codeOf(pieces), reader);
+      if (table) return tableOf(wordsOf(pieces), reader);
       // Colours would replace the links and mentions in output without fences.
       if (pieces[0]?.kind !== 'sign') return h(CodeBlock, { code, language: pieces.length > 1 ? '' : language }, inside(group[0]));
       return pieces.map(({ kind: part, text }) => (part === 'sign' ? h('div', SIGN, text.trim()) : h(CodeBlock, { code, language })));
@@ -106,15 +103,16 @@ const pieceOf = (piece, reader) =>
   piece.looks.reduce((inner, look) => h(TAGS[look], null, inner), plainly(piece, reader));
 
 /** @param {Piece} piece @param {Reader} reader @returns {any} */
-function plainly(piece, { me, origins, showProfile, isForReader }) {
-  const { kind, text, url, host } = piece;
+function plainly(piece, reader) {
+  const { me, origins, showProfile, isForReader } = reader;
+  const { kind, text, url, host, label } = piece;
   switch (kind) {
     case 'sign': return h('span', SIGN, text);
     case 'code': return h('code', { translate: false }, text);
     case 'link': {
       const href = url ?? text.replace(/^(?=www\.)/i, 'https://');
       const place = placeInChat(href, origins);
-      const link = h('a', { href: place || href, title: url, 'data-url': url, ...(!url && { translate: false }), ...(!place && { target: '_blank', rel: 'noreferrer' }) }, text);
+      const link = h('a', { href: place || href, title: url, 'data-url': url, ...(!url && { translate: false }), ...(!place && { target: '_blank', rel: 'noreferrer' }) }, label?.map((one) => pieceOf(one, reader)) ?? text);
       // As a text node, the host would be copied into the link's markup.
       return host ? [link, h('bdi', { class: 'host', dir: 'ltr', 'data-host': host })] : link;
     }

@@ -4,6 +4,7 @@
  * paths, names and formulas that only look like it. examples/texts.json shows the rules; the terminal client follows them, too.
  */
 
+import { hostBeside } from './links.js';
 import { inlineParts, parts } from './text.js';
 
 /** Stars and underscores format nothing inside a word. Other scripts have no spaces, or join a word and its article. */
@@ -19,8 +20,11 @@ const LAST = /[^\s\p{Ps}]$/u;
 const FORMATS = ['*', '**', '***', '_', '~~'];
 const ALL = /** @type {const} */ (['bold', 'italic', 'struck']);
 
-/** A list has at least two items. One line with a dash may be a signature, one with a star an action. */
-const ITEM = /^[ \t]*(?:[-*]|\d{1,9}\.)[ \t]+(?![ \t]*[-*] )/;
+/** One hash begins a script's comment, and two more at the end make a banner. */
+const HEADING = /^#{2,6} +/;
+
+/** Without a bullet, a list has at least two items. One line with a dash may be a signature, one with a star an action. */
+const ITEM = /^[ \t]*(?:[-*•]|\d{1,9}\.)[ \t]+(?![ \t]*[-*] )/;
 const INDENTED = /^[ \t]{2}/;
 const DEEPEST = 5;
 
@@ -33,6 +37,7 @@ const DEEPEST = 5;
  * @prop {Look[]} looks
  * @prop {string} [url]      of a link with another text
  * @prop {string} [host]     must be shown beside such a link
+ * @prop {Piece[]} [label]   the text of such a link, if it has formats
  */
 
 /**
@@ -59,9 +64,11 @@ export function linesOf(text, known) {
   const all = parts(text, known);
   for (const part of all) {
     if (part.kind === 'block') {
+      const indent = line.length === 1 && line[0].kind === 'text' && /^ +$/.test(line[0].text) ? line[0].text : '';
+      if (indent) line = [];
       if (line.length) end();
-      const pieces = part.inside?.flatMap((inner) => piecesOf(inner, [])) ?? piecesOf(part, []);
-      lines.push({ kind: 'block', sign: '', depth: 0, pieces, code: part.text, language: part.language ?? '', table: part.table });
+      const pieces = part.inside?.flatMap((inner) => piecesOf(inner, [])) ?? piecesOf({ ...part, before: indent + part.before }, []);
+      lines.push({ kind: 'block', sign: '', depth: 0, pieces, code: outdented(part.text, indent), language: part.language ?? '', table: part.table });
     } else if (part.kind === 'text') {
       part.text.split('\n').forEach((next, index) => {
         if (index) end();
@@ -73,13 +80,30 @@ export function linesOf(text, known) {
   return withLists(lines);
 }
 
+/** Removes the indentation of a block's fences from its code, if all lines have it. @param {string} code @param {string} indent */
+function outdented(code, indent) {
+  if (!indent) return code;
+  const lines = code.replace(/\n +$/, '').split('\n');
+  return lines.map(lines.every((one) => !one.trim() || one.startsWith(indent)) ? (one) => one.slice(indent.length) : String).join('\n');
+}
+
 /** Returns the pieces of a table's cell. @param {string} text @param {Known} known */
 export const piecesOfCell = (text, known) => styled(inlineParts(text, known));
 
 /** @param {Part} part @param {Look[]} looks @returns {Piece[]} */
-const piecesOf = ({ kind, text, before, after, url, host }, looks) =>
-  /** @type {Piece[]} */ ([{ kind: 'sign', text: before, looks }, { kind: kind === 'block' ? 'code' : kind, text, looks, url, host }, { kind: 'sign', text: after, looks }])
+const piecesOf = ({ kind, text, before, after, url }, looks) =>
+  /** @type {Piece[]} */ ([{ kind: 'sign', text: before, looks }, { kind: kind === 'block' ? 'code' : kind, text, looks, ...(url && linkTo(url, text)) }, { kind: 'sign', text: after, looks }])
     .filter((piece) => piece.text);
+
+/** A URL in a link's text stays as it was typed, and leads nowhere else. @param {string} url @param {string} text */
+function linkTo(url, text) {
+  const label = piecesOfCell(text, {}).map((piece) => (piece.kind === 'link' ? { ...piece, kind: /** @type {const} */ ('text') } : piece));
+  const shown = wordsOf(label);
+  return { url, host: hostBeside(shown, url), ...(shown !== text && { label }) };
+}
+
+/** Returns what a reader sees of some pieces. @param {Piece[]} pieces @returns {string} */
+export const wordsOf = (pieces) => pieces.map(({ kind, text, label }) => (label ? wordsOf(label) : kind === 'sign' ? '' : text)).join('');
 
 /** @param {Part[]} line @returns {Line} */
 function lineOf(line) {
@@ -87,8 +111,10 @@ function lineOf(line) {
   const whole = line.length === 1;
   const quoted = first.startsWith('> ') ? '> ' : first === '>' && whole ? '>' : '';
   const item = first.match(ITEM)?.[0] ?? '';
-  const sign = quoted || (whole && item === first ? '' : item);
+  const hashes = line.at(-1)?.text.endsWith('##') ? '' : (first.match(HEADING)?.[0] ?? '');
+  const sign = quoted || (whole && (item || hashes) === first ? '' : item || hashes);
   const rest = sign ? [{ ...line[0], text: first.slice(sign.length) }, ...line.slice(1)] : line;
+  if (sign && hashes) return { kind: 'plain', sign: '', depth: 0, pieces: [{ kind: 'sign', text: sign, looks: [] }, ...styled(rest, ['bold'])] };
   return { kind: quoted ? 'quote' : sign ? 'item' : 'plain', sign, depth: 0, pieces: styled(rest) };
 }
 
@@ -97,7 +123,7 @@ function withLists(lines) {
   /** @type {Line[]} */ let list = [];
   /** @type {number[]} */ let indents = [];
   const end = () => {
-    if (list.length === 1) Object.assign(list[0], plain(list[0]));
+    if (list.length === 1 && !list[0].sign.includes('•')) Object.assign(list[0], plain(list[0]));
     list = [];
     indents = [];
   };
@@ -131,8 +157,8 @@ function plain({ sign, pieces: [first, ...rest] }) {
  * @typedef {{part: Part, at: number, sign: string, count: number, left: number, opens: boolean, closes: boolean, beforeSlash?: Look[], closed: Look[], opened: Look[]}} Run
  */
 
-/** Finds bold, italic and struck words in a line. @param {Part[]} line @returns {Piece[]} */
-function styled(line) {
+/** Finds bold, italic and struck words in a line. @param {Part[]} line @param {Look[]} [throughout] @returns {Piece[]} */
+function styled(line, throughout = []) {
   const runs = runsIn(line);
   pair(runs);
   /** @type {Piece[]} */ const pieces = [];
@@ -149,6 +175,7 @@ function styled(line) {
     if (last?.kind === 'text' && kind === 'text' && last.looks === looks) last.text += text;
     else if (text) pieces.push({ kind, text, looks });
   };
+  change(throughout, 1);
   let next = 0;
   for (const part of line) {
     if (part.kind !== 'text') {

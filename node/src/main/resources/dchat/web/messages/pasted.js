@@ -28,6 +28,10 @@ const CERTAINLY_LOG = new RegExp(String.raw`^${STAMP}.{0,40}\b(?:${LEVEL})\b`);
 /** Some people type two spaces after a sentence. */
 const COLUMNS = /\S(?: {3,}|\t)\S|[^\s.!?] {2}\S/;
 
+/** Converters put several spaces after the sign of an item or a quote. */
+const SIGN = /^\s*(?:[-*>]|\d{1,9}\.)\s+/;
+const BULLET = /^\s*•\s/;
+
 const ROW = /^\|.*\|\s*$/;
 const RULER = /^\|(?: *:?-+:? *\|)+\s*$/;
 
@@ -41,21 +45,23 @@ const CHANGED_CODE = /^[-+](?: {2}|\t| ?[a-z_"][\w."-]*(?:: \S+$|\()|[\w. ]+=|.*
 /** Opens a code block. A longer fence may enclose a shorter one; its limit keeps the search for the end linear. */
 export const FENCE = /(?<fence>(?<!`)`{4,16}(?=[\w+#-]*\n)|```)/.source;
 
+const CODE = new RegExp(String.raw`${FENCE}[^]+?\k<fence>|\x60[^\x60\n]+\x60`, 'g');
+
 /** @typedef {{from: number, to: number, table: boolean, language: string}} Range   the characters of whole lines, without the last line end */
 
 /**
- * Returns the pasted output in a text. Whoever writes three backticks has marked it already.
+ * Returns the pasted output in a text. Whoever writes three backticks has marked it already, except for tables.
  *
  * @param {string} text @returns {Range[]}
  */
 export function pastedIn(text) {
-  if (text.includes('```')) return [];
-  const lines = text.split('\n');
+  const guesses = !text.includes('```');
+  const lines = (guesses ? text : text.replace(CODE, (code) => code.replaceAll('|', ' '))).split('\n');
   /** @type {Range[]} */ const ranges = [];
   for (let at = 0, from = 0; at < lines.length;) {
     const rows = tableAt(lines, at);
-    const changes = diffAt(lines, at);
-    const count = rows || changes || logAt(lines, at) || columnsAt(lines, at);
+    const changes = guesses && diffAt(lines, at);
+    const count = rows || changes || (guesses ? logAt(lines, at) || columnsAt(lines, at) : 0);
     const to = from + lines.slice(at, at + (count || 1)).join('\n').length;
     if (count) ranges.push({ from, to, table: rows > 0, language: changes ? 'diff' : '' });
     at += count || 1;
@@ -100,13 +106,16 @@ function logAt(lines, at) {
   return entries > 1 || CERTAINLY_LOG.test(lines[at]) ? end - at : 0;
 }
 
+/** @param {string} line */
+const hasColumns = (line) => COLUMNS.test(line.replace(SIGN, ''));
+
 /** The same for three lines with columns, as from "df -h". Single other lines may stand between them. @type {typeof tableAt} */
 function columnsAt(lines, at) {
-  if (!COLUMNS.test(lines[at])) return 0;
+  if (!hasColumns(lines[at])) return 0;
   let count = 0;
   let end = at;
-  for (let next = at; next < lines.length && next <= end + 1; next++) {
-    if (!COLUMNS.test(lines[next])) continue;
+  for (let next = at; next < lines.length && next <= end + 1 && !BULLET.test(lines[next]); next++) {
+    if (!hasColumns(lines[next])) continue;
     count++;
     end = next + 1;
   }

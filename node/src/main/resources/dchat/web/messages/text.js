@@ -2,13 +2,13 @@
 /** The parts of messages: code, links, rooms and mentions. format.js finds the others. Also words for times and days. */
 
 import { LANGUAGE } from '../code/languages.js';
-import { linesOf, openSigns } from './format.js';
-import { hostBeside, withForwardLabel } from './links.js';
+import { linesOf, openSigns, wordsOf } from './format.js';
+import { withForwardLabel } from './links.js';
 import { FENCE, pastedIn } from './pasted.js';
 
 /** An address ends at a space, a quotation mark or any punctuation that isn't ASCII, such as “，” or “”. */
 const LINK = /(?:https?:\/\/|(?<![a-z0-9@./-])www\.(?=[a-z0-9-]{1,63}\.[a-z]))(?:[!#-;=?-_a-~]|(?![\p{P}\p{Z}\p{C}])[^\x00-\x7f])+/u.source;
-const BLOCK = String.raw`${FENCE}(?:(?<language>${LANGUAGE}|)\n)?(?<block>[\s\S]+?)\k<fence>\n?`;
+const BLOCK = String.raw`${FENCE}(?: ?(?<language>${LANGUAGE}|) ?\n)?(?<block>[\s\S]+?)\k<fence>\n?`;
 const CODE = /`(?<code>[^`\n]+)`/.source;
 const NAMED_LINK = /\[(?=[^[\]\n]{1,200}\]\()(?<label>[^[\]\n]+)\]\((?<url>(?:https?:\/\/|mailto:)(?:[^\s()]|\([^\s()]*\))+)\)/.source;
 /** Only the sign is consumed, because what follows may be no name. */
@@ -50,7 +50,7 @@ export const oneLine = (text) => firstLines(text).replace(/\s+/g, ' ').slice(0, 
 /** The same with its line breaks. @param {string} text */
 export const firstLines = (text) =>
   linesOf(withForwardLabel(text).slice(0, 1000))
-    .map(({ kind, sign, pieces }) => (kind === 'item' ? sign : '') + pieces.map((piece) => (piece.kind === 'sign' ? '' : piece.text)).join(''))
+    .map(({ kind, sign, pieces }) => (kind === 'item' ? sign : '') + wordsOf(pieces))
     .filter(Boolean).join('\n').trim();
 
 /** Replaces the signs around code with characters that `clean` removes, so that positions stay valid. @param {string} text */
@@ -67,7 +67,6 @@ export const withoutTicks = (text) =>
  * @prop {string} before  what was typed around it
  * @prop {string} after
  * @prop {string} [url]       of a link with another text
- * @prop {string} [host]      of a link whose text looks like another URL
  * @prop {Part[]} [inside]    of a block that was pasted without backticks: its links and mentions, and the text between them
  * @prop {string} [language]  of a block
  * @prop {boolean} [table]    the block is a Markdown table
@@ -120,7 +119,7 @@ export function inlineParts(text, { mentions: names = [], isRoom = () => false }
     else if (label) {
       // Such a link stays as it was typed, so that the reader sees where it leads.
       if (!label.trim()) search.lastIndex = from + label.length + 2;
-      else add('link', from, to, from + 1, label, { url, host: hostBeside(label, url) });
+      else add('link', from, to, from + 1, label, { url });
     } else {
       const length = lengthOfName(name, sign === '@' ? isMentioned : isRoom);
       if (length) add(sign === '@' ? 'mention' : 'room', from, (search.lastIndex = to + length));

@@ -11,12 +11,13 @@ public final class Languages {
       log output md markdown csv ini conf properties php swift scala groovy gradle dart lua perl r
       elixir erlang haskell clojure objc objective-c powershell ps1 bat fish makefile cmake nginx
       nix zig http graphql proto protobuf scss less vue svelte json5 latex mermaid promql
-      env jinja make vim cmd
+      env jinja make vim cmd matlab julia asm assembly vb vba pascal fortran lisp ocaml fsharp
+      solidity verilog glsl cuda arduino gdscript tex svg xaml apache regex dax sass pwsh batch
       """;
 
   /** Matches a language at the end of a line, or nothing. Any other first line is code. */
   public static final String PATTERN =
-      "(?i:" + String.join("|", NAMES.replace("+", "\\+").split("\\s+")) + "|)(?=\n)";
+      " ?(?i:" + String.join("|", NAMES.replace("+", "\\+").split("\\s+")) + "|) ?(?=\n)";
 
   private Languages() {}
 }

@@ -2,6 +2,7 @@ package dchat.client.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -39,6 +40,13 @@ public record Pasted(int from, int to, boolean isTable) {
   /** Some people type two spaces after a sentence. */
   private static final Pattern COLUMNS = Pattern.compile("\\S(?: {3,}|\t)\\S|[^\\s.!?] {2}\\S");
 
+  /** Converters put several spaces after the sign of an item or a quote. */
+  private static final Pattern SIGN = Pattern.compile("^\\s*+(?:[-*>]|\\d{1,9}\\.)\\s+");
+
+  private static final Pattern BULLET = Pattern.compile("\\s*+•\\s");
+  private static final Pattern CODE =
+      Pattern.compile(Token.FENCE + ".+?\\k<fence>|`[^`\n]+`", Pattern.DOTALL);
+
   private static final Pattern ROW = Pattern.compile("\\|.*\\|\\s*");
   private static final Pattern RULER = Pattern.compile("\\|(?: *:?-+:? *\\|)++\\s*");
 
@@ -52,20 +60,17 @@ public record Pasted(int from, int to, boolean isTable) {
   private static final Pattern CHANGED_CODE =
       Pattern.compile("^[-+](?: {2}|\t| ?[a-z_\"][\\w.\"-]*(?:: \\S+$|\\()|[\\w. ]+=|.*[;{}]$)");
 
-  /** Finds the output in a text. Whoever writes three backticks has marked it already. */
+  /** Finds the output in a text. Three backticks have marked it already, except for tables. */
   public static List<Pasted> in(String text) {
-    if (text.contains("```")) {
-      return List.of();
-    }
-    List<String> all = List.of(text.split("\n", -1));
+    boolean guesses = !text.contains("```");
+    String searched = guesses ? text : withoutRowsInCode(text);
+    List<String> all = List.of(searched.split("\n", -1));
     List<String> lines = all;
     List<Pasted> found = new ArrayList<>();
     int from = 0;
     while (!lines.isEmpty()) {
       int rows = table(lines);
-      int changes = rows > 0 ? rows : diff(all, all.size() - lines.size());
-      int entries = changes > 0 ? changes : log(lines);
-      int count = entries > 0 ? entries : columns(lines);
+      int count = rows > 0 || !guesses ? rows : guessed(all, lines);
       int taken = Math.max(1, count);
       int to = from + String.join("\n", lines.subList(0, taken)).length();
       if (count > 0) {
@@ -75,6 +80,18 @@ public record Pasted(int from, int to, boolean isTable) {
       from = to + 1;
     }
     return found;
+  }
+
+  private static String withoutRowsInCode(String text) {
+    return CODE.matcher(text)
+        .replaceAll(code -> Matcher.quoteReplacement(code.group().replace('|', ' ')));
+  }
+
+  /** Returns how many of the first remaining lines look like output. */
+  private static int guessed(List<String> all, List<String> lines) {
+    int changes = diff(all, all.size() - lines.size());
+    int entries = changes > 0 ? changes : log(lines);
+    return entries > 0 ? entries : columns(lines);
   }
 
   /** Counts the lines of a diff that begins here. It has a hunk's header, or replaces code. */
@@ -132,17 +149,24 @@ public record Pasted(int from, int to, boolean isTable) {
 
   /** The same for three lines with columns. Single other lines may stand between them. */
   private static int columns(List<String> lines) {
-    if (!COLUMNS.matcher(lines.getFirst()).find()) {
+    if (!hasColumns(lines.getFirst())) {
       return 0;
     }
     int count = 0;
     int end = 0;
     for (int next = 0; next < lines.size() && next <= end + 1; next++) {
-      if (COLUMNS.matcher(lines.get(next)).find()) {
+      if (BULLET.matcher(lines.get(next)).lookingAt()) {
+        break;
+      }
+      if (hasColumns(lines.get(next))) {
         count++;
         end = next + 1;
       }
     }
     return count > 2 ? end : 0;
+  }
+
+  private static boolean hasColumns(String line) {
+    return COLUMNS.matcher(SIGN.matcher(line).replaceFirst("")).find();
   }
 }

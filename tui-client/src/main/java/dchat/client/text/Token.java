@@ -31,9 +31,11 @@ public record Token(Kind kind, String text, String before, String after) {
     MENTION
   }
 
+  static final String FENCE = "(?<fence>(?<!`)`{4,16}(?=[\\w+#-]*\n)|```)";
+
   private static final Pattern TOKENS =
       Pattern.compile(
-          "(?<fence>(?<!`)`{4,16}(?=[\\w+#-]*\n)|```)"
+          FENCE
               + ("(?:" + Languages.PATTERN + "\n)?(?<block>.+?)\\k<fence>\n?")
               + "|`(?<code>[^`\n]+)`"
               + "|\\[(?<label>[^\\[\\]\n]{1,200}+)\\]"

@@ -34,7 +34,10 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
   }
 
   private static final Pattern ITEM =
-      Pattern.compile("([ \t]*)(?:[-*]|\\d{1,9}\\.)[ \t]+(?![ \t]*[-*] )");
+      Pattern.compile("([ \t]*)(?:[-*•]|\\d{1,9}\\.)[ \t]+(?![ \t]*[-*] )");
+
+  /** One hash begins a script's comment, and two more at the end make a banner. */
+  private static final Pattern HEADING = Pattern.compile("#{2,6} +");
 
   private static final int DEEPEST = 5;
 
@@ -46,11 +49,15 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     for (Token token : tokens) {
       switch (token.kind()) {
         case BLOCK, OUTPUT, TABLE -> {
-          if (!line.isEmpty()) {
+          String indent =
+              line.size() == 1 && line.getFirst().typed().matches(" +")
+                  ? line.getFirst().text()
+                  : "";
+          if (!line.isEmpty() && indent.isEmpty()) {
             all.add(of(line));
-            line.clear();
           }
-          all.add(block(token, known));
+          line.clear();
+          all.add(block(token, indent, known));
         }
         case WORDS -> {
           String[] parts = token.text().split("\n", -1);
@@ -89,12 +96,23 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
         .toList();
   }
 
-  /** Returns the text of a block or of pasted output, without fences. */
+  /** Returns the text of a block or of pasted output, without fences and their indentation. */
   public String code() {
-    return pieces.stream()
-        .filter(piece -> piece.kind() != Piece.Kind.SIGN)
-        .map(Piece::text)
-        .collect(Collectors.joining());
+    String code =
+        pieces.stream()
+            .filter(piece -> piece.kind() != Piece.Kind.SIGN)
+            .map(Piece::text)
+            .collect(Collectors.joining());
+    int indent = kind == Kind.BLOCK ? pieces.getFirst().text().indexOf('`') : 0;
+    if (indent == 0) {
+      return code;
+    }
+    List<String> lines = List.of(code.replaceFirst("\n ++\\z", "").split("\n", -1));
+    String spaces = " ".repeat(indent);
+    int common = lines.stream().allMatch(one -> one.isBlank() || one.startsWith(spaces)) ? indent : 0;
+    return lines.stream()
+        .map(one -> one.substring(Math.min(common, one.length())))
+        .collect(Collectors.joining("\n"));
   }
 
   /** Returns the language of a block or of pasted output in lower case, or an empty string. */
@@ -138,9 +156,10 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     return Emphasis.in(Token.inProse(text, known, false));
   }
 
-  private static Paragraph block(Token token, KnownNames known) {
+  private static Paragraph block(Token token, String indent, KnownNames known) {
     if (token.kind() == Token.Kind.BLOCK) {
-      return new Paragraph(Kind.BLOCK, "", 0, Piece.of(token, Set.of()));
+      var whole = new Token(token.kind(), token.text(), indent + token.before(), token.after());
+      return new Paragraph(Kind.BLOCK, "", 0, Piece.of(whole, Set.of()));
     }
     List<Piece> pieces =
         Token.inOutput(token.text(), known).stream()
@@ -155,6 +174,7 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     String first = words ? line.getFirst().text() : "";
     boolean whole = line.size() == 1;
     Matcher item = ITEM.matcher(first);
+    Matcher hashes = HEADING.matcher(first);
     Kind kind = Kind.PLAIN;
     String sign = "";
     if (first.startsWith("> ") || first.equals(">") && whole) {
@@ -163,12 +183,24 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     } else if (item.lookingAt() && !(whole && item.end() == first.length())) {
       kind = Kind.ITEM;
       sign = item.group();
+    } else if (hashes.lookingAt()
+        && !(whole && hashes.end() == first.length())
+        && !line.getLast().text().endsWith("##")) {
+      sign = hashes.group();
     }
     List<Token> rest = new ArrayList<>(line);
     if (!sign.isEmpty()) {
       rest.set(0, new Token(Token.Kind.WORDS, first.substring(sign.length()), "", ""));
     }
-    return new Paragraph(kind, sign, 0, Emphasis.in(rest));
+    return kind == Kind.PLAIN && !sign.isEmpty()
+        ? heading(sign, rest)
+        : new Paragraph(kind, sign, 0, Emphasis.in(rest));
+  }
+
+  private static Paragraph heading(String hashes, List<Token> words) {
+    List<Piece> pieces = new ArrayList<>(List.of(new Piece(Piece.Kind.SIGN, hashes, Set.of())));
+    Emphasis.in(words).forEach(piece -> pieces.add(piece.within(Set.of(Look.BOLD))));
+    return new Paragraph(Kind.PLAIN, "", 0, pieces);
   }
 
   /** Finds the depth of all items, and makes plain lines of those that stand alone. */
@@ -182,7 +214,7 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     int last = 0;
     for (int i = 0; i <= all.size(); i++) {
       if (i == all.size() || all.get(i).endsList()) {
-        if (items == 1) {
+        if (items == 1 && !all.get(last).sign.contains("•")) {
           all.set(last, all.get(last).plain());
         }
         items = 0;

@@ -1,5 +1,8 @@
 package dchat.client.tui.text;
 
+import static java.util.stream.Collectors.toUnmodifiableSet;
+
+import dchat.client.text.KnownNames;
 import dchat.client.text.Links;
 import dchat.client.text.Token;
 import java.util.List;
@@ -32,6 +35,19 @@ public record Piece(Kind kind, String text, Set<Look> looks, String target) {
   /** Returns where a link leads, if that is a valid URL. */
   public Optional<String> url() {
     return kind == Kind.LINK ? Links.url(target) : Optional.empty();
+  }
+
+  /** Returns the pieces of a link's text. A URL in it stays as it was typed, and is no link. */
+  public List<Piece> label() {
+    return Emphasis.in(Token.inProse(text, KnownNames.NOTHING, false)).stream()
+        .map(piece -> piece.kind == Kind.LINK ? new Piece(Kind.WORDS, piece.text, piece.looks) : piece)
+        .toList();
+  }
+
+  /** Returns this piece with the looks of what surrounds it. */
+  public Piece within(Set<Look> outer) {
+    Set<Look> all = Stream.concat(looks.stream(), outer.stream()).collect(toUnmodifiableSet());
+    return new Piece(kind, text, all, target);
   }
 
   static List<Piece> of(Token token, Set<Look> looks) {

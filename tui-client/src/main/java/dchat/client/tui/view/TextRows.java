@@ -166,8 +166,14 @@ record TextRows(
       case LINK ->
           piece.text().equals(piece.target())
               ? Stream.of(span(piece, words))
-              : Stream.of(span(piece, Tone.NOTICE), destination(piece));
+              : Stream.concat(label(piece), Stream.of(destination(piece)));
     };
+  }
+
+  private Stream<Row.Span> label(Piece link) {
+    return link.label().stream()
+        .flatMap(piece -> spans(piece.within(link.looks()), Tone.NOTICE))
+        .map(span -> new Row.Span(span.text(), span.tone(), link.url().orElse(""), span.looks()));
   }
 
   /** Says where a link with another text leads, because few terminals show that by themselves. */

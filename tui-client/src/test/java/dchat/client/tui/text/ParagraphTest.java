@@ -91,6 +91,9 @@ class ParagraphTest {
         ObjectNode added = pieces.addObject().put(name, piece.text());
         if (piece.kind() == Piece.Kind.LINK && !piece.target().equals(piece.text())) {
           added.put("url", piece.target());
+          if (piece.label().stream().anyMatch(one -> one.kind() == Piece.Kind.SIGN)) {
+            added.set("label", written(new Paragraph(Paragraph.Kind.PLAIN, "", 0, piece.label())));
+          }
         }
       } else if (last >= 0 && pieces.get(last).isTextual()) {
         pieces.set(
