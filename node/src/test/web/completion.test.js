@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PEOPLE } from './accounts/directory.js';
 import { hintFor } from './composer/audience.js';
-import { endsInCode, toggled, withCodeEnded } from './composer/markup.js';
+import { switched } from './composer/cursor.js';
+import { endsInCode, withCodeEnded } from './composer/markup.js';
 import { offerFor } from './composer/offers.js';
 import { MEMBER, opened } from './sample.js';
 
@@ -71,7 +72,7 @@ test('commands are suggested at the beginning, and Enter runs a complete one', (
 /** Presses a key in a text whose selection is in brackets. */
 const pressing = (sign) => (marked) => {
   const before = marked.replace(/[[\]]/g, '');
-  const { from, to, text, start, end } = toggled(before, marked.indexOf('['), marked.indexOf(']') - 1, sign);
+  const { from, to, text, start, end } = switched(before, marked.indexOf('['), marked.indexOf(']') - 1, sign);
   const after = before.slice(0, from) + text + before.slice(to);
   return `${after.slice(0, start)}[${after.slice(start, end)}]${after.slice(end)}`;
 };

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { applied, formatsEnded, nextItem } from './composer/cursor.js';
 import './composer/format-buttons.js';
 import { TOOLS } from './composer/format-row.js';
-import { formatEnded, nextItem } from './composer/markup.js';
 import { parse } from './composer/writing.js';
 import { linesOf } from './messages/format.js';
 
-const { FORMATS } = globalThis.formatButtons(TOOLS);
+const { FORMATS, linked, pressedAt, urlOf } = globalThis.formatButtons(TOOLS);
 const LOOKS = { Bold: 'bold', Italic: 'italic', Strikethrough: 'struck' };
 const WORDS = [
   'ann',
@@ -26,7 +26,10 @@ const WORDS = [
 
 function press(label, { text, start, end }) {
   const edit = FORMATS.find(([name]) => name === label)[2](text, start, end);
-  return { text: text.slice(0, edit.from) + edit.text + text.slice(edit.to), start: edit.start, end: edit.end };
+  if (edit) return { text: applied(text, edit), start: edit.start, end: edit.end };
+  // The writer answers Link's question, and then clicks into the link.
+  const link = linked(text, start, end, 'https://example.org', 'plan');
+  return { text: applied(text, link), start: link.end - 1, end: link.end - 1 };
 }
 
 /** Presses a button on a text whose selection is between « and ». */
@@ -49,8 +52,7 @@ function selectionOf(seed) {
 function checkRendering(label, before, after) {
   const selected = before.text.slice(before.start, before.end).trim();
   const rows = selected.split('\n');
-  // Somebody types the rest of the link.
-  const text = after.text.replace('(https://)', '(https://example.org)');
+  const { text } = after;
   const having = (wanted) => letters(joined(piecesOf(text).filter(wanted)));
   const count = (kind) => linesOf(text).filter((line) => line.kind === kind).length;
   if (LOOKS[label]) assert.ok(having(({ looks }) => looks.includes(LOOKS[label])).includes(letters(selected)));
@@ -61,10 +63,8 @@ function checkRendering(label, before, after) {
       letters(rows[0]),
     );
   if (label === 'Quote') assert.ok(count('quote') >= rows.length);
-  // A list has at least two items.
-  if (label === 'List') assert.ok(rows.length < 2 || count('item') >= rows.length);
-  else
-    assert.equal(joined(piecesOf(text)).replaceAll('\n', ''), before.text.replaceAll('\n', ''), 'no sign is visible');
+  if (label === 'List') assert.ok(count('item') >= rows.length);
+  assert.equal(joined(piecesOf(text)).replaceAll('\n', ''), before.text.replaceAll('\n', ''), 'no sign is visible');
 }
 
 for (const [label] of FORMATS) {
@@ -97,13 +97,14 @@ function edited(editAt, marked) {
 
 test('an open format ends without spaces, and other signs stay as typed', () => {
   for (const [marked, expected] of [
-    ['**urgent |**', '**urgent**'],
-    ['a **_b c |_**\nd', 'a **_b c_**\nd'],
-    ['word~~|~~', 'word'],
+    ['**urgent |**', '**urgent** '],
+    ['** a |** b', ' **a**  b'],
+    ['a **_b c |_**\nd', 'a **_b c_** \nd'],
+    ['word ~~|~~', 'word '],
   ])
-    assert.equal(edited(formatEnded, marked), expected);
-  for (const marked of ['**a **|', '2 |**', '**a*|*', '__init_|_', '`_a |_`', '**a |** b', '```\n**a |**\n```'])
-    assert.equal(edited(formatEnded, marked), marked.replace('|', ''));
+    assert.equal(edited(formatsEnded, marked), expected);
+  for (const marked of ['**a **|', '2 |**', '**a*|*', '__init_|_', '`_a |_`', '**a** |**"b"**', '```\n**a |**\n```'])
+    assert.equal(edited(formatsEnded, marked), marked.replace('|', ''));
 });
 
 test('a new line continues a list, and an empty item ends it', () => {
@@ -128,11 +129,16 @@ test('formats respect the markup that is there', () => {
     ['Bold', '«**one** or **two**»', '**one or two**'],
     ['Bold', '~~**«one»**~~', '~~one~~'],
     ['Italic', '«> - one\n> - two»', '> - _one_\n> - _two_'],
-    ['List', '«one\n\ntwo\n»three', '- one\n\n- two\nthree'],
+    ['List', '«one\n\ntwo\n»three', '• one\n\n• two\nthree'],
+    ['List', '«1. one\n2. two»', '• one\n• two'],
     ['Bold', '/me «really» agrees', '/me **really** agrees'],
     ['Bold', '«/me agrees»', '/me **agrees**'],
-    ['List', '«»', '- '],
+    ['List', '«»', '• '],
     ['Link', '«https://example.org»', '[https://example.org](https://example.org)'],
+    ['Link', 'see«»', 'see [plan](https://example.org)'],
+    ['Link', '«• a **b**»', '• [a **b**](https://example.org)'],
+    ['Link', '**a «b** c»', '[**a b** c](https://example.org)'],
+    ['Code', 'run «»', 'run ``'],
     ['Code', '«»', '```\n\n```\n'],
   ])
     assert.equal(pressed(label, marked), expected, marked);
@@ -153,28 +159,27 @@ test('a format that begins inside a word takes the whole word, and the cursor st
   }
 });
 
-const finished = (label, text) => globalThis.formatButtons(TOOLS).FINISHERS[label](text);
-
-test('a link is sent with its scheme, or as words if it has no URL', () => {
-  for (const [text, expected] of [
-    ['see [docs](wiki.test/x).', 'see [docs](https://wiki.test/x).'],
-    ['[docs](wiki.test/a_(b) )', '[docs](https://wiki.test/a_(b))'],
-    ['[Ann](ann@wiki.test)', '[Ann](mailto:ann@wiki.test)'],
-    ['[a](https://) [b]()', 'a b'],
+test('an address gets its scheme, or is refused', () => {
+  for (const [typed, url] of [
+    [' wiki.test/x\n', 'https://wiki.test/x'],
+    ['wiki:8080/a b', 'https://wiki:8080/a%20b'],
+    ['http://wiki.test/a_(b)', 'http://wiki.test/a_%28b%29'],
+    ['ann@wiki.test', 'mailto:ann@wiki.test'],
   ])
-    assert.equal(finished('Link', text), expected);
-  for (const text of ['[a](http://b.test)', '[a](ftp://b.test)', 'f[0](x)', '`[a](b.test)`', '```\n[a](b.test)\n```'])
-    assert.equal(finished('Link', text), text);
+    assert.equal(urlOf(typed), url);
+  for (const typed of [' ', 'https://', 'the plan', 'javascript:alert(1)', 'ftp://a.test', 'https://https://a.test'])
+    assert.equal(urlOf(typed), undefined, typed);
 });
 
-test('a list of one item gets its bullet, and an empty item is dropped', () => {
-  for (const [text, expected] of [
-    ['- eggs', '• eggs'],
-    ['Buy:\n- eggs\n- ', 'Buy:\n• eggs\n'],
-    ['- eggs\n- milk\n- ', '- eggs\n- milk\n'],
-    ['- eggs\nor\n- tea\n- milk', '• eggs\nor\n- tea\n- milk'],
-  ])
-    assert.equal(finished('List', text), expected);
-  for (const text of ['- a\n\n- b', '- a\n  more\n- b', '- a\n  * b', '1. a\n- b', '```\n- a\n```'])
-    assert.equal(finished('List', text), text);
+test('buttons show the formats at the cursor', () => {
+  for (const [marked, expected] of [
+    ['> • **_a |_**', 'Bold Italic List Quote'],
+    ['**a** |b', ''],
+    ['~~a [b|c](https://a.test)~~', 'Strikethrough Link'],
+    ['a `b|`', 'Code'],
+    ['```\n**a|**\n```', 'Code'],
+  ]) {
+    const at = marked.indexOf('|');
+    assert.equal([...new Set(pressedAt(marked.replace('|', ''), at, at))].filter(Boolean).join(' '), expected, marked);
+  }
 });

@@ -11,7 +11,8 @@ import { PEOPLE } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { emojis, namedAtEnd, remember, suggested, withEmoji } from '../emoji/emoji.js';
 import { commandKey, isEnter, isTouch, replaceText, shortcutOf } from '../page/input.js';
-import { endsInCode, toggled, toggledBlock, withCodeEnded } from './markup.js';
+import { switched } from './cursor.js';
+import { endsInCode, toggledBlock, withCodeEnded } from './markup.js';
 import { groupsOf } from './names.js';
 import { begunIn, offerFor } from './offers.js';
 import { switchOf } from './paste.js';
@@ -150,7 +151,7 @@ export class Completion {
     input.focus();
     this.composer.edit(
       input,
-      sign === '```' ? offered || toggledBlock(value, start, end) : toggled(value, start, end, sign),
+      sign === '```' ? offered || toggledBlock(value, start, end) : switched(value, start, end, sign),
     );
   }
 

@@ -10,8 +10,8 @@ import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Away, Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
+import { applied, changeTo, formatsEnded, nextItem, settled, withOneSign } from './cursor.js';
 import { loadFormatRow } from './format-row.js';
-import { formatEnded, nextItem } from './markup.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
@@ -29,7 +29,7 @@ const GROWS = CSS.supports('field-sizing', 'content');
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat, pane: import('../state/panes.js').Pane}} Props */
 
-/** @typedef {{problem: string, unconfirmed?: string, formats?: (composer: Composer) => import('../preact.js').ComponentChildren}} State  unconfirmed: the text about whose slash the writer is asked */
+/** @typedef {{problem: string, unconfirmed?: string, formats?: any}} State  unconfirmed: the text about whose slash the writer is asked */
 
 /** @extends {Component<Props, State>} */
 export class Composer extends Component {
@@ -37,7 +37,7 @@ export class Composer extends Component {
     super();
     /** @type {State} */ this.state = { problem: '' };
     this.completion = new Completion(this);
-    /** Repairs of the markup that buttons have written into this draft. @type {Set<(text: string) => string>} */ this.finishers = new Set();
+    /** The input after the last key, and the draft that it means. */ this.last = { value: '', at: 0, draft: '' };
     /** @type {HTMLTextAreaElement | null} */ this.input = null;
     /** @type {HTMLInputElement | null} */ this.chooser = null;
     /** The text isn't an attribute, because an earlier one would replace what was typed since the last painting. */
@@ -76,8 +76,8 @@ export class Composer extends Component {
       h(TooLong, { text, chat: chat.key, actions, onChoose: model.me.token && about?.act !== 'edit' && files.length < MOST_FILES && !('name' in parse(text)) ? (choose) => this.attachBlock(choose) : undefined }),
       unconfirmed && h(SlipQuestion, { text: unconfirmed, answer: (isYes) => this.answerSlip(isYes) }),
       h(FormatOffer, { offer: offerOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
-      this.completion.view(text),
-      !unconfirmed && formats?.(this),
+      this.completion.view(this.input?.value ?? text),
+      !unconfirmed && formats && h(formats, { composer: this, text }),
       h('textarea', {
         id: inputId(pane.id),
         rows: 1,
@@ -93,6 +93,10 @@ export class Composer extends Component {
         onBeforeInput: (/** @type {any} */ event) => event.inputType === 'insertLineBreak' && this.breakLine(event),
         onPaste: (/** @type {ClipboardEvent} */ event) => this.paste(event),
         onBlur: () => this.completion.close(),
+        onselectionchange: () => {
+          this.followCursor();
+          if (formats) this.forceUpdate();
+        },
       }),
       // If the input lost the focus, a phone would close its keyboard after each message.
       h('button', { class: 'send', 'aria-label': 'Send', onMouseDown: (/** @type {Event} */ event) => event.preventDefault(), onClick: () => this.send() },
@@ -125,10 +129,9 @@ export class Composer extends Component {
     const { model, pane } = this.props;
     const { text } = draftIn(this.props);
     // The old draft may lack the last keys, which must not follow into another conversation or to another person.
-    const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || text !== draftIn(old).text;
+    const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || (text !== draftIn(old).text && text !== this.draft());
     if (this.input && replaced && text !== this.input.value) this.input.value = text;
-    if (old.pane.chat !== pane.chat) this.finishers.clear();
-    if (this.state.unconfirmed && (old.pane.visit !== pane.visit || this.state.unconfirmed !== this.ready(this.input?.value ?? ''))) this.setState({ unconfirmed: '' });
+    if (this.state.unconfirmed && (old.pane.visit !== pane.visit || this.state.unconfirmed !== this.ready(this.draft()))) this.setState({ unconfirmed: '' });
     if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me) || (model.me?.token && !old.model.me?.token)) {
       this.completion.close();
       this.setState({ problem: '' });
@@ -159,25 +162,42 @@ export class Composer extends Component {
       input.setSelectionRange(end, end);
     }
     // Undo selects the restored text, which the next key would replace.
-    if (text === this.plainPaste) input.selectionStart = input.selectionEnd;
-    if (!text) this.finishers.clear();
-    actions.dispatch({ type: 'draft', chat: chat.key, text });
+    if (text === this.plainPaste && !this.editing) input.selectionStart = input.selectionEnd;
+    const at = input.selectionStart;
+    this.last = { value: text, at, draft: at === input.selectionEnd ? applied(text, settled(text, at)) : text };
+    actions.dispatch({ type: 'draft', chat: chat.key, text: this.last.draft });
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.
     if (literal) this.completion.close();
-    else this.completion.suggest(input);
+    else if (!(this.state.formats && this.editAtCursor(withOneSign))) this.completion.suggest(input);
+  }
+
+  /** Returns the draft as of the last key. The model may be behind. */
+  draft() {
+    const value = this.input?.value ?? '';
+    return value === this.last.value ? this.last.draft : value;
+  }
+
+  /** Finishes the markup that the cursor has left. */
+  followCursor() {
+    const { input, last } = this;
+    if (!input || input.value === this.draft()) return;
+    const { value, selectionStart: start, selectionEnd: end } = input;
+    if (start !== last.at || end !== last.at) this.edit(input, changeTo(value, last.draft, start, end));
   }
 
   /** @param {KeyboardEvent & {currentTarget: HTMLTextAreaElement}} event */
   key(event) {
     if (isComposing(event)) return;
+    // The browser may not have reported the last move yet.
+    this.followCursor();
     const input = event.currentTarget;
     const asking = askingIn(this.props.model, this.props.pane);
     if (this.completion.takes(event, input)) {
       event.preventDefault();
     } else if (isEnter(event)) {
       // An on-screen keyboard has no Shift Enter. Wherever Enter adds a line, Ctrl Enter sends.
-      const addsLines = isTouch() || this.completion.isInCode(input);
+      const addsLines = isTouch() || this.completion.isInCode(input) || (this.state.formats && nextItem(input.value, input.selectionStart));
       if (event.shiftKey || (addsLines && !event.ctrlKey && !event.metaKey && !event.altKey)) return;
       event.preventDefault();
       if (event.altKey || (event.ctrlKey && !addsLines)) {
@@ -237,7 +257,7 @@ export class Composer extends Component {
     const formats = wanted ? await loadFormatRow() : undefined;
     const byKeyboard = document.activeElement?.matches('.format');
     this.setState({ formats, problem: wanted && !formats ? 'The formatting buttons couldn’t be loaded. Try again later.' : '' },
-      () => byKeyboard && /** @type {HTMLElement | null | undefined} */ (this.input?.parentElement?.querySelector('.formats button'))?.focus());
+      () => byKeyboard && /** @type {HTMLElement | null | undefined} */ (this.input?.parentElement?.querySelector('.formats [tabindex="0"]'))?.focus());
   }
 
   /** Asks for an emoji. Afterwards the focus returns to where it was, which on a phone isn't the input: that would open the keyboard. */
@@ -261,9 +281,7 @@ export class Composer extends Component {
     const { model, actions, chat } = this.props;
     if (!this.input) return;
     this.completion.close();
-    this.editAtCursor(formatEnded);
-    // The screen may be behind, so what counts is the input itself.
-    const typed = this.ready(this.input.value);
+    const typed = this.ready(this.draft());
     const files = actions.attached(chat.key);
     const { about } = draftIn(this.props);
     if (!typed.trim() && !files.length) {
@@ -296,19 +314,19 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.input.value = actions.draft(chat.key);
-    this.finishers.clear();
   }
 
   /** Returns a text as it is sent. @param {string} text */
   ready(text) {
-    const repaired = [...this.finishers].reduce((rest, finish) => finish(rest), text);
-    return this.completion.finished(repaired.replace(/^\n+/, '').trimEnd());
+    return this.completion.finished(text.replace(/^\n+/, '').trimEnd());
   }
 
   /** @param {ClipboardEvent} event */
   paste(event) {
     const input = /** @type {HTMLTextAreaElement} */ (event.currentTarget);
     const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
+    // No format spans lines.
+    if (text.includes('\n')) this.editAtCursor(formatsEnded);
     if (text.trim().startsWith('//') && !input.selectionStart) this.pastedWord = text.trim().split(/\s/)[0];
     for (const name of text.split(':')) this.completion.typedNames.delete(name);
     const fence = fenceFor(input, text);
@@ -343,14 +361,14 @@ export class Composer extends Component {
 
   /** @param {InputEvent} event */
   breakLine(event) {
-    const hasEnded = this.editAtCursor(formatEnded);
+    const hasEnded = this.editAtCursor(formatsEnded);
     // Somebody who writes Markdown without the buttons types the next dash, too.
     const continues = this.state.formats && this.editAtCursor(nextItem);
     if (hasEnded || continues) event.preventDefault();
     if (hasEnded && !continues && this.input) replaceText(this.input, '\n');
   }
 
-  /** Returns whether there was something to edit. @param {typeof formatEnded} editAt */
+  /** Returns whether there was something to edit. @param {typeof formatsEnded} editAt */
   editAtCursor(editAt) {
     const { input } = this;
     const edit = input && input.selectionStart === input.selectionEnd && editAt(input.value, input.selectionStart);
@@ -362,9 +380,9 @@ export class Composer extends Component {
   edit(input, { from, to, text, start, end }) {
     this.editing = true;
     replaceText(input, text, from, to);
-    this.editing = false;
-    this.typed(input, true);
     input.setSelectionRange(start, end);
+    this.typed(input, true);
+    this.editing = false;
     if (start === input.value.length) input.scrollTop = input.scrollHeight;
   }
 }

@@ -1,17 +1,25 @@
 // @ts-check
 /** Loads the formatting buttons when somebody first asks for them. */
 
-import { h } from '../preact.js';
-import { commandKey } from '../page/input.js';
+import { Component, h } from '../preact.js';
+import { everybody } from '../accounts/directory.js';
+import { content } from '../messages/content.js';
+import { linesOf, wordsOf } from '../messages/format.js';
+import { commandKey, isTouch } from '../page/input.js';
 import { scriptUrl } from '../page/scripts.js';
-import { afterCommand, blockAt, blocksIn, toggled, toggledBlock } from './markup.js';
+import { applied, formatEnded, nextItem, openAt, switched } from './cursor.js';
+import { isTooLong } from './long-text.js';
+import { afterCommand, blockAt, blocksIn, toggledBlock, widened } from './markup.js';
+import { parse } from './writing.js';
 
 /** What the buttons' script uses. It can't import anything, because it isn't part of the bundle. */
-export const TOOLS = { h, commandKey, afterCommand, blockAt, blocksIn, toggled, toggledBlock };
+export const TOOLS = {
+  page: { Component, h, commandKey, content, everybody, isTooLong, isTouch, parse },
+  markup: { afterCommand, applied, blockAt, blocksIn, formatEnded, nextItem, openAt, switched, toggledBlock, widened },
+  parser: { linesOf, wordsOf },
+};
 
-/** @typedef {import('./composer.js').Composer} Composer */
-
-/** Returns the view of the row, or nothing if its script can't be loaded. @returns {Promise<((composer: Composer) => import('../preact.js').ComponentChildren) | undefined>} */
+/** Returns the row's component, or nothing if its script can't be loaded. @returns {Promise<any>} */
 export async function loadFormatRow() {
   const page = /** @type {any} */ (globalThis);
   if (!page.formatButtons) {
@@ -20,5 +28,5 @@ export async function loadFormatRow() {
       document.head.append(Object.assign(document.createElement('script'), script));
     });
   }
-  return page.formatButtons?.(TOOLS).view;
+  return page.formatButtons?.(TOOLS).FormatRow;
 }

@@ -78,7 +78,7 @@ export function toggledBlock(text, from, to) {
  */
 
 /** The signs of lists or quotes, the signs of formats, the words, and the same signs after them. No format includes the outer parts. */
-const LINE = /^(\s*(?:(?:[-*>]|\d+\.) +)*[\s,;:\p{Pe}]*)([*_~]*)(.*?)([*_~]*)([\s\p{Ps}]*)$/u;
+const LINE = /^(\s*(?:(?:[-*•>]|\d+\.) +)*[\s,;:\p{Pe}]*)([*_~]*)(.*?)([*_~]*)([\s\p{Ps}]*)$/u;
 
 /** Finds the texts that have this format. @param {string} sign */
 function spansOf(sign) {
@@ -87,7 +87,7 @@ function spansOf(sign) {
 }
 
 /** Extends a selection to whole words, links and code, because signs inside them would stay visible. @param {string} text @param {number} start @param {number} end @param {string} sign */
-function widened(text, start, end, sign) {
+export function widened(text, start, end, sign) {
   const selected = text.slice(start, end);
   let from = end - selected.replace(/^[\s,;:]+/, '').length;
   let to = Math.max(from, start + selected.trimEnd().length);
@@ -107,13 +107,15 @@ function widened(text, start, end, sign) {
 }
 
 /**
- * Formats the selected words, or takes their format away. Without a selection, begins or ends the format at the cursor.
+ * Formats the selected words, or takes their format away. Without a selection, begins the format at the cursor.
  *
  * @param {string} text @param {number} start @param {number} end @param {Sign} sign @returns {Edit}
  */
 export function toggled(text, start, end, sign) {
   if (start < end || start <= text.indexOf('/')) [start, end] = afterCommand(text, start, end);
-  if (start === end) return toggledAt(text, start, sign);
+  const inside = start + sign.length;
+  if (start === end)
+    return toggledWord(text, start, sign) ?? { from: start, to: end, text: sign + sign, start: inside, end: inside };
   const [from, to] = widened(text, start, end, sign);
   const blocks = blocksIn(text);
   let next = from;
@@ -147,31 +149,6 @@ export function toggled(text, start, end, sign) {
   return { from, to, text: written, start: from + head, end: from + written.length - tail };
 }
 
-/**
- * Ends the formats that the cursor is in at the end of a line. Their signs would stay visible after a space, which phone
- * keyboards add to each word, on the next line, or around nothing.
- *
- * @param {string} text @param {number} at @returns {Edit | undefined}
- */
-export function formatEnded(text, at) {
-  const [closing] = text.slice(at).match(/^(?:\*\*|_|~~)+(?=\n|$)/) ?? [''];
-  const line = text.slice(0, at).replace(/^[^]*\n/, '');
-  const start = line.indexOf([...closing].reverse().join(''));
-  if (!closing || start < 0 || blockAt(text, at)) return undefined;
-  const written = line.slice(start + closing.length).trim() ? closing : '';
-  const from = at - line.length + (written ? line.trimEnd().length : start);
-  const cursor = from + written.length;
-  return { from, to: at + closing.length, text: written, start: cursor, end: cursor };
-}
-
-/** Begins the next item of a list, or removes an empty one. @param {string} text @param {number} at @returns {Edit | undefined} */
-export function nextItem(text, at) {
-  const [, sign, words] = text.slice(0, at).match(/(?:^|\n)( *[-*] )(.*)$/) ?? [];
-  if (!sign || blockAt(text, at) || (!words && /^./.test(text.slice(at)))) return undefined;
-  const [from, written] = words ? [at, `\n${sign}`] : [at - sign.length, ''];
-  return { from, to: at, text: written, start: from + written.length, end: from + written.length };
-}
-
 /** Formats the word at the cursor, inside which signs would stay visible. @param {string} text @param {number} at @param {Sign} sign */
 function toggledWord(text, at, sign) {
   const begins = BEFORE.test(text.slice(0, at).match(/([^*_~])[*_~]*$/)?.[1] ?? '');
@@ -182,17 +159,4 @@ function toggledWord(text, at, sign) {
   const moved = at + (edit.text.length - (edit.to - edit.from)) / 2;
   const cursor = Math.min(Math.max(moved, edit.start), edit.end);
   return { ...edit, start: cursor, end: cursor };
-}
-
-/** @param {string} text @param {number} at @param {Sign} sign @returns {Edit} */
-function toggledAt(text, at, sign) {
-  /** @param {number} from @param {number} to @param {string} written @param {number} cursor */
-  const edit = (from, to, written, cursor) => ({ from, to, text: written, start: cursor, end: cursor });
-  const before = text.slice(0, at);
-  const next = at + sign.length;
-  if (!text.startsWith(sign, at)) return toggledWord(text, at, sign) ?? edit(at, at, sign + sign, next);
-  if (before.endsWith(sign)) return edit(at - sign.length, next, '', at - sign.length);
-  // A sign after a space would close nothing.
-  const spaces = before.match(/ *$/)?.[0] ?? '';
-  return edit(at - spaces.length, next, sign + spaces, next);
 }

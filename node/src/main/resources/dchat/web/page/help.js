@@ -18,7 +18,7 @@ const KEYS = [
   ['Alt Shift ↑, Alt Shift ↓', 'the next unread conversation, mentions and direct messages first'],
   ['Ctrl O (⌘ O on a Mac)', 'go back to where you were before a jump, such as to a quoted message'],
   ['Shift Esc', 'mark everything as read'],
-  ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies with a quote, T opens its thread, E edits, C copies its text, L copies its link, F forwards it, B saves it, M sets a reminder, U marks it unread, P pins, D deletes, W shows who reacted, 1 to 6 and + react'],
+  ['Shift Tab, then ↑ and ↓', 'choose a message (Shift Tab twice while the formatting buttons are shown); then R replies with a quote, T opens its thread, E edits, C copies its text, L copies its link, F forwards it, B saves it, M sets a reminder, U marks it unread, P pins, D deletes, W shows who reacted, 1 to 6 and + react'],
   ['F6', 'switch between the conversation and the thread beside it'],
   ['Esc', 'stop answering, editing or choosing; close the thread, the side panel or the list of conversations; otherwise mark the room as read and dismiss “25 new”'],
 ];
