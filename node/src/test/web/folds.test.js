@@ -34,8 +34,10 @@ function shownOn(pane, text) {
   return { shown: [...body, ...fold.excerpts.map(wordsOf)].join('\n'), isCut };
 }
 
-const expanded = (part) =>
-  part.times ? Array.from({ length: part.times }, (_, at) => part.line.replace('{n}', at + 1)) : part;
+function expanded(part) {
+  if (part.times) return Array.from({ length: part.times }, (_, at) => part.line.replace('{n}', at + 1));
+  return part.line?.padEnd(part.length, ' and so on') ?? part;
+}
 
 for (const { name, screens, text, visible, hidden, hidesText } of read('folds').cases) {
   test(name, () => {

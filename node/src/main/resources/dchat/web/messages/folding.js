@@ -11,7 +11,7 @@
 
 import { Component, createRef, h } from '../preact.js';
 import { heightWithoutKeyboard } from '../page/viewport.js';
-import { MAX_EXCERPTS, MAX_ROWS, openingOf, shorten } from './folds.js';
+import { MAX_EXCERPTS, MAX_ROWS, lastLineOf, openingOf, shorten } from './folds.js';
 
 /** The pixels of the header and the input. The pane's own height would change with each line of a draft. */
 const AROUND_PANE = 170;
@@ -44,10 +44,13 @@ const rowsOf = (frame, mentions, rowHeight) =>
 function isInView(mention) {
   if (!mention) return false;
   const { top, bottom, right } = boxOf(mention);
-  return [mention.closest('pre, .table'), mention.closest('.body, .end')]
-    .flatMap((frame) => (frame ? boxOf(frame) : []))
+  return ['pre, .table', '.body, .end', '.end > span']
+    .flatMap((selector) => mention.closest(selector)?.getBoundingClientRect() ?? [])
     .every((frame) => top >= frame.top - 2 && bottom <= frame.bottom + 2 && right <= frame.right + 2);
 }
+
+/** @type {(end: any, lastLine: string) => any[]} */
+const ending = (end, lastLine) => [h('span', { class: 'lead' }, lastLine), h('span', null, h('span', null, end))];
 
 /** @extends {Component<Props>} */
 export class Folding extends Component {
@@ -137,7 +140,7 @@ export class Folding extends Component {
         h('div', null, element),
         excerpts,
         button(showAll(line.code?.trimEnd().split('\n').length ?? 0)),
-        h('p', { class: 'cited end', ...(!line.table && OUTPUT) }, h('span', null, end)),
+        h('p', { class: 'cited end', ...(!line.table && OUTPUT) }, ending(end, line.table ? '' : lastLineOf(line.code ?? ''))),
       );
     };
     return h(
@@ -146,7 +149,7 @@ export class Folding extends Component {
       h('div', { class: 'body' }, groups.map(partOf)),
       fold.excerpts.map((excerpt) => cite(excerpt, excerpt.pieces)),
       button(isOpen ? 'Show less' : `Text is hidden. ${showAll(fold.count)}`),
-      h('p', { class: 'cited end' }, h('span', null, fold.end.map(draw))),
+      h('p', { class: 'cited end' }, ending(fold.end.map(draw), fold.lastLine)),
     );
   }
 
@@ -209,5 +212,16 @@ function showExcerpts(box, mentions) {
     const fromEnd = () => at - mentions.findLastIndex((one) => whole.contains(one)) - 1;
     const isInEnd = () => at >= 0 && isInView(allIn(whole, ':scope > .end .for-reader').at(fromEnd()));
     excerpt.classList.toggle('shown', isBelowClip && !isInView(mentions[at]) && !isInEnd());
+    if (excerpt.matches('.end')) showLead(excerpt);
   }
+}
+
+/**
+ * Shows how the last line begins if it is taller than the end, because an error is named there.
+ *
+ * @param {HTMLElement} end
+ */
+function showLead(end) {
+  end.classList.add('long');
+  end.classList.toggle('long', end.children[0].scrollHeight > end.offsetHeight + 2);
 }

@@ -6,7 +6,8 @@
  * @import { Line, Piece } from './format.js'
  * @typedef {Piece & {line: Line}} Cited
  * @typedef {{mention: number, line: Line, pieces: Cited[]}} Excerpt   mention: which of the reader's it begins with
- * @typedef {{count: number, mentions: number, excerpts: Excerpt[], end: Cited[], endOf: (block: Line) => Cited[]}} Fold
+ * @typedef {{count: number, mentions: number, excerpts: Excerpt[], end: Cited[], endOf: (block: Line) => Cited[],
+ *     lastLine: string}} Fold
  * @typedef {{start: number, end: number}} Kept   a block's rows; `end` is 0 if it stays whole
  * @typedef {{rows: number, scale: number, mentions: number[]}} Block
  *     scale: the height of its rows, in rows of text; mentions: the rows that have an excerpt, from 0
@@ -33,6 +34,13 @@ const MIN_COLUMNS = 20;
  * @param {string} text
  */
 const passageOf = (text) => text.match(/^.{0,600}(?:\n.{0,600}){0,3}/u)?.[0] ?? '';
+
+/**
+ * Returns a text's last line, unless that begins so early that no fold hides its beginning.
+ *
+ * @param {string} text
+ */
+export const lastLineOf = (text) => text.trimEnd().replace(/^(.{0,40}\n\n?)?.*$|^[^]*\n/, '');
 
 /**
  * Returns the passages that a fold may have to repeat, or nothing if the message fits any screen.
@@ -78,7 +86,9 @@ export function foldOf(lines, isForReader) {
   const endBetween = (from, to) => {
     const own = text.slice(from, to).trimEnd();
     const length = from + own.length;
-    const ending = length - passageOf([...own].reverse().join('')).length;
+    // The last line stays whole, because a block that doesn't wrap shows only how its lines begin.
+    const before = own.slice(0, own.lastIndexOf('\n') + 1) || own;
+    const ending = from + before.length - passageOf([...before].reverse().join('')).length;
     const overlap = stops.find(
       (stop, at) => starts[at] < ending && ending < stop && stop < length && text[stop] === '\n',
     );
@@ -88,7 +98,7 @@ export function foldOf(lines, isForReader) {
     const own = pieces.filter(({ line }) => line === block);
     return endBetween(own[0].to, own[own.length - 1].to);
   };
-  return { count, mentions: mentions.length, excerpts, end: endBetween(0, text.length), endOf };
+  return { count, mentions: mentions.length, excerpts, end: endBetween(0, text.length), endOf, lastLine: lastLineOf(text) };
 }
 
 /**

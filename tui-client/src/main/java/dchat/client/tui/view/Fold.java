@@ -22,8 +22,16 @@ final class Fold {
   /** What is left of the shortest block, of a mention and of the message's end. */
   private static final int PASSAGE_ROWS = 4;
 
-  /** The rows of one paragraph. */
-  record Part(Kind kind, List<Row> rows) {}
+  /**
+   * The rows of one paragraph.
+   *
+   * @param lastLine the row in which its last line begins
+   */
+  record Part(Kind kind, List<Row> rows, int lastLine) {
+    Part(Kind kind, List<Row> rows) {
+      this(kind, rows, 0);
+    }
+  }
 
   /**
    * What folding depends on besides the text.
@@ -98,6 +106,7 @@ final class Fold {
       int end = Math.max(1, kept - start);
       if (start + end < size) {
         hidden.set(from + start, from + size - end);
+        showBeginning(hidden, from + part.lastLine(), from + size, end);
       }
       from += size;
     }
@@ -114,7 +123,17 @@ final class Fold {
     }
     hidden.set(Math.min(from, rows.size()), rows.size());
     hidden.clear(rows.size() - passage, rows.size());
+    Part last = parts.getLast();
+    showBeginning(hidden, rows.size() - last.rows().size() + last.lastLine(), rows.size(), passage);
     return hidden;
+  }
+
+  /** Gives half of an end's rows to the beginning of a long last line, which names the error. */
+  private static void showBeginning(BitSet hidden, int line, int to, int kept) {
+    if (hidden.get(line)) {
+      hidden.set(line, to - Math.max(1, kept / 2));
+      hidden.clear(line, line + Math.ceilDiv(kept, 2));
+    }
   }
 
   /** Replaces each run of hidden rows by a hint, unless that saves nothing. Keeps the mentions. */

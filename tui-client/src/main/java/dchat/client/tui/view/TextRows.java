@@ -40,10 +40,25 @@ record TextRows(
       next = Row.indent(indent);
     }
     for (Paragraph paragraph : paragraphs) {
-      parts.add(new Fold.Part(paragraph.kind(), of(next, paragraph)));
+      parts.add(part(next, paragraph));
       next = Row.indent(indent);
     }
     return parts;
+  }
+
+  private Fold.Part part(List<Row.Span> head, Paragraph paragraph) {
+    List<Row> rows = of(head, paragraph);
+    int last = rows.size() - 1;
+    if (paragraph.kind() == Paragraph.Kind.OUTPUT && !paragraph.language().equals("diff")) {
+      last -= Row.wrap(head, spans(paragraph.lines().getLast(), Tone.CODE), width).size() - 1;
+    }
+    while (rows.get(last).spans().contains(CONTINUED)) {
+      last--;
+    }
+    return switch (paragraph.kind()) {
+      case PLAIN, ITEM, QUOTE -> new Fold.Part(paragraph.kind(), rows);
+      case BLOCK, OUTPUT, TABLE -> new Fold.Part(paragraph.kind(), rows, last);
+    };
   }
 
   private boolean fitsBeside(List<Row.Span> head, List<Paragraph> paragraphs) {
