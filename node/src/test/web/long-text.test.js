@@ -74,6 +74,8 @@ test('a long paste that is shortened to fit warns that its names are silent, and
 
 const DRAFT = afterPaste('see', `@Override\n@tom.\n@here\n${'int a;\n'.repeat(3000)}`, '');
 
+const sentenceIn = (element) => wordsIn(element).replace(/ +/g, ' ').trim();
+
 /** Returns an offer whose lookups wait in `asked`. */
 function offering(onChoose = assert.fail) {
   const asked = [];
@@ -90,7 +92,8 @@ test('the offer waits for a node, and only its second button notifies', async ()
   const { offer, asked } = offering((choose) => chosen.push(choose(`@eva ${DRAFT}`).message));
   assert.match(wordsIn(offer.render()), /^Looking up/);
   await asked[0].resolve({ data: { mentions: ['tom'] } });
-  const [note, ...buttons] = offer.render();
+  const [message, note, ...buttons] = offer.render();
+  assert.equal(sentenceIn(message), 'The message will say: “see”');
   assert.match(wordsIn(note), /won’t notify @here\./);
   assert.deepEqual(buttons.map(wordsIn), ['Attach', 'Attach and notify @tom']);
   buttons.forEach(({ props }) => props.onClick());
@@ -105,6 +108,19 @@ test('without an answer, or with an incomplete one, the offer lists all names', 
     await asked[0].resolve(answer);
     assert.match(wordsIn(offer.render()), /notify @override, @tom$/);
   }
+});
+
+test('the offer shows what stays of a paste, so that the writer notices a question that goes into the file', () => {
+  const log = '12:00:01 INFO ok\n'.repeat(1000);
+  const shown = (before, paste) => {
+    const { offer } = offering();
+    offer.props.text = afterPaste(before, paste, '');
+    return sentenceIn(offer.render()[0]);
+  };
+  assert.equal(shown('', `${log}Bob, why does this fail?`), 'The message will say: “12:00:01 INFO ok”');
+  assert.equal(shown('', `Hi Bob,\nwhy does this fail?\n${log}`), 'The message will say: “Hi Bob,”');
+  assert.equal(shown('x'.repeat(300), log), `The message will say: “${'x'.repeat(200)}…”`);
+  assert.equal(shown('', 'x'.repeat(17_000)), 'The message will have no text.');
 });
 
 function assertInvariant(text, name) {

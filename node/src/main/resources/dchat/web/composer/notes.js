@@ -130,7 +130,11 @@ export class FileOffer extends Component {
     const notifying = (now) => offerFor(withoutBlock(now), shown);
     /** @type {(words: string, choose: import('./long-text.js').Choice) => unknown} */
     const button = (words, choose) => h('button', { onClick: () => this.props.onChoose(choose) }, words);
+    const words = oneLine(parts.message).replace(/^.{200}/, '$&…');
+    const message = words ? ['say: ', h('bdi', { translate: false }, `“${words}”`)] : 'have no text.';
     return [
+      // A screen reader would repeat the offer after each key.
+      h('span', { class: 'will-say', 'aria-live': 'off' }, 'The message will ', message),
       silent.length > 0 && h('span', null, `The file won’t notify ${listed(silent)}. `),
       button(label, withoutBlock),
       people.length > 0 && button(`${verb} and notify ${listed(people)}`, notifying),

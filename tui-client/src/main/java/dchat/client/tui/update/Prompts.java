@@ -25,6 +25,7 @@ import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.TextSplitter;
+import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Optional;
@@ -281,14 +282,18 @@ final class Prompts {
                     Sanitizer.line(message).strip().split(" ", 2)[0],
                     model.chat().current().label())
             : "";
+    String says =
+        message.isBlank()
+            ? "The message will have no text. "
+            : "The message will say: \"%s\" ".formatted(Grapheme.fit(Sanitizer.line(message), 200));
     String notes =
         (slip
                 + sentence("The message mentions %s. ", kept)
                 + sentence("The file mentions %s. ", offer.people())
-                + sentence("The file won't notify %s.", offer.silent()))
+                + sentence("The file won't notify %s. ", offer.silent())
+                + says)
             .strip();
-    Model asking = model.mode(new Mode.Confirming(question, open.kept()));
-    return notes.isEmpty() ? asking : asking.hint(notes);
+    return model.mode(new Mode.Confirming(question, open.kept())).hint(notes);
   }
 
   private static String sentence(String format, List<Mention> names) {

@@ -92,6 +92,15 @@ class LongTextsTest {
     }
   }
 
+  @Test
+  void the_offer_shows_what_the_message_will_say() {
+    String paste = "Hi Bob,\nwhy does this fail?\n" + "12:00:01 INFO ok\n".repeat(1000);
+    assertThat(member().send(new Msg.Pasted(paste)).screen())
+        .contains("The message will say: \"Hi Bob,\"");
+    assertThat(member().send(new Msg.Pasted("x".repeat(17_000))).screen())
+        .contains("The message will have no text.");
+  }
+
   private static TestClient member() {
     TestClient c = TestClient.live(80, 24, "ops");
     c.signedIn(new Session("ann", "token", Optional.empty()));
