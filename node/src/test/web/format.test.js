@@ -19,11 +19,11 @@ function written({ kind, depth, pieces, code, language }) {
 /** What somebody gets who copies the text from the page. */
 const copied = (lines) => lines.map(({ sign, pieces }) => sign + pieces.map(({ text }) => text).join('').replace(/\n$/, '')).join('\n');
 
-for (const { rule, text, lines, mentions, found: names, rooms = [], hosts = [] } of JSON.parse(readFileSync(process.env.EXAMPLES + '/texts.json', 'utf8'))) {
+for (const { rule, text, copied: copy, lines, mentions, found: names, rooms = [], hosts = [] } of JSON.parse(readFileSync(process.env.EXAMPLES + '/texts.json', 'utf8'))) {
   test(rule, () => {
     const found = linesOf(text, { mentions, isRoom: (name) => rooms.includes(name) });
     assert.deepEqual(found.map(written), lines);
-    assert.equal(copied(found), clean(text));
+    assert.equal(copied(found), copy ?? clean(text));
     assert.deepEqual(found.flatMap(({ pieces }) => pieces).flatMap(({ host }) => host || []), hosts);
     const shown = found.flatMap(({ pieces }) => pieces).filter(({ kind }) => kind === 'mention');
     if (names) assert.deepEqual(shown.map((piece) => piece.text.slice(1)), names);

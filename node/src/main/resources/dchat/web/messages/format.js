@@ -62,9 +62,11 @@ export function linesOf(text, known) {
     line = [];
   };
   const all = parts(text, known);
+  // There, a space marks a line as unchanged.
+  const isDiff = /^@@ -\d/m.test(text);
   for (const part of all) {
     if (part.kind === 'block') {
-      const indent = line.length === 1 && line[0].kind === 'text' && /^ +$/.test(line[0].text) ? line[0].text : '';
+      const indent = !isDiff && line.length === 1 && line[0].kind === 'text' && /^ +$/.test(line[0].text) ? line[0].text : '';
       if (indent) line = [];
       if (line.length) end();
       const pieces = part.inside?.flatMap((inner) => piecesOf(inner, [])) ?? piecesOf({ ...part, before: indent + part.before }, []);

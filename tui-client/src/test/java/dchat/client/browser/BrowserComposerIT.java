@@ -98,7 +98,7 @@ class BrowserComposerIT {
     page.keyboard().type("today ");
     assertThat(page.locator("#line")).hasValue("**urgent** \n_today _");
     assertThat(page.getByLabel("Italic")).hasAttribute("aria-pressed", "true");
-    assertThat(page.locator(".draft i")).hasText("today");
+    assertThat(page.locator(".draft i").first()).hasText("today");
     press(page, "Send");
     assertThat(lines(page).last()).containsText("today");
     assertThat(lines(page).last()).not().containsText("today _");

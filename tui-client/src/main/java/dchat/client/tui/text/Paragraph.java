@@ -39,6 +39,8 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
   /** One hash begins a script's comment, and two more at the end make a banner. */
   private static final Pattern HEADING = Pattern.compile("#{2,6} +");
 
+  private static final Pattern HUNK = Pattern.compile("(?m)^@@ -\\d");
+
   private static final int DEEPEST = 5;
 
   /** Splits a text, which must have passed {@link Sanitizer}. */
@@ -46,11 +48,13 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     List<Paragraph> all = new ArrayList<>();
     List<Token> line = new ArrayList<>();
     List<Token> tokens = Token.in(text, known);
+    // There, a space marks a line as unchanged.
+    boolean isDiff = HUNK.matcher(text).find();
     for (Token token : tokens) {
       switch (token.kind()) {
         case BLOCK, OUTPUT, TABLE -> {
           String indent =
-              line.size() == 1 && line.getFirst().typed().matches(" +")
+              !isDiff && line.size() == 1 && line.getFirst().typed().matches(" +")
                   ? line.getFirst().text()
                   : "";
           if (!line.isEmpty() && indent.isEmpty()) {

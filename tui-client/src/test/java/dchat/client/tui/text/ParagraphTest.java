@@ -55,8 +55,12 @@ class ParagraphTest {
   @Test
   void all_characters_are_kept() {
     texts()
-        .map(example -> Sanitizer.text(example.path("text").asText()))
-        .forEach(text -> assertThat(typed(Paragraph.in(text, KnownNames.ANYBODY))).isEqualTo(text));
+        .forEach(
+            example -> {
+              String text = Sanitizer.text(example.path("text").asText());
+              assertThat(typed(Paragraph.in(text, KnownNames.ANYBODY)))
+                  .isEqualTo(example.path("copied").asText(text));
+            });
   }
 
   private static String typed(List<Paragraph> lines) {
