@@ -34,10 +34,14 @@ public final class StatusLine {
   private StatusLine() {}
 
   static Tone tone(Model model) {
-    if (model.identity().locked().isPresent() || cutQuorum(model).isPresent()) {
+    if (isPaged(model) || model.identity().locked().isPresent() || cutQuorum(model).isPresent()) {
       return Tone.BAR_ERROR;
     }
     return showsRisk(model) ? Tone.BAR_WARNING : tone(model.link());
+  }
+
+  static boolean isPaged(Model model) {
+    return model.hasOwnRooms() && model.chat().attention().paged().isOpen();
   }
 
   /** In the demo, which has extra commands, people kill nodes on purpose. */

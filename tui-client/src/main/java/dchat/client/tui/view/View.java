@@ -232,9 +232,7 @@ public final class View {
     String pause = model.chat().attention().pause(model.now()).isPresent() ? "PAUSED" : quiet;
     String state =
         Stream.of(
-                model.hasOwnRooms() && model.chat().attention().paged().isOpen()
-                    ? "PAGED (/take)"
-                    : "",
+                StatusLine.isPaged(model) ? "PAGED (/take)" : "",
                 StatusLine.words(model, layout.isNarrow()),
                 StatusLine.outbox(model.outbox(), layout.isNarrow()),
                 pause,

@@ -21,6 +21,8 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.text.Frame;
+import dchat.client.tui.text.Tone;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -199,6 +201,14 @@ class PagingTest {
   void the_status_line_shows_a_page_at_once() {
     assertThat(receive(root(99, "ops", "waiting")).statusLine()).doesNotContain("PAGED");
     assertThat(receive(paged(root(100, "dev", "waiting"))).statusLine()).contains("PAGED (/take)");
+  }
+
+  @Test
+  void a_page_turns_the_whole_status_line_red() {
+    Frame frame = c.view.draw(receive(paged(root(100, "dev", "waiting"))).model);
+    assertThat(frame.cells().get(frame.rows() - 2))
+        .map(Frame.Cell::tone)
+        .containsOnly(Tone.BAR_ERROR);
   }
 
   @Test
