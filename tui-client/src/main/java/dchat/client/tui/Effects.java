@@ -151,7 +151,7 @@ final class Effects implements AutoCloseable {
           untilEnded(
               () -> post.accept(new Msg.Told("link: " + MessageLink.of(client, index), false)));
       case Cmd.Recall _, Cmd.Bell _, Cmd.Copy _, Cmd.CopySecret _ -> {}
-      case Cmd.Redraw _, Cmd.Suspend _, Cmd.Quit _ -> {}
+      case Cmd.Redraw _, Cmd.Edit _, Cmd.Suspend _, Cmd.Quit _ -> {}
     }
   }
 

@@ -3,6 +3,7 @@ package dchat.client.tui;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.LentDraft;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
@@ -37,6 +38,7 @@ public final class ScreenChat {
       new Update(view, new TimeOrderedIds(InstantSource.system())::next, true);
   private final ChatSession session;
   private Model model;
+  private Optional<ExternalEditor> editor = Optional.empty();
   private boolean dirty = true;
   private boolean over;
   private long lastDrawn = System.nanoTime() - FRAME_NANOS;
@@ -93,6 +95,9 @@ public final class ScreenChat {
       } finally {
         // Also after a fault, so that the next start brings back what was typed.
         effects.finish(model);
+        if (editor.isPresent()) {
+          editor.get().stop();
+        }
       }
     }
   }
@@ -140,6 +145,16 @@ public final class ScreenChat {
   }
 
   private void apply(Msg msg, TerminalDevice device, Effects effects) throws IOException {
+    if (editor.isPresent()
+        && (msg instanceof Msg.Pressed || msg instanceof Msg.Pasted || msg instanceof Msg.Focused)) {
+      // Input that was read just before the editor started must not send the draft or read messages.
+      return;
+    }
+    if (msg instanceof Msg.Edited || msg instanceof Msg.NotEdited) {
+      editor = Optional.empty();
+      device.resume();
+      apply(device.size(), device, effects);
+    }
     Step step = effects.apply(update, model, msg);
     dirty |= step.model() != model;
     model = step.model();
@@ -164,6 +179,10 @@ public final class ScreenChat {
           device.suspend();
           apply(device.size(), device, effects);
           dirty = true;
+        }
+        case Cmd.Edit(LentDraft draft) -> {
+          device.lend();
+          editor = Optional.of(new ExternalEditor(draft, System.getenv(), messages::add));
         }
         case Cmd.Redraw r -> {
           device.forget();

@@ -135,6 +135,48 @@ class RealTerminalTest {
   }
 
   @Test
+  void the_colours_follow_a_change_of_the_background() {
+    boolean isLight = false;
+    // The terminal's notification, the focus, ^L and the command.
+    for (String cause : List.of("\u001b[?997;1n", "\u001b[I", "\f", "/theme auto\r")) {
+      terminal.background(isLight ? "#ffffff" : "#000000").type(cause);
+      String bar = isLight ? "48;5;253" : "48;5;237";
+      eventually(TIMEOUT, () -> assertThat(terminal.colouredScreen()).contains(bar));
+      isLight = !isLight;
+    }
+    terminal.type("x").awaitPattern("ann> x *\n");
+  }
+
+  @Test
+  void an_editor_gets_every_key_while_notifications_still_arrive(@TempDir Path other)
+      throws IOException {
+    Path editor = other.resolve("editor");
+    Files.writeString(editor, "echo editing; read -r line; echo \"$line\" >> \"$1\"");
+    var environment =
+        Map.of(
+            "DCHAT_NODES",
+            nodes,
+            "XDG_STATE_HOME",
+            other.toString(),
+            "XDG_CONFIG_HOME",
+            other.toString(),
+            "VISUAL",
+            "sh " + editor);
+    Path notified = other.resolve("notified");
+    try (Tmux bob = new Tmux(other, 80, 24, environment, Cli.command("chat"))) {
+      bob.awaitText("your name>").type("bob").press("Enter").awaitText("LIVE");
+      bob.type("/set notify-command touch " + notified).press("Enter").awaitText("command is");
+      bob.type("one").press("C-x", "C-e").awaitText("editing");
+      cluster.say("eve", "@bob look");
+      eventually(TIMEOUT, () -> assertThat(notified).exists());
+      bob.type("two").press("Enter").awaitPattern("bob> one *\n +two");
+      assertThat(posted()).containsExactly("@bob look");
+      bob.press("Enter");
+      eventually(TIMEOUT, () -> assertThat(posted()).containsExactly("@bob look", "one\ntwo"));
+    }
+  }
+
+  @Test
   void borders_are_ascii_if_the_locale_has_no_utf8(@TempDir Path other) {
     // The launcher sets LC_ALL in such a locale.
     var environment =

@@ -67,6 +67,12 @@ public final class Tmux implements AutoCloseable {
     return this;
   }
 
+  /** Changes the background, which tmux then reports to a program that asks. */
+  public Tmux background(String colour) {
+    run(List.of("set", "-w", "window-style", "bg=" + colour));
+    return this;
+  }
+
   public Tmux resize(int columns, int rows) {
     run(List.of("resize-window", "-x", "" + columns, "-y", "" + rows));
     return this;

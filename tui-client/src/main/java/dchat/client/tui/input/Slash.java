@@ -17,6 +17,8 @@ public final class Slash {
   private static final Pattern PRIVATE =
       Pattern.compile("^/(?:dm|msg|query|forward|report|login|register|pair|email)\\b");
 
+  private static final Pattern COMMENT_OR_PATH = Pattern.compile("/\\*|/[\\w.-]+/");
+
   private Slash() {}
 
   /**
@@ -39,6 +41,19 @@ public final class Slash {
   public static boolean mayBeSlip(String typed) {
     String text = typed.substring(start(typed));
     return text.startsWith("／") || text.startsWith("/") && !text.startsWith("//");
+  }
+
+  /**
+   * Returns whether the input begins with several pasted lines that start with a comment or a path.
+   * A slip such as {@code /dm/bob} doesn't count as a path.
+   */
+  public static boolean isPastedCode(Editor input) {
+    String text = input.text().strip();
+    int lineEnd = text.indexOf('\n');
+    return lineEnd > 0
+        && input.pasted().contains(text.substring(0, lineEnd + 2))
+        && COMMENT_OR_PATH.matcher(text).lookingAt()
+        && !PRIVATE.matcher(text.toLowerCase(Locale.ROOT)).find();
   }
 
   /** Returns whether a paste only looks like a command: it has several lines. */

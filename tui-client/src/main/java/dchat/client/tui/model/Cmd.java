@@ -198,6 +198,9 @@ public sealed interface Cmd {
     public static final String JOIN = "join";
   }
 
+  /** Opens a draft in the user's editor. Ends in {@link Msg.Edited} or {@link Msg.NotEdited}. */
+  record Edit(LentDraft draft) implements Cmd {}
+
   /** Returns to the shell until it continues this program. */
   record Suspend() implements Cmd {}
 

@@ -224,7 +224,7 @@ public record Model(
     return new Model(me, identity, chat, outbox, link, marks, ui, hosting, desks, time);
   }
 
-  private Model desks(Map<String, Desk> next) {
+  Model desks(Map<String, Desk> next) {
     return new Model(me, identity, chat, outbox, link, marks, ui, hosting, next, now);
   }
 
@@ -238,7 +238,7 @@ public record Model(
     return desks(more)
         .chat(Chat.EMPTY.presence(chat.presence()))
         .outbox(outbox.pending(List.of()))
-        .ui(ui.search(Optional.empty()).alerts(Alerts.NONE))
+        .ui(ui.search(Optional.empty()).chord(Optional.empty()).alerts(Alerts.NONE))
         .marks(Marks.START)
         .mode(pane().draft(Draft.EMPTY).mode());
   }

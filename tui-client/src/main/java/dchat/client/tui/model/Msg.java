@@ -30,6 +30,12 @@ public sealed interface Msg {
   /** Text was pasted. */
   record Pasted(String text) implements Msg {}
 
+  /** The external editor has ended with this text. */
+  record Edited(LentDraft draft, String text) implements Msg {}
+
+  /** The external editor has failed. */
+  record NotEdited(String reason) implements Msg {}
+
   /** A window with the focus has drawn new events. Those that have scrolled by stay unread. */
   record Drawn() implements Msg {}
 

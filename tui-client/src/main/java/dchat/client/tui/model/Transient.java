@@ -4,6 +4,7 @@ import dchat.client.unicode.Sanitizer;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The notices that go once they are outdated. A pane has at most one of each kind. */
 public enum Transient {
@@ -14,7 +15,17 @@ public enum Transient {
   /** Goes when there is a leader again. */
   NO_LEADER(Line.Kind.WARNING),
   /** The connection or the leader is back. Goes after a minute, or with the connection. */
-  RECOVERY(Line.Kind.NOTE);
+  RECOVERY(Line.Kind.NOTE),
+  /** How to confirm leaving. Goes when the time for that is over. */
+  LEAVING(Line.Kind.NOTE),
+  /** The same, if leaving would lose something. */
+  LEAVING_WITH_LOSS(Line.Kind.WARNING),
+  /** How to get back a text that wasn't posted. Goes when the reader enters another line. */
+  DECLINED(Line.Kind.NOTE),
+  /** What to do with a message that is held back. Goes when it is edited, sent or dropped. */
+  HELD_BACK(Line.Kind.NOTE),
+  /** How to go on after signing out. Goes when the reader has done that. */
+  SIGNED_OUT(Line.Kind.NOTE);
 
   private static final Duration RECOVERY_TIME = Duration.ofMinutes(1);
 
@@ -61,15 +72,26 @@ public enum Transient {
     Place left = before.chat().place();
     Model model = left.equals(after.chat().place()) ? after : without(after, left, HINT::marks);
     for (Pane pane : after.visible()) {
-      model = without(model, pane.place(), line -> isOutdated(line, after));
+      model = without(model, pane.place(), line -> isOutdated(line, before, after));
     }
     return model;
   }
 
-  private static boolean isOutdated(Line line, Model model) {
-    return NO_LEADER.marks(line) && model.link().leaderless(model.now()).isZero()
-        || RECOVERY.marks(line)
-            && (!model.link().isConnected() || line.at().plus(RECOVERY_TIME).isBefore(model.now()));
+  private static boolean isOutdated(Line line, Model before, Model model) {
+    return line.isLocal()
+        && Stream.of(values()).anyMatch(kind -> kind.marks(line) && kind.isOver(line, before, model));
+  }
+
+  private boolean isOver(Line line, Model before, Model model) {
+    return switch (this) {
+      case HINT, AWAY, DECLINED -> false;
+      case NO_LEADER -> model.link().leaderless(model.now()).isZero();
+      case RECOVERY ->
+          !model.link().isConnected() || line.at().plus(RECOVERY_TIME).isBefore(model.now());
+      case LEAVING, LEAVING_WITH_LOSS -> !model.ui().isQuitting(model.now());
+      case HELD_BACK -> model.outbox().rejected() < Math.max(1, before.outbox().rejected());
+      case SIGNED_OUT -> model.identity().locked().isEmpty();
+    };
   }
 
   /** Returns the same model if nothing goes, so that the screen isn't drawn again. */

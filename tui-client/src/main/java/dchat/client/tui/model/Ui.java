@@ -1,6 +1,7 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param awaited the request that may still move the keyboard, because no key was pressed since
  * @param search the results from which the reader last opened a message
  * @param rooms the rows of the list of conversations when the mouse was last used there
+ * @param chord the pane as it was before the last key, if that was {@code ^X}
  */
 public record Ui(
     Size size,
@@ -25,7 +27,11 @@ public record Ui(
     Role role,
     Gaze gaze,
     Optional<Mode.Choosing> search,
-    List<ConversationId> rooms) {
+    List<ConversationId> rooms,
+    Optional<Pane> chord) {
+  /** A second attempt to leave within this time ends the chat. */
+  private static final Duration CHANGE_OF_MIND = Duration.ofSeconds(10);
+
   /** The size of the screen in cells; at least 1 each. */
   public record Size(int columns, int rows) {
     public Size {
@@ -64,62 +70,85 @@ public record Ui(
         new Role(false, false, false),
         Gaze.AWAY,
         Optional.empty(),
-        List.of());
+        List.of(),
+        Optional.empty());
+  }
+
+  /** Returns whether another attempt to leave would end the chat. */
+  public boolean isQuitting(Instant now) {
+    return quitAsked.plus(CHANGE_OF_MIND).isAfter(now);
   }
 
   public Ui size(int columns, int rows) {
     Size next = new Size(columns, rows);
     return new Ui(
-        next, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, search, rooms);
+        next, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, search, rooms,
+        chord);
   }
 
   public Ui sidebars(Sidebars next) {
     return new Ui(
-        size, next, settings, touched, quitAsked, alerts, awaited, role, gaze, search, rooms);
+        size, next, settings, touched, quitAsked, alerts, awaited, role, gaze, search, rooms,
+        chord);
   }
 
   public Ui quitAsked(Instant asked) {
     return new Ui(
-        size, sidebars, settings, touched, asked, alerts, awaited, role, gaze, search, rooms);
+        size, sidebars, settings, touched, asked, alerts, awaited, role, gaze, search, rooms,
+        chord);
   }
 
   public Ui alerts(Alerts next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, next, awaited, role, gaze, search, rooms);
+        size, sidebars, settings, touched, quitAsked, next, awaited, role, gaze, search, rooms,
+        chord);
   }
 
   public Ui touched(Instant at) {
     return new Ui(
-        size, sidebars, settings, at, quitAsked, alerts, awaited, role, gaze, search, rooms);
+        size, sidebars, settings, at, quitAsked, alerts, awaited, role, gaze, search, rooms,
+        chord);
   }
 
   public Ui settings(Settings next) {
     return new Ui(
-        size, sidebars, next, touched, quitAsked, alerts, awaited, role, gaze, search, rooms);
+        size, sidebars, next, touched, quitAsked, alerts, awaited, role, gaze, search, rooms,
+        chord);
   }
 
   public Ui role(Role next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, alerts, awaited, next, gaze, search, rooms);
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, next, gaze, search, rooms,
+        chord);
   }
 
   public Ui awaited(Optional<String> request) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, alerts, request, role, gaze, search, rooms);
+        size, sidebars, settings, touched, quitAsked, alerts, request, role, gaze, search, rooms,
+        chord);
   }
 
   public Ui gaze(Gaze next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, next, search, rooms);
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, next, search, rooms,
+        chord);
   }
 
   public Ui search(Optional<Mode.Choosing> next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, next, rooms);
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, next, rooms,
+        chord);
+  }
+
+  public Ui chord(Optional<Pane> next) {
+    return new Ui(
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, search, rooms,
+        next);
   }
 
   public Ui rooms(List<ConversationId> next) {
     return new Ui(
-        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, search, next);
+        size, sidebars, settings, touched, quitAsked, alerts, awaited, role, gaze, search, next,
+        chord);
   }
 }

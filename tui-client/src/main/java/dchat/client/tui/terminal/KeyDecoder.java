@@ -40,7 +40,7 @@ final class KeyDecoder {
   private final Background background = new Background();
   private byte[] rest = {};
 
-  /** Whether the last byte was an ESC that passed for the key. It may have begun an answer. */
+  /** Whether an ESC or ESC [ has just passed for a key. It may have begun an answer. */
   private boolean followsEscape;
 
   private boolean pasting;
@@ -86,6 +86,11 @@ final class KeyDecoder {
     return background.palette();
   }
 
+  /** Returns the terminal's reports since the last call. */
+  List<Background.Report> reports() {
+    return background.reports();
+  }
+
   /** Decodes the waiting bytes as complete, because no more have arrived for a while. */
   List<Msg> flush() {
     return decode(rest, true);
@@ -100,7 +105,7 @@ final class KeyDecoder {
         break;
       }
       at += used;
-      followsEscape = complete && bytes[at - 1] == ESC;
+      followsEscape = complete && (bytes[at - 1] == ESC || used == 2 && bytes[at - 1] == '[');
     }
     endOfText();
     rest = Arrays.copyOfRange(bytes, at, bytes.length);

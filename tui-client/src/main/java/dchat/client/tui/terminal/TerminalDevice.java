@@ -19,8 +19,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -51,10 +51,11 @@ public final class TerminalDevice implements AutoCloseable {
   /** How long the answer about the background may be on its way over a slow connection. */
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Marks pastes, and reports whether the window has the keyboard. */
-  private static final String REPORTS_ON = "\u001b[?2004h\u001b[?1004h";
+  /** Marks pastes, and reports changes of the focus and between dark and light. */
+  private static final String REPORTS_ON = "\u001b[?2004h\u001b[?1004h\u001b[?2031h";
 
-  private static final String REPORTS_OFF = "\u001b[?2004l\u001b[?1004l";
+  private static final String REPORTS_OFF = "\u001b[?2004l\u001b[?1004l\u001b[?2031l";
+  private static final String ASK_STATUS = "\u001b[5n";
 
   /** Reports presses of buttons, to which the wheel belongs. */
   private static final String MOUSE_ON = "\u001b[?1000h\u001b[?1006h";
@@ -74,12 +75,23 @@ public final class TerminalDevice implements AutoCloseable {
   private static final String UPDATE_BEGINS = "\u001b[?2026h\u001b[?25l";
   private static final String UPDATE_ENDS = "\u001b[?25h\u001b[?2026l";
 
+  /** Who reads the keys. */
+  private enum Owner {
+    CHAT,
+    /** The chat reads up to the answer to {@link #ASK_STATUS}. */
+    CHANGING,
+    OTHER
+  }
+
   private final Tty tty;
   private final boolean hasLines = Shell.hasBlockCharacters() && seemsUtf8();
   private Theme theme = Theme.NONE;
   private Palette palette = Palette.NONE;
   private Optional<Palette> reported = Optional.empty();
-  private OptionalLong askedAt = OptionalLong.empty();
+  private long askedAt;
+  private int unanswered;
+  private boolean isBackgroundDue = true;
+  private Owner owner = Owner.CHAT;
   private final ExitHook exitHook;
   private Optional<Frame> shown = Optional.empty();
   private String title = "";
@@ -123,14 +135,13 @@ public final class TerminalDevice implements AutoCloseable {
     Palette wanted = theme.palette(reported, System.getenv());
     if (wanted != palette) {
       palette = wanted;
-      forget();
+      shown = Optional.empty();
     }
-    if (restored || shown.filter(frame::equals).isPresent()) {
+    if (!isOurs() || shown.filter(frame::equals).isPresent()) {
       return;
     }
-    if (theme == Theme.AUTO && askedAt.isEmpty()) {
-      askedAt = OptionalLong.of(System.nanoTime());
-      tty.write(Osc.ASK_BACKGROUND);
+    if (isBackgroundDue) {
+      askBackground();
     }
     tty.write((printing ? ALTERNATE_SCREEN + MOUSE_ON : "") + UPDATE_BEGINS);
     printing = false;
@@ -153,16 +164,17 @@ public final class TerminalDevice implements AutoCloseable {
    * it, so a selection gets no extra line breaks.
    */
   public synchronized void print(String text) throws IOException {
-    if (!restored && !printing) {
+    if (isOurs() && !printing) {
       printing = true;
-      forget();
+      shown = Optional.empty();
       tty.write(MOUSE_OFF + NORMAL_SCREEN + text.replace("\n", "\r\n"));
       tty.flush();
     }
   }
 
-  /** Draws the next frame completely. */
+  /** Draws the next frame completely, and asks for the background again. */
   public synchronized void forget() {
+    isBackgroundDue = true;
     shown = Optional.empty();
   }
 
@@ -185,7 +197,7 @@ public final class TerminalDevice implements AutoCloseable {
 
   /** Sets the title of the window. */
   public synchronized void title(String text) throws IOException {
-    if (!restored && !text.equals(title)) {
+    if (isOurs() && !text.equals(title)) {
       title = text;
       tty.write(Osc.title(text));
       tty.flush();
@@ -200,7 +212,30 @@ public final class TerminalDevice implements AutoCloseable {
     tty.restoreTerminalSettings();
     // The whole job, because the shell waits for the program that it has started.
     Shell.succeeds("kill -TSTP 0");
+    resume();
+  }
+
+  /** Leaves screen and keys to another program until {@link #resume}. Notifications still work. */
+  public synchronized void lend() throws IOException {
+    owner = Owner.CHANGING;
+    tty.end(selecting);
+    // A blocked read can't be interrupted, and would take the program's first key. The answer to
+    // this request ends the read instead.
+    askedAt = System.nanoTime();
+    tty.write(ASK_STATUS);
+    tty.flush();
+    await(() -> owner == Owner.OTHER);
+    owner = Owner.OTHER;
+    tty.exitPrivateMode();
+    tty.restoreTerminalSettings();
+  }
+
+  /** Takes over the terminal again, in whatever state another program has left it. */
+  public synchronized void resume() throws IOException {
+    tty.restoreTerminalSettings();
     tty.takeKeys();
+    owner = Owner.CHAT;
+    notifyAll();
     tty.begin();
     selecting = false;
     printing = false;
@@ -217,13 +252,31 @@ public final class TerminalDevice implements AutoCloseable {
 
   /** Keeps the terminal while an answer may be on its way, which the shell would take for keys. */
   private synchronized void awaitAnswer() {
-    if (askedAt.isPresent() && reported.isEmpty()) {
-      try {
-        TimeUnit.NANOSECONDS.timedWait(
-            this, askedAt.getAsLong() + ANSWER_NANOS - System.nanoTime());
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+    await(() -> unanswered == 0);
+  }
+
+  /** Gives up some time after the last request, because not every terminal answers. */
+  private synchronized void await(BooleanSupplier isAnswered) {
+    try {
+      while (!isAnswered.getAsBoolean() && System.nanoTime() - askedAt < ANSWER_NANOS) {
+        TimeUnit.NANOSECONDS.timedWait(this, askedAt + ANSWER_NANOS - System.nanoTime());
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized boolean isOurs() {
+    return !restored && owner == Owner.CHAT;
+  }
+
+  private synchronized void askBackground() throws IOException {
+    if (isOurs() && theme == Theme.AUTO) {
+      isBackgroundDue = false;
+      askedAt = System.nanoTime();
+      unanswered++;
+      tty.write(Osc.ASK_BACKGROUND);
+      tty.flush();
     }
   }
 
@@ -234,7 +287,9 @@ public final class TerminalDevice implements AutoCloseable {
     }
     restored = true;
     try {
-      tty.end(selecting);
+      if (owner == Owner.CHAT) {
+        tty.end(selecting);
+      }
       tty.close();
     } catch (IOException | IllegalStateException e) {
       // The terminal was closed, or the library's own hook was faster. There is nothing left to
@@ -247,7 +302,7 @@ public final class TerminalDevice implements AutoCloseable {
    * them. The next key switches them on again.
    */
   private synchronized void select(boolean now) throws IOException {
-    if (restored || selecting == now) {
+    if (!isOurs() || selecting == now) {
       return;
     }
     selecting = now;
@@ -255,15 +310,26 @@ public final class TerminalDevice implements AutoCloseable {
     tty.flush();
   }
 
-  /** Draws the screen again if the terminal has just reported its background. */
-  private synchronized void adopt(Optional<Palette> latest) throws IOException {
-    boolean isNews = !latest.equals(reported);
-    reported = latest;
-    if (isNews) {
-      notifyAll();
-      if (shown.isPresent()) {
-        draw(shown.get(), theme);
+  private synchronized void adopt(Background.Report report, Optional<Palette> latest)
+      throws IOException {
+    switch (report) {
+      // The report names the desktop's preference, which the background may not follow.
+      case CHANGE -> askBackground();
+      case STATUS -> owner = owner == Owner.CHANGING ? Owner.OTHER : owner;
+      case COLOUR -> {
+        unanswered = Math.max(0, unanswered - 1);
+        reported = latest;
+        if (shown.isPresent()) {
+          draw(shown.get(), theme);
+        }
       }
+    }
+    notifyAll();
+  }
+
+  private synchronized void awaitKeyboard() throws InterruptedException {
+    while (owner == Owner.OTHER) {
+      wait();
     }
   }
 
@@ -274,7 +340,12 @@ public final class TerminalDevice implements AutoCloseable {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
         List<Msg> messages = decoder.feed(buffer, n);
         messages.stream().map(msg -> checkFocus(msg, System.getenv())).forEach(events);
-        adopt(decoder.palette());
+        for (Background.Report report : decoder.reports()) {
+          adopt(report, decoder.palette());
+        }
+        if (messages.contains(new Msg.Focused(true))) {
+          askBackground();
+        }
         if (decoder.wantsMouse()) {
           select(true);
         } else if (!messages.isEmpty()) {
@@ -283,8 +354,9 @@ public final class TerminalDevice implements AutoCloseable {
         if (decoder.isIncomplete() && !comesSoon(in)) {
           decoder.flush().forEach(events);
         }
+        awaitKeyboard();
       }
-    } catch (IOException e) {
+    } catch (IOException | InterruptedException e) {
       // Treat an error like the end of the input.
     }
     events.accept(new Msg.Closed());

@@ -12,6 +12,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.Transient;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.outbox.Review;
 import dchat.client.unicode.Sanitizer;
@@ -184,8 +185,9 @@ final class Audiences {
         model.outbox().find(id).filter(p -> p.review() == Review.PAGE_QUESTION).isPresent();
     Review next = pages ? Review.DUE : Review.DONE;
     String retry = pages ? "asks again" : "sends it";
-    return change(model, id, p -> isAsked(p) ? p.review(next).rejected(p.waitingFor()) : p)
-        .note("not sent: /edit changes it, /retry " + retry + ", /drop discards it");
+    return Transient.HELD_BACK.show(
+        change(model, id, p -> isAsked(p) ? p.review(next).rejected(p.waitingFor()) : p),
+        "not sent: /edit changes it, /retry " + retry + ", /drop discards it");
   }
 
   private static Model change(Model model, String id, UnaryOperator<Pending> change) {

@@ -71,6 +71,11 @@ public final class Keys {
   }
 
   private Step handle(Model before, Key key) {
+    Optional<Step> chord =
+        key.equals(Key.control('e')) ? EditorChord.complete(before) : Optional.empty();
+    if (chord.isPresent()) {
+      return chord.get();
+    }
     int covered =
         key.name() == Key.Name.PAGE_DOWN && before.pane().mode() instanceof Mode.Typing
             ? scrolling.covered(before)
@@ -203,7 +208,7 @@ public final class Keys {
       case "_" -> Step.of(edit(model, Fences.remove(pane.editor())));
       case "o" -> MessageLinks.openLast(model, picker);
       case "t" -> ThreadPanes.toggle(model, picker);
-      case "x" -> Step.of(picker.open(Prompts.withoutAbout(model)));
+      case "x" -> Step.of(picker.open(Prompts.withoutAbout(EditorChord.begin(model))));
       case "n" -> Step.of(Rooms.enter(model, model.listing().neighbour(1)));
       case "p" -> Step.of(Rooms.enter(model, model.listing().neighbour(-1)));
       default -> Step.of(edited(model, key));
@@ -262,7 +267,7 @@ public final class Keys {
     boolean isMessage =
         model.pane().about().stream().allMatch(about -> about.act() == Mode.Act.REPLY);
     boolean mayPost = DirectMessages.obstacle(model, model.chat().current()).isEmpty();
-    return isTyped && isMessage && mayPost && Slash.mayBeSlip(text)
+    return isTyped && isMessage && mayPost && Slash.mayBeSlip(text) && !Slash.isPastedCode(input)
         ? Step.of(Prompts.ask(taken(model, input.kept()), new Question.Slip(input)))
         : post(model);
   }
@@ -322,7 +327,8 @@ public final class Keys {
   /** Takes a line out of the input. The Up key brings it back. */
   private static Model taken(Model model, String text) {
     Pane pane = model.pane().history(model.pane().history().add(text));
-    return Transient.HINT.remove(model.pane(pane.editor(pane.editor().cleared())));
+    Model cleared = model.pane(pane.editor(pane.editor().cleared()));
+    return Transient.HINT.remove(Transient.DECLINED.remove(cleared));
   }
 
   private Step tab(Model model, int step) {

@@ -4,14 +4,11 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Gaze;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.Transient;
 import dchat.client.tui.model.Ui;
-import java.time.Duration;
 
 /** Ends the chat, after a warning if something would be lost. */
 final class Leaving {
-  /** A second attempt to leave within this time ends the chat. */
-  private static final Duration CHANGE_OF_MIND = Duration.ofSeconds(10);
-
   private Leaving() {}
 
   /** Leaves at the second attempt. */
@@ -19,7 +16,8 @@ final class Leaving {
     if (wantsToLeave(model)) {
       return quit(model);
     }
-    return Step.of(model.note(leaving(model) + "^C again leaves").ui(asked(model)));
+    return Step.of(
+        Transient.LEAVING.show(model, leaving(model) + "^C again leaves").ui(asked(model)));
   }
 
   /** Leaves at once, unless something would be lost. */
@@ -28,7 +26,8 @@ final class Leaving {
     if (losesNothing || wantsToLeave(model)) {
       return quit(model);
     }
-    return Step.of(model.warning(leaving(model) + "repeat to leave anyway").ui(asked(model)));
+    String warning = leaving(model) + "repeat to leave anyway";
+    return Step.of(Transient.LEAVING_WITH_LOSS.show(model, warning).ui(asked(model)));
   }
 
   /** The key that quits must not read the messages above the screen. */
@@ -41,7 +40,7 @@ final class Leaving {
   }
 
   private static boolean wantsToLeave(Model model) {
-    return Duration.between(model.ui().quitAsked(), model.now()).compareTo(CHANGE_OF_MIND) < 0;
+    return model.ui().isQuitting(model.now());
   }
 
   private static String leaving(Model model) {

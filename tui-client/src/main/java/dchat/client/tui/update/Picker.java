@@ -93,7 +93,7 @@ final class Picker {
     List<Line> shown = port.shown().isEmpty() ? port.touched() : port.shown();
     return target(model, line -> true, Comparator.comparing(shown::contains))
         .map(line -> show(model, line.index()))
-        .orElseGet(() -> model.error("there is no message here"));
+        .orElseGet(() -> model.hint("there is no message here"));
   }
 
   /** Goes to a message. A reply is shown in its thread. */

@@ -23,6 +23,7 @@ import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.Transient;
 import dchat.client.tui.text.LongText;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.unicode.Sanitizer;
@@ -206,7 +207,7 @@ final class Prompts {
       case Question.SendUnencrypted s -> model.note("the password was not sent");
       case Question.GoOn _ -> model.note("nothing was changed");
       case Question.Notify(String id, String warning) -> Audiences.refused(model, id);
-      case Question.Slip s -> model.note("not sent; Up brings the text back");
+      case Question.Slip s -> Transient.DECLINED.show(model, "not sent; Up brings the text back");
       case Question.Copy c -> model.note("not forwarded");
       case Question.Block _, Question.Open _, Question.TakeBack _ -> model;
       case Question.Paste(String text, String warning) -> insert(model, text);

@@ -24,6 +24,7 @@ import dchat.client.tui.model.PaneChanges;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.RoomChanges;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.Transient;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.view.Timeline;
 import java.util.List;
@@ -96,10 +97,9 @@ final class SigningIn {
   }
 
   private static Model forget(Model model, Identity.Why why) {
-    return model
-        .away()
-        .identity(new Identity.Locked(why, false))
-        .note("signed out; /login signs in again, /name NAME continues as a guest, /quit leaves");
+    return Transient.SIGNED_OUT.show(
+        model.away().identity(new Identity.Locked(why, false)),
+        "signed out; /login signs in again, /name NAME continues as a guest, /quit leaves");
   }
 
   /** {@code /passwd}. */

@@ -15,6 +15,7 @@ import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Gaze;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.LentDraft;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Lines;
 import dchat.client.tui.model.Link;
@@ -145,6 +146,9 @@ public final class Update {
       case Msg.Pasted(String text) -> Pasting.paste(model, text);
       case Msg.Focused(boolean here, boolean isReliable) ->
           here ? attend(model, isReliable) : Step.of(model.ui(model.ui().gaze(Gaze.AWAY)));
+      case Msg.Edited(LentDraft draft, String text) ->
+          Step.of(draft.returned(Moves.touched(model), text));
+      case Msg.NotEdited(String reason) -> Step.of(model.hint(reason + "; the draft is unchanged"));
       case Msg.Drawn() -> Step.of(Seen.drawn(model));
       case Msg.Resized(int columns, int rows) -> Step.of(scrolling.resize(model, columns, rows));
       case Msg.Tick(Instant now) -> onTick(Notifications.cancelSeen(model, timeline), now);

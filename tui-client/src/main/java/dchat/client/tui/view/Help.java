@@ -43,6 +43,7 @@ public final class Help {
           new Entry("Alt-r", "go back to where you were before a jump"),
           new Entry("Alt-/ or /search", "return to the search results"),
           new Entry("Alt-c, ^_", "start a code block, or make a paste one; remove its backticks"),
+          new Entry("^X ^E", "write the message in $VISUAL or $EDITOR"),
           new Entry("//text", "send text that looks like a command"),
           new Entry("Up Down, ^R", "earlier input; search it"),
           new Entry("^A ^E ^B ^F Alt-b Alt-f", "move in the line"),

@@ -250,6 +250,22 @@ class KeyDecoderTest {
     assertThat(decoder.palette().orElse(null)).isEqualTo(palette);
   }
 
+  @ParameterizedTest
+  @CsvSource({"?997;1n, CHANGE", "?997;2n, CHANGE", "0n, STATUS"})
+  void a_report_is_never_typed_wherever_it_pauses(String end, Background.Report kind) {
+    String report = "\u001b[" + end;
+    for (int pause = 1; pause <= report.length(); pause++) {
+      List<Msg> all = new ArrayList<>(feed("a" + report.substring(0, pause)));
+      all.addAll(decoder.flush());
+      all.addAll(feed(report.substring(pause) + "b"));
+
+      // The first two bytes are also keys.
+      all.removeAll(pause <= 2 ? List.of(key(Key.Name.ESCAPE), key(Key.alt("["))) : List.of());
+      assertThat(all).containsExactly(key(Key.ofChar("a")), key(Key.ofChar("b")));
+      assertThat(decoder.reports()).containsExactly(kind);
+    }
+  }
+
   @Test
   void keys_that_begin_like_the_answer_still_arrive() {
     assertThat(feed("]11;a")).hasSize(5);

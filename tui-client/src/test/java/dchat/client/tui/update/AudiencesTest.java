@@ -90,6 +90,13 @@ class AudiencesTest {
   }
 
   @Test
+  void the_advice_about_a_refused_message_goes_with_that_message() {
+    c.enter("@here lunch");
+    assertThat(reaches(MANY).enter("n").screen()).contains("/edit changes it");
+    assertThat(c.enter("/drop").screen()).doesNotContain("/edit changes it");
+  }
+
+  @Test
   void the_question_waits_for_a_pause_and_keeps_the_next_draft() {
     c.enter("@here lunch").type("and th");
     assertThat(reaches(MANY).model.pane().mode()).isInstanceOf(Mode.Typing.class);

@@ -55,6 +55,22 @@ class SlashQuestionTest {
     assertThat(c.screen()).contains("/dm.bob isn't a command", "#general", "as a file? y/n");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/* a\n b */", "/**\n * a", "/usr/bin/deploy --now\nexit 1\n"})
+  void pasted_lines_that_begin_with_a_comment_or_a_path_are_sent_at_once(String text) {
+    c.send(new Msg.Pasted(text)).press(Key.Name.ENTER);
+    var say = (Command.Say) c.model.outbox().pending().getFirst().command();
+    assertThat(say.text()).isEqualTo(text.strip());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/dm.bob a\nb", "/DM/bob a\nb", "/md.bob a\nb", "/var/log\n"})
+  void a_pasted_slip_or_single_line_still_asks(String text) {
+    c.send(new Msg.Pasted(text)).press(Key.Name.ENTER);
+    assertThat(c.screen()).contains("isn't a command");
+    assertThat(c.model.outbox().pending()).isEmpty();
+  }
+
   @Test
   void a_pipe_is_not_asked() {
     c.unwatched();
