@@ -146,9 +146,9 @@ public record Layout(
     return timelineEnd() - timelineColumn();
   }
 
-  /** Returns the width of the timeline's rows. A small screen with rooms has no right margin. */
+  /** Returns the width of the timeline's rows. A screen of about 80 columns has no right margin. */
   int rowWidth() {
-    boolean isTight = columns < COLUMNS_FOR_MARGIN && roomsWidth > 0;
+    boolean isTight = columns < COLUMNS_FOR_MARGIN && !isNarrow();
     return timelineWidth() - (isTight ? 0 : 1);
   }
 

@@ -94,6 +94,14 @@ class TimelineTest {
     assertThat(lastRows()).containsExactly("14:00 " + name, "      hello");
   }
 
+  @Test
+  void without_the_rooms_short_and_long_texts_share_a_column_beside_full_names() {
+    TestClient small = TestClient.live(80, 24).press(Key.Name.F7);
+    small.people(new DisplayNames(Map.of("bob", new DisplayName("Robert Lindqvist", false))));
+    small.said("bob", "general", "Short").said("bob", "general", "Long " + "word ".repeat(20));
+    assertThat(small.screen()).containsPattern("(?m)^.{24}Short").containsPattern("(?m)^.{24}Long");
+  }
+
   private List<String> lastRows() {
     return lastMessage().stream()
         .map(row -> row.spans().stream().map(Row.Span::text).collect(Collectors.joining()))
