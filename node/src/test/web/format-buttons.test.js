@@ -139,6 +139,9 @@ test('formats respect the markup that is there', () => {
     ['Link', '«• a **b**»', '• [a **b**](https://example.org)'],
     ['Link', '**a «b** c»', '[**a b** c](https://example.org)'],
     ['Code', 'run «»', 'run ``'],
+    ['List', '/dm bob«»', '/dm bob • '],
+    ['Link', '```\na«»\n```', '```\na\n```'],
+    ['Link', '`a«»b`', '`ab`'],
     ['Code', '«»', '```\n\n```\n'],
   ])
     assert.equal(pressed(label, marked), expected, marked);

@@ -420,7 +420,7 @@ test('Enter confirms a large audience, but not a page', async () => {
     const props = { model, pane: model.pane, chat: model.chats['#general'], actions };
     const completion = { takes: () => false, isInCode: () => false };
     const enter = { key: 'Enter', currentTarget: { value: '' }, preventDefault() {} };
-    Composer.prototype.key.call({ props, state: {}, completion, send() {} }, enter);
+    Composer.prototype.key.call({ props, state: {}, completion, followCursor() {}, send() {} }, enter);
     return sent.includes('confirm');
   }
   assert.equal(confirms({ notified: 30 }), true);

@@ -125,9 +125,28 @@ test('texts that only look unfinished are sent as typed', () => {
   }
 });
 
+test('signs that the writer has typed stay, wherever the cursor is', () => {
+  for (const marked of ['for _,|_ in x', '2 ** 3|** 2', 'split on `,|`', '1. How many?\n42.|']) {
+    const written = page(marked.replace('|', ''));
+    written.input.setSelectionRange(marked.indexOf('|'), marked.indexOf('|'));
+    written.type(' ');
+    written.key('End');
+    assert.deepEqual([written.input.value, written.stored], Array(2).fill(marked.replace('|', ' ')));
+  }
+});
+
+test('an empty block stays while the cursor goes to its language', () => {
+  const written = after([['press', 'Code']]);
+  written.input.setSelectionRange(0, 0);
+  written.composer.followCursor();
+  assert.equal(written.input.value, '```\n\n```\n');
+});
+
 test('a list goes on with its numbers, and with the dash that the writer types', () => {
   const line = (text) => [['type', text], ['key', 'Shift+Enter']];
   assert.equal(after([...line('9. a'), ...line('b')]).input.value, '9. a\n10. b\n11. ');
   assert.equal(after([...line('9. a'), ...line('b')]).stored, '9. a\n10. b\n');
   assert.equal(after([...line('- a'), ['type', '- b']]).stored, '- a\n- b');
+  assert.equal(after([...line('1. a'), ['type', '2. b']]).stored, '1. a\n2. b');
+  assert.equal(after([['press', 'List'], ['type', '3. Mai']]).stored, '• 3. Mai');
 });

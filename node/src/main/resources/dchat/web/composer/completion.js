@@ -146,13 +146,12 @@ export class Completion {
 
   /** @param {HTMLTextAreaElement} input @param {'**' | '_' | '```'} sign */
   format(input, sign) {
+    if (sign === '```') this.composer.endFormats();
     const { value, selectionStart: start, selectionEnd: end } = input;
     const offered = start === end && switchOf(this.composer.lastPaste, value);
     input.focus();
-    this.composer.edit(
-      input,
-      sign === '```' ? offered || toggledBlock(value, start, end) : switched(value, start, end, sign),
-    );
+    if (sign === '```' && offered) this.composer.edit(input, offered);
+    else this.composer.mark(input, sign === '```' ? toggledBlock(value, start, end) : switched(value, start, end, sign));
   }
 
   /** Whether Enter adds a line here. @param {HTMLTextAreaElement} input */

@@ -12,6 +12,7 @@ import { Away, Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong
 import { Completion } from './completion.js';
 import { applied, changeTo, formatsEnded, nextItem, settled, withOneSign } from './cursor.js';
 import { loadFormatRow } from './format-row.js';
+import { blockAt } from './markup.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
@@ -38,6 +39,7 @@ export class Composer extends Component {
     /** @type {State} */ this.state = { problem: '' };
     this.completion = new Completion(this);
     /** The input after the last key, and the draft that it means. */ this.last = { value: '', at: 0, draft: '' };
+    /** Whether a button or its shortcut has written into this input. Otherwise all signs are the writer's own, and stay. */ this.hasMarkup = false;
     /** @type {HTMLTextAreaElement | null} */ this.input = null;
     /** @type {HTMLInputElement | null} */ this.chooser = null;
     /** The text isn't an attribute, because an earlier one would replace what was typed since the last painting. */
@@ -77,7 +79,7 @@ export class Composer extends Component {
       unconfirmed && h(SlipQuestion, { text: unconfirmed, answer: (isYes) => this.answerSlip(isYes) }),
       h(FormatOffer, { offer: offerOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(this.input?.value ?? text),
-      !unconfirmed && formats && h(formats, { composer: this, text }),
+      !unconfirmed && formats && h(formats, { key: pane.visit, composer: this, text }),
       h('textarea', {
         id: inputId(pane.id),
         rows: 1,
@@ -131,6 +133,7 @@ export class Composer extends Component {
     // The old draft may lack the last keys, which must not follow into another conversation or to another person.
     const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || (text !== draftIn(old).text && text !== this.draft());
     if (this.input && replaced && text !== this.input.value) this.input.value = text;
+    if (old.pane.visit !== pane.visit) this.hasMarkup = false;
     if (this.state.unconfirmed && (old.pane.visit !== pane.visit || this.state.unconfirmed !== this.ready(this.draft()))) this.setState({ unconfirmed: '' });
     if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me) || (model.me?.token && !old.model.me?.token)) {
       this.completion.close();
@@ -163,8 +166,9 @@ export class Composer extends Component {
     }
     // Undo selects the restored text, which the next key would replace.
     if (text === this.plainPaste && !this.editing) input.selectionStart = input.selectionEnd;
+    if (!text) this.hasMarkup = false;
     const at = input.selectionStart;
-    this.last = { value: text, at, draft: at === input.selectionEnd ? applied(text, settled(text, at)) : text };
+    this.last = { value: text, at, draft: this.hasMarkup && at === input.selectionEnd ? applied(text, settled(text, at)) : text };
     actions.dispatch({ type: 'draft', chat: chat.key, text: this.last.draft });
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.
@@ -183,7 +187,8 @@ export class Composer extends Component {
     const { input, last } = this;
     if (!input || input.value === this.draft()) return;
     const { value, selectionStart: start, selectionEnd: end } = input;
-    if (start !== last.at || end !== last.at) this.edit(input, changeTo(value, last.draft, start, end));
+    const { from = last.at, to = last.at } = blockAt(value, last.at) ?? {};
+    if (start < from || end > to) this.edit(input, changeTo(value, last.draft, start, end));
   }
 
   /** @param {KeyboardEvent & {currentTarget: HTMLTextAreaElement}} event */
@@ -292,7 +297,7 @@ export class Composer extends Component {
       actions.dialog({ kind: 'delete-message', chat: chat.key, line: chat.lines.find(({ id }) => id === about.line.id) ?? about.line });
       return;
     }
-    const command = about?.act === 'edit' ? { text: typed } : parse(typed, this.pastedWord);
+    const command = this.meaningOf(typed);
     // Commands such as /unarchive work in an archived room.
     if (obstacle(model, chat.key, actions.thread) && ('text' in command || chat.gone || model.me?.ended)) {
       this.input.parentElement?.querySelector('.obstacle')?.animate([{ outline: '3px solid currentColor' }, {}], 600);
@@ -314,6 +319,12 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.input.value = actions.draft(chat.key);
+    this.hasMarkup = false;
+  }
+
+  /** Returns the message or the command that a finished text is. @param {string} typed */
+  meaningOf(typed) {
+    return draftIn(this.props).about?.act === 'edit' ? { text: typed } : parse(typed, this.pastedWord);
   }
 
   /** Returns a text as it is sent. @param {string} text */
@@ -326,7 +337,7 @@ export class Composer extends Component {
     const input = /** @type {HTMLTextAreaElement} */ (event.currentTarget);
     const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
     // No format spans lines.
-    if (text.includes('\n')) this.editAtCursor(formatsEnded);
+    if (text.includes('\n')) this.endFormats();
     if (text.trim().startsWith('//') && !input.selectionStart) this.pastedWord = text.trim().split(/\s/)[0];
     for (const name of text.split(':')) this.completion.typedNames.delete(name);
     const fence = fenceFor(input, text);
@@ -361,18 +372,28 @@ export class Composer extends Component {
 
   /** @param {InputEvent} event */
   breakLine(event) {
-    const hasEnded = this.editAtCursor(formatsEnded);
+    const hasEnded = this.endFormats();
     // Somebody who writes Markdown without the buttons types the next dash, too.
     const continues = this.state.formats && this.editAtCursor(nextItem);
     if (hasEnded || continues) event.preventDefault();
     if (hasEnded && !continues && this.input) replaceText(this.input, '\n');
   }
 
+  endFormats() {
+    return this.hasMarkup && this.editAtCursor(formatsEnded);
+  }
+
+  /** Applies the edit of a button or a shortcut. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */
+  mark(input, edit) {
+    this.hasMarkup = true;
+    this.edit(input, edit);
+  }
+
   /** Returns whether there was something to edit. @param {typeof formatsEnded} editAt */
   editAtCursor(editAt) {
     const { input } = this;
     const edit = input && input.selectionStart === input.selectionEnd && editAt(input.value, input.selectionStart);
-    if (edit) this.edit(input, edit);
+    if (edit) this.mark(input, edit);
     return Boolean(edit);
   }
 
@@ -383,7 +404,7 @@ export class Composer extends Component {
     input.setSelectionRange(start, end);
     this.typed(input, true);
     this.editing = false;
-    if (start === input.value.length) input.scrollTop = input.scrollHeight;
+    if (!/\n./.test(input.value.slice(start))) input.scrollTop = input.scrollHeight;
   }
 }
 

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Markup that is still being written at the cursor, such as "**urgent |**" or an empty item. The input has it as typed,
+ * The buttons' markup that is still being written at the cursor, such as "**urgent |**" or an empty item. The input has it as typed,
  * and the draft has it finished, so a preview, a reload and Send all get the same message. Pure.
  *
  * @typedef {{sign: string, words: string}} Span   words: up to the next opening sign, or to the cursor
@@ -24,6 +24,9 @@ const edit = (from, to, text, after = '') => ({
   end: from + text.length,
 });
 
+/** @param {string} before */
+const beginsWord = (before) => BEFORE.test(before.replace(/[*_~]+$/, '').slice(-1));
+
 /**
  * Returns the formats whose closing signs follow the cursor, the outermost first.
  *
@@ -43,7 +46,7 @@ export function openAt(text, at) {
   for (const sign of closing.match(/\*\*|~~|./g) ?? []) {
     let index = head.length;
     do index = free.slice(0, index).lastIndexOf(sign);
-    while (index >= 0 && sign !== '`' && !BEFORE.test(free.slice(0, index).match(/([^*_~])[*_~]*$/)?.[1] ?? ''));
+    while (index >= 0 && sign !== '`' && !beginsWord(free.slice(Math.max(0, index - 6), index)));
     if (index < 0) return undefined;
     spans.unshift({ sign, words: head.slice(index + sign.length) });
     head = head.slice(0, index);
@@ -97,14 +100,16 @@ export function nextItem(text, at) {
 /** Keeps only the writer's own sign if the item has one already. @param {string} text @param {number} at */
 export function withOneSign(text, at) {
   const line = lineBefore(text, at);
-  const [sign = '', indent] = line.match(ITEM) ?? [];
+  const [sign = '', indent, bullet] = line.match(ITEM) ?? [];
   const own = line.slice(sign.length);
-  return sign && /^[-*•] $/.test(own) && !blockAt(text, at) ? edit(at - line.length, at, indent + own) : undefined;
+  const isTwice = sign && (bullet ? /^[-*•] $/ : /^\d+\. $/).test(own);
+  return isTwice && !blockAt(text, at) ? edit(at - line.length, at, indent + own) : undefined;
 }
 
 /** Ends the formats at the cursor, and removes an empty block, item or quote there. @param {string} text @param {number} at */
 export function settled(text, at) {
-  const ended = formatsEnded(text, at) ?? edit(at - lineBefore(text, at).length, at, lineBefore(text, at));
+  const line = lineBefore(text, at);
+  const ended = formatsEnded(text, at) ?? edit(at - line.length, at, line);
   const block = text.startsWith('\n```', at) && blockAt(text, at);
   if (block && !block.code.trim()) return edit(block.from, block.to + Number(text[block.to] === '\n'), '');
   // A number or a dash may be a whole message.

@@ -4,12 +4,13 @@
 /** @type {any} */ (globalThis).formatButtons = (/** @type {typeof import('./format-row.js').TOOLS} */ tools) => {
   /** @typedef {(text: string, start: number, end: number) => import('./markup.js').Edit} Format */
   /** @typedef {{composer: import('./composer.js').Composer, text: string}} Props */
-  const { Component, h, commandKey, content, everybody, isTooLong, isTouch, parse } = tools.page;
+  const { Component, h, commandKey, content, everybody, isTooLong, isTouch } = tools.page;
   const { afterCommand, applied, blockAt, blocksIn, formatEnded, nextItem, openAt, switched, toggledBlock, widened } =
     tools.markup;
   const { linesOf, wordsOf } = tools.parser;
 
   const LINK = /\[([^[\]\n]*)\]\((?:https?:\/\/|mailto:)(?:[^\s()]|\([^\s()]*\))*\)/g;
+  const CODE = /`([^`\n]+)`/g;
   /** The parser's limit for the text of a link. */
   const MAX_LABEL = 200;
 
@@ -55,8 +56,9 @@
     const change = (/** @type {string} */ line) =>
       line.replace(pattern, (_, lead) => lead + (removes ? '' : sign));
     const written = lines.map(({ line, counts }) => (counts ? change(line) : line)).join('\n');
-    const edit = replaced(from, to, '', written, '');
-    const cursor = Math.max(from, start + written.length - (to - from));
+    // The sign must not become part of a command's first word.
+    const edit = replaced(from, to, /\S/.test(text[from - 1] ?? '') ? ' ' : '', written, '');
+    const cursor = Math.max(from, start + edit.text.length - (to - from));
     return start === end ? { ...edit, start: cursor, end: cursor } : edit;
   };
 
@@ -96,10 +98,15 @@
     return replaced(from, to, `${space}[${words}](${url})`, '', '');
   }
 
-  /** Leaves only the words of the link at the selection, if there is one. @param {string} text @param {number} start @param {number} end */
+  /** Leaves only the words of a link or of code. @param {RegExpExecArray} found */
+  const unwrapped = (found) => replaced(found.index, found.index + found[0].length, '', found[1], '');
+
+  /** Removes the link at the selection, and leaves code alone. Elsewhere, the writer must be asked. @param {string} text @param {number} start @param {number} end */
   function unlinked(text, start, end) {
     const found = around(text, LINK, start, end);
-    return found && replaced(found.index, found.index + found[0].length, '', found[1], '');
+    if (blockAt(text, start) || (!found && start === end && around(text, CODE, start, end)))
+      return replaced(start, end, '', text.slice(start, end), '');
+    return found && unwrapped(found);
   }
 
   /** Words in a line get backticks, and anything else becomes a block. At the end of code, the cursor leaves it. @type {Format} */
@@ -110,8 +117,8 @@
     if (block) return toggledBlock(text, start, end);
     const ended = start === end && formatEnded(text, start, '`');
     if (ended) return ended;
-    const found = around(text, /`([^`\n]+)`/g, start, end);
-    if (found) return replaced(found.index, found.index + found[0].length, '', found[1], '');
+    const found = around(text, CODE, start, end);
+    if (found) return unwrapped(found);
     const [first, last] = afterCommand(text, start, end);
     const [from, to] = trimmed(text, first, last);
     const [top, bottom] = wholeLines(text, from, to);
@@ -174,7 +181,7 @@
   /** Shows the message as readers will see it. @param {Props} props */
   function preview({ composer, text }) {
     const { model } = composer.props;
-    const message = !isTooLong(text) && parse(composer.ready(text));
+    const message = !isTooLong(text) && composer.meaningOf(composer.ready(text));
     if (!message || !('text' in message) || !message.text) return null;
     const mentions = everybody(model).map(({ name }) => name.toLowerCase());
     // What was typed last is in view.
@@ -202,7 +209,7 @@
       if (format !== code) composer.editAtCursor((text, at) => formatEnded(text, at, '`'));
       const { value, selectionStart: start, selectionEnd: end } = input;
       const edit = format(value, start, end);
-      if (edit) return composer.edit(input, edit);
+      if (edit) return composer.mark(input, edit);
       const words = value.slice(...labelAt(value, start, end));
       this.setState({ words }, () => input.parentElement?.querySelector('form')?.querySelector('input')?.focus());
     }

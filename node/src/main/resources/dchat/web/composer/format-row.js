@@ -10,11 +10,10 @@ import { scriptUrl } from '../page/scripts.js';
 import { applied, formatEnded, nextItem, openAt, switched } from './cursor.js';
 import { isTooLong } from './long-text.js';
 import { afterCommand, blockAt, blocksIn, toggledBlock, widened } from './markup.js';
-import { parse } from './writing.js';
 
 /** What the buttons' script uses. It can't import anything, because it isn't part of the bundle. */
 export const TOOLS = {
-  page: { Component, h, commandKey, content, everybody, isTooLong, isTouch, parse },
+  page: { Component, h, commandKey, content, everybody, isTooLong, isTouch },
   markup: { afterCommand, applied, blockAt, blocksIn, formatEnded, nextItem, openAt, switched, toggledBlock, widened },
   parser: { linesOf, wordsOf },
 };

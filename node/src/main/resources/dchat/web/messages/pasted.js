@@ -29,8 +29,8 @@ const CERTAINLY_LOG = new RegExp(String.raw`^${STAMP}.{0,40}\b(?:${LEVEL})\b`);
 const COLUMNS = /\S(?: {3,}|\t)\S|[^\s.!?] {2}\S/;
 
 /** Converters put several spaces after the sign of an item or a quote. */
-const SIGN = /^\s*(?:[-*>]|\d{1,9}\.)\s+/;
-const BULLET = /^\s*•\s/;
+const SIGN = /^[ \t]*(?:[-*>]|\d{1,9}\.)[ \t]+/;
+const BULLET = /^[ \t]*•[ \t]/;
 
 const ROW = /^\|.*\|\s*$/;
 const RULER = /^\|(?: *:?-+:? *\|)+\s*$/;

@@ -123,7 +123,7 @@ class CodeTest {
     assertThat(
             Languages.PATTERN
                 .replace("\\", "")
-                .replaceAll("\\(\\?i:|\\|\\)(?s).*", "")
+                .replaceAll(" \\?\\(\\?i:|\\|\\)(?s).*", "")
                 .split("\\|"))
         .containsExactly(lists.replaceAll("[',]", "").strip().split("\\s+"));
   }
