@@ -3,7 +3,20 @@
  * steps. `writer.test.js` takes them in a stand-in for the input, and `BrowserComposerIT` in Chromium.
  */
 
-const WORDS = ['doors', 'close', 'well-known', 'größe', 'it’s', 'done.', 'why?', 'Note:', 'a_b', '3.5', 'yes,', '(soon)'];
+const WORDS = [
+  'doors',
+  'close',
+  'well-known',
+  'größe',
+  'it’s',
+  'done.',
+  'why?',
+  'Note:',
+  'a_b',
+  '3.5',
+  'yes,',
+  '(soon)',
+];
 const LOOKS = { bold: 'Bold', italic: 'Italic', struck: 'Strikethrough' };
 const BUTTONS = { item: 'List', quote: 'Quote' };
 const ADDRESSES = {
@@ -19,7 +32,11 @@ export function writing(seed) {
   const below = (limit) => (state = (state * 48271) % 2147483647) % limit;
   const any = (all) => all[below(all.length)];
   const some = (most, make) => Array.from({ length: 1 + below(most) }, make);
-  const shuffled = (all) => all.flatMap((one) => [[below(100), one]]).sort(([a], [b]) => a - b).map(([, one]) => one);
+  const shuffled = (all) =>
+    all
+      .flatMap((one) => [[below(100), one]])
+      .sort(([a], [b]) => a - b)
+      .map(([, one]) => one);
 
   const message = some(4, () => ({
     kind: any(['plain', 'plain', 'item', 'item', 'quote', 'block']),

@@ -23,7 +23,10 @@ function page(draft = '') {
     attached: () => [],
     draft: () => '',
   };
-  Object.assign(composer, { props: { model, actions, chat: model.chats['#general'], pane: model.pane }, setState() {} });
+  Object.assign(composer, {
+    props: { model, actions, chat: model.chats['#general'], pane: model.pane },
+    setState() {},
+  });
   Object.assign(composer.completion, { suggest() {}, close() {} });
   composer.state.formats = FormatRow;
   const input = (composer.input = {
@@ -61,7 +64,8 @@ function page(draft = '') {
     composer,
     input,
     type: (text) => [...text].forEach((letter) => insert(letter)),
-    paste: (text) => byDefault('paste', { clipboardData: { getData: (type) => (type === 'text/plain' ? text : '') } }, text),
+    paste: (text) =>
+      byDefault('paste', { clipboardData: { getData: (type) => (type === 'text/plain' ? text : '') } }, text),
     key: (name) => keys[name](),
     select: (length) => move(input.selectionEnd - length, input.selectionEnd),
     press: (label) => row.apply(FORMATS.find(([name]) => name === label)[2]),
@@ -84,7 +88,14 @@ const read = (text) =>
     kind,
     ...pieces
       .filter((piece) => piece.kind !== 'sign')
-      .flatMap((piece) => (piece.text.match(/\S+/g) ?? []).map((word) => [word, ...piece.looks, piece.kind === 'code' && 'code', piece.url]))
+      .flatMap((piece) =>
+        (piece.text.match(/\S+/g) ?? []).map((word) => [
+          word,
+          ...piece.looks,
+          piece.kind === 'code' && 'code',
+          piece.url,
+        ]),
+      )
       .map((parts) => parts.filter(Boolean).join('|')),
   ]);
 
@@ -143,10 +154,19 @@ test('an empty block stays while the cursor goes to its language', () => {
 });
 
 test('a list goes on with its numbers, and with the dash that the writer types', () => {
-  const line = (text) => [['type', text], ['key', 'Shift+Enter']];
+  const line = (text) => [
+    ['type', text],
+    ['key', 'Shift+Enter'],
+  ];
   assert.equal(after([...line('9. a'), ...line('b')]).input.value, '9. a\n10. b\n11. ');
   assert.equal(after([...line('9. a'), ...line('b')]).stored, '9. a\n10. b\n');
   assert.equal(after([...line('- a'), ['type', '- b']]).stored, '- a\n- b');
   assert.equal(after([...line('1. a'), ['type', '2. b']]).stored, '1. a\n2. b');
-  assert.equal(after([['press', 'List'], ['type', '3. Mai']]).stored, '• 3. Mai');
+  assert.equal(
+    after([
+      ['press', 'List'],
+      ['type', '3. Mai'],
+    ]).stored,
+    '• 3. Mai',
+  );
 });

@@ -151,7 +151,8 @@ export class Completion {
     const offered = start === end && switchOf(this.composer.lastPaste, value);
     input.focus();
     if (sign === '```' && offered) this.composer.edit(input, offered);
-    else this.composer.mark(input, sign === '```' ? toggledBlock(value, start, end) : switched(value, start, end, sign));
+    else
+      this.composer.mark(input, sign === '```' ? toggledBlock(value, start, end) : switched(value, start, end, sign));
   }
 
   /** Whether Enter adds a line here. @param {HTMLTextAreaElement} input */

@@ -53,8 +53,7 @@
         return { line, counts: !isCode && (all.length === 1 || Boolean(line.trim())) };
       });
     const removes = lines.every(({ line, counts }) => !counts || /^\D/.test(line.match(pattern)?.[2] ?? ''));
-    const change = (/** @type {string} */ line) =>
-      line.replace(pattern, (_, lead) => lead + (removes ? '' : sign));
+    const change = (/** @type {string} */ line) => line.replace(pattern, (_, lead) => lead + (removes ? '' : sign));
     const written = lines.map(({ line, counts }) => (counts ? change(line) : line)).join('\n');
     // The sign must not become part of a command's first word.
     const edit = replaced(from, to, /\S/.test(text[from - 1] ?? '') ? ' ' : '', written, '');
@@ -187,7 +186,10 @@
     // What was typed last is in view.
     const ref = (/** @type {Element | null} */ box) => {
       const { input } = composer;
-      if (box && input) queueMicrotask(() => (box.scrollTop = (box.scrollHeight * input.selectionEnd) / input.value.length - box.clientHeight / 2));
+      if (box && input)
+        queueMicrotask(
+          () => (box.scrollTop = (box.scrollHeight * input.selectionEnd) / input.value.length - box.clientHeight / 2),
+        );
     };
     return h(
       'div',

@@ -8,7 +8,10 @@ import { FENCE } from '../messages/pasted.js';
 import { parse } from './writing.js';
 
 /** Unlike in a message, a block in a draft may lack its end. */
-const BLOCKS = new RegExp(String.raw`${FENCE}(?<head> ?[\w+#-]* ?\n|[\w+#-]*$)?(?<code>[^]*?)(?<tail>\n?\k<fence>|$)`, 'g');
+const BLOCKS = new RegExp(
+  String.raw`${FENCE}(?<head> ?[\w+#-]* ?\n|[\w+#-]*$)?(?<code>[^]*?)(?<tail>\n?\k<fence>|$)`,
+  'g',
+);
 
 const HEAD = new RegExp(`^(?:${LANGUAGE}|)$`, 'i');
 

@@ -140,7 +140,11 @@ export class Folding extends Component {
         h('div', null, element),
         excerpts,
         button(showAll(line.code?.trimEnd().split('\n').length ?? 0)),
-        h('p', { class: 'cited end', ...(!line.table && OUTPUT) }, ending(end, line.table ? '' : lastLineOf(line.code ?? ''))),
+        h(
+          'p',
+          { class: 'cited end', ...(!line.table && OUTPUT) },
+          ending(end, line.table ? '' : lastLineOf(line.code ?? '')),
+        ),
       );
     };
     return h(

@@ -98,7 +98,14 @@ export function foldOf(lines, isForReader) {
     const own = pieces.filter(({ line }) => line === block);
     return endBetween(own[0].to, own[own.length - 1].to);
   };
-  return { count, mentions: mentions.length, excerpts, end: endBetween(0, text.length), endOf, lastLine: lastLineOf(text) };
+  return {
+    count,
+    mentions: mentions.length,
+    excerpts,
+    end: endBetween(0, text.length),
+    endOf,
+    lastLine: lastLineOf(text),
+  };
 }
 
 /**

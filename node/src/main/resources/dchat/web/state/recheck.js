@@ -58,8 +58,9 @@ const HANDLERS = {
     );
     // The stream may have brought a new conversation since.
     const stays = Object.entries(model.chats).flatMap(([key, chat]) => {
-      if (chat.kind === 'room' || listed[key] || chat.lastIndex > cursor) return [[key, chat.unlistedAt ? { ...chat, unlistedAt: undefined } : chat]];
-      return isOpen(model, key) || hasText(model, key) ? [[key, { ...chat, unlistedAt: cursor }]] : [];
+      if (chat.kind === 'room' || listed[key] || chat.lastIndex > cursor)
+        return [[key, chat.unlistedAt ? { ...chat, unlistedAt: undefined } : chat]];
+      return isOpen(model, chat.key) || hasText(model, chat.key) ? [[key, { ...chat, unlistedAt: cursor }]] : [];
     });
     const isRenamed = Object.keys(listed).some((key) => !model.chats[key]);
     return [{ ...model, chats: { ...listed, ...Object.fromEntries(stays) } }, isRenamed ? [RECOUNT] : []];

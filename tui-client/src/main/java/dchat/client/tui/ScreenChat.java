@@ -146,8 +146,11 @@ public final class ScreenChat {
 
   private void apply(Msg msg, TerminalDevice device, Effects effects) throws IOException {
     if (editor.isPresent()
-        && (msg instanceof Msg.Pressed || msg instanceof Msg.Pasted || msg instanceof Msg.Focused)) {
-      // Input that was read just before the editor started must not send the draft or read messages.
+        && (msg instanceof Msg.Pressed
+            || msg instanceof Msg.Pasted
+            || msg instanceof Msg.Focused)) {
+      // Input that was read just before the editor started must not send the draft or read
+      // messages.
       return;
     }
     if (msg instanceof Msg.Edited || msg instanceof Msg.NotEdited) {

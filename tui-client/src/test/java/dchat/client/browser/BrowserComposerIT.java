@@ -150,7 +150,8 @@ class BrowserComposerIT {
   /** Takes the steps of {@code writer.js} with real keys. */
   private static void assertWritersGetWhatTheyMeant(Page page) throws IOException {
     String writer = Files.readString(Path.of("../node/src/test/web/writer.js"));
-    String script = "seed => { " + writer.replace("export ", "") + " return JSON.stringify(writing(seed)); }";
+    String script =
+        "seed => { " + writer.replace("export ", "") + " return JSON.stringify(writing(seed)); }";
     for (int seed = 1; seed <= 5; seed++) {
       JsonNode writing = new ObjectMapper().readTree((String) page.evaluate(script, seed));
       writing.path("steps").forEach(step -> take(page, step));
@@ -166,7 +167,12 @@ class BrowserComposerIT {
   }
 
   private static List<String> wordsOf(JsonNode writing) {
-    return writing.path("lines").valueStream().flatMap(line -> line.valueStream().skip(1)).map(JsonNode::asText).toList();
+    return writing
+        .path("lines")
+        .valueStream()
+        .flatMap(line -> line.valueStream().skip(1))
+        .map(JsonNode::asText)
+        .toList();
   }
 
   private static void take(Page page, JsonNode step) {
@@ -177,7 +183,9 @@ class BrowserComposerIT {
       case "press" -> page.getByRole(AriaRole.TOOLBAR).getByLabel(detail).click();
       // In a narrow input, End would only go to the end of a row.
       case "key" -> page.keyboard().press(detail.equals("End") ? "Control+End" : detail);
-      case "select" -> IntStream.range(0, step.path(1).asInt()).forEach(_ -> page.keyboard().press("Shift+ArrowLeft"));
+      case "select" ->
+          IntStream.range(0, step.path(1).asInt())
+              .forEach(_ -> page.keyboard().press("Shift+ArrowLeft"));
       case "link" -> {
         press(page, "Link");
         assertThat(page.locator(".linking input").first()).isFocused();

@@ -45,7 +45,8 @@ public record FoldCase(
   private static Stream<String> lines(JsonNode part) {
     if (part.has("length")) {
       int length = part.path("length").asInt();
-      return Stream.of((part.path("line").asText() + " and so on".repeat(length)).substring(0, length));
+      return Stream.of(
+          (part.path("line").asText() + " and so on".repeat(length)).substring(0, length));
     }
     return part.isTextual()
         ? Stream.of(part.asText())

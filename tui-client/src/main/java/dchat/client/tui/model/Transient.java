@@ -79,7 +79,8 @@ public enum Transient {
 
   private static boolean isOutdated(Line line, Model before, Model model) {
     return line.isLocal()
-        && Stream.of(values()).anyMatch(kind -> kind.marks(line) && kind.isOver(line, before, model));
+        && Stream.of(values())
+            .anyMatch(kind -> kind.marks(line) && kind.isOver(line, before, model));
   }
 
   private boolean isOver(Line line, Model before, Model model) {

@@ -106,8 +106,7 @@ public record Ui(
 
   public Ui touched(Instant at) {
     return new Ui(
-        size, sidebars, settings, at, quitAsked, alerts, awaited, role, gaze, search, rooms,
-        chord);
+        size, sidebars, settings, at, quitAsked, alerts, awaited, role, gaze, search, rooms, chord);
   }
 
   public Ui settings(Settings next) {

@@ -113,7 +113,8 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     }
     List<String> lines = List.of(code.replaceFirst("\n ++\\z", "").split("\n", -1));
     String spaces = " ".repeat(indent);
-    int common = lines.stream().allMatch(one -> one.isBlank() || one.startsWith(spaces)) ? indent : 0;
+    int common =
+        lines.stream().allMatch(one -> one.isBlank() || one.startsWith(spaces)) ? indent : 0;
     return lines.stream()
         .map(one -> one.substring(Math.min(common, one.length())))
         .collect(Collectors.joining("\n"));

@@ -40,7 +40,9 @@ public record Piece(Kind kind, String text, Set<Look> looks, String target) {
   /** Returns the pieces of a link's text. A URL in it stays as it was typed, and is no link. */
   public List<Piece> label() {
     return Emphasis.in(Token.inProse(text, KnownNames.NOTHING, false)).stream()
-        .map(piece -> piece.kind == Kind.LINK ? new Piece(Kind.WORDS, piece.text, piece.looks) : piece)
+        .map(
+            piece ->
+                piece.kind == Kind.LINK ? new Piece(Kind.WORDS, piece.text, piece.looks) : piece)
         .toList();
   }
 

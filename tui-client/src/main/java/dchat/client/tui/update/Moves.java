@@ -22,7 +22,8 @@ final class Moves {
 
   /** Records a key, which ends the wait. */
   static Model touched(Model model) {
-    return model.ui(model.ui().touched(model.now()).awaited(Optional.empty()).chord(Optional.empty()));
+    return model.ui(
+        model.ui().touched(model.now()).awaited(Optional.empty()).chord(Optional.empty()));
   }
 
   static boolean isAwaited(Model model, String request) {
