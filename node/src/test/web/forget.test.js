@@ -215,6 +215,19 @@ test('an open conversation with an erased person leaves the list with its reader
   assert.equal(after(page.model, { type: 'open', chat: '#general' }).chats['@dan'], undefined);
 });
 
+for (const open of ['@dan', '#general'])
+  test(`a draft follows an erased person to the new name, as after a reload, while ${open} is open`, async (context) => {
+    const known = withChat(opened({ me: MEMBER }), '@dan', { lastIndex: 3, conversationId: 2 });
+    const model = after(known, { type: 'open', chat: open }, { type: 'draft', chat: '@dan', text: 'half' });
+    const dms = [{ user: 'account-17', lastIndex: 3, conversationId: 2 }];
+    const page = pageWith(context, model, { messages: [], dms, cursor: 9 });
+    page.receive('erased', { index: 9 });
+    await page.pass(30);
+    const { chats, drafts, pane } = page.model;
+    assert.deepEqual([chats['@dan'], Object.keys(drafts)], [undefined, ['@account-17']]);
+    assert.equal(pane.chat, open.replace('dan', 'account-17'));
+  });
+
 test('a conversation that begins during an erasure stays in the list', async (context) => {
   const model = withChat(opened({ me: MEMBER }), '@eve', { lastIndex: 10 });
   const page = pageWith(context, model, { messages: [line(1), line(2)] });

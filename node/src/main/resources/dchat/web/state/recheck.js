@@ -5,6 +5,7 @@
  * answer.
  *
  * @typedef {(line: {index?: number}) => boolean} IsAffected
+ * @typedef {{user: string, lastIndex: number, conversationId?: number}} Listed   a direct conversation
  * @import { Call } from '../api/calls.js'
  * @import { Handlers } from '../app/update.js'
  * @import { Key } from './conversation.js'
@@ -15,13 +16,14 @@ import { api } from '../api/calls.js';
 import { hasText } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
 import { RECOUNT } from '../reading/counts.js';
+import { followRenames } from '../rooms/renaming.js';
 import { withoutErasedReplies } from '../threads/threads.js';
 import { directKey } from './conversation.js';
 import { forget, listedIn, singleCopies } from './forget.js';
 import { asLine, replayed } from './lines.js';
 import { newChat, reloaded, withChat } from './model.js';
 import { inLines, pageReader } from './pages.js';
-import { isOpen, openThread, withThread } from './panes.js';
+import { isOpen, openThread, withPane, withThread } from './panes.js';
 
 /** A large erasure sends several events a second, and a node that has taken over a crowd is busy. */
 const PAUSE = 10_000;
@@ -52,18 +54,27 @@ const HANDLERS = {
   },
   forget: (model, { chat, id }) => forget(model, (key, message) => key === chat && message.id === id),
   /** A conversation with an erased person has another name now, or is gone. */
-  directs(model, /** @type {{cursor: number, dms: {user: string, lastIndex: number}[]}} */ { cursor, dms }) {
+  directs(model, /** @type {{cursor: number, dms: Listed[]}} */ { cursor, dms }) {
     const listed = Object.fromEntries(
-      dms.map(({ user, lastIndex }) => [directKey(user), { ...newChat(directKey(user)), lastIndex }]),
+      dms.map(({ user, lastIndex, conversationId }) => [directKey(user), { ...newChat(directKey(user)), lastIndex, conversationId }]),
     );
+    /** @param {import('./model.js').Chat} [chat] */
+    const successorOf = (chat) =>
+      chat?.kind === 'direct' && !listed[chat.key]
+        ? Object.values(listed).find(({ conversationId }) => conversationId && conversationId === chat.conversationId)
+        : undefined;
     // The stream may have brought a new conversation since.
-    const stays = Object.entries(model.chats).flatMap(([key, chat]) => {
-      if (chat.kind === 'room' || listed[key] || chat.lastIndex > cursor)
-        return [[key, chat.unlistedAt ? { ...chat, unlistedAt: undefined } : chat]];
-      return isOpen(model, chat.key) || hasText(model, chat.key) ? [[key, { ...chat, unlistedAt: cursor }]] : [];
+    const stays = Object.values(model.chats).flatMap((chat) => {
+      const { kind, key, lastIndex, unlistedAt } = chat;
+      if (kind === 'room' || listed[key] || lastIndex > cursor)
+        return [[key, unlistedAt ? { ...chat, unlistedAt: undefined } : chat]];
+      const isInUse = !successorOf(chat) && (isOpen(model, key) || hasText(model, key));
+      return isInUse ? [[key, { ...chat, unlistedAt: cursor }]] : [];
     });
-    const isRenamed = Object.keys(listed).some((key) => !model.chats[key]);
-    return [{ ...model, chats: { ...listed, ...Object.fromEntries(stays) } }, isRenamed ? [RECOUNT] : []];
+    const next = followRenames({ ...model, chats: { ...listed, ...Object.fromEntries(stays) } });
+    const open = successorOf(model.chats[model.pane.chat])?.key;
+    const [shown, commands] = open ? reloaded(withPane(next, { chat: open }), open) : [next, []];
+    return [shown, Object.keys(listed).some((key) => !model.chats[key]) ? [...commands, RECOUNT] : commands];
   },
 };
 
