@@ -50,6 +50,11 @@
 
   const isFiltered = (part) => all('[type=search], .filters select', part).some((field) => field.value);
 
+  /** A new page lacks what was entered in a form and not saved. */
+  const edited = new WeakSet();
+  document.addEventListener('input', ({ target }) => edited.add(target), true);
+  const isEdited = (part) => all('form :is(input, select, textarea)', part).some((field) => edited.has(field));
+
   /** Returns lines of text for each part of the page. */
   walk.shown = () => {
     if (document.querySelector(LOST_ROOM)) return '{}';
@@ -63,7 +68,7 @@
       parts[name] = [...all('.top', pane).map(lineOf), ...timeline(pane)];
     }
     for (const part of all('aside, .admin .sheet'))
-      if (!isIn(NOT_COMPARED, part) && !isFiltered(part))
+      if (!isIn(NOT_COMPARED, part) && !isFiltered(part) && !isEdited(part))
         parts[part.localName === 'aside' ? 'panel' : 'admin'] = linesOf(part);
     return JSON.stringify(parts);
   };
