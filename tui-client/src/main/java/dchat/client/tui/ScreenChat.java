@@ -94,10 +94,11 @@ public final class ScreenChat {
         }
       } finally {
         // Also after a fault, so that the next start brings back what was typed.
-        effects.finish(model);
-        if (editor.isPresent()) {
-          editor.get().stop();
+        if (editor.isPresent()
+            && editor.get().stop() instanceof Msg.Edited(LentDraft draft, String text)) {
+          model = draft.returned(model, text);
         }
+        effects.finish(model);
       }
     }
   }
