@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { update } from './app/update.js';
 import { linesOf } from './messages/format.js';
 import { MEMBER, opened } from './sample.js';
 import { writing } from './writer.js';
@@ -144,6 +145,23 @@ test('signs that the writer has typed stay, wherever the cursor is', () => {
     written.key('End');
     assert.deepEqual([written.input.value, written.stored], Array(2).fill(marked.replace('|', ' ')));
   }
+});
+
+test('a list that was typed by hand leaves the code in it alone', () => {
+  const written = after([['type', '- a'], ['key', 'Shift+Enter'], ['type', '`cut -d x`']]);
+  written.input.setSelectionRange(written.input.value.length - 1, written.input.value.length - 1);
+  written.key('Backspace');
+  assert.equal(written.stored, '- a\n- `cut -d `');
+});
+
+test('a draft remembers that the buttons have written into it', () => {
+  const model = update(opened({ me: MEMBER }), { type: 'draft', chat: '#general', text: '**a**', hasMarkup: true })[0];
+  const written = page();
+  written.composer.props.model = model;
+  written.composer.take(written.input);
+  written.input.setSelectionRange(3, 3);
+  written.type(' ');
+  assert.equal(written.stored, '**a** ');
 });
 
 test('an empty block stays while the cursor goes to its language', () => {

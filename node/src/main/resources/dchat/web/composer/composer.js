@@ -46,6 +46,7 @@ export class Composer extends Component {
     this.take = (/** @type {HTMLTextAreaElement | null} */ input) => {
       this.input = input;
       if (input) input.value = draftIn(this.props).text;
+      this.hasMarkup = Boolean(draftIn(this.props).hasMarkup);
     };
   }
 
@@ -133,7 +134,7 @@ export class Composer extends Component {
     // The old draft may lack the last keys, which must not follow into another conversation or to another person.
     const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || (text !== draftIn(old).text && text !== this.draft());
     if (this.input && replaced && text !== this.input.value) this.input.value = text;
-    if (old.pane.visit !== pane.visit) this.hasMarkup = false;
+    if (replaced) this.hasMarkup = Boolean(draftIn(this.props).hasMarkup);
     if (this.state.unconfirmed && (old.pane.visit !== pane.visit || this.state.unconfirmed !== this.ready(this.draft()))) this.setState({ unconfirmed: '' });
     if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me) || (model.me?.token && !old.model.me?.token)) {
       this.completion.close();
@@ -166,10 +167,11 @@ export class Composer extends Component {
     }
     // Undo selects the restored text, which the next key would replace.
     if (text === this.plainPaste && !this.editing) input.selectionStart = input.selectionEnd;
-    if (!text) this.hasMarkup = false;
+    // Redo may bring the markup back.
+    if (!text && !literal) this.hasMarkup = false;
     const at = input.selectionStart;
     this.last = { value: text, at, draft: this.hasMarkup && at === input.selectionEnd ? applied(text, settled(text, at)) : text };
-    actions.dispatch({ type: 'draft', chat: chat.key, text: this.last.draft });
+    actions.dispatch({ type: 'draft', chat: chat.key, text: this.last.draft, hasMarkup: this.hasMarkup });
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.
     if (literal) this.completion.close();
@@ -393,8 +395,12 @@ export class Composer extends Component {
   editAtCursor(editAt) {
     const { input } = this;
     const edit = input && input.selectionStart === input.selectionEnd && editAt(input.value, input.selectionStart);
-    if (edit) this.mark(input, edit);
-    return Boolean(edit);
+    if (!edit) return false;
+    // A new item is finished while it is empty, but the rest of a list that was typed by hand stays the writer's own.
+    const { hasMarkup } = this;
+    this.mark(input, edit);
+    this.hasMarkup = hasMarkup;
+    return true;
   }
 
   /** Applies an edit without completing names or emoji in it. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */

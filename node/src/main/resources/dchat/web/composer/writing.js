@@ -30,6 +30,9 @@ import { homeOf } from '../accounts/limited.js';
 /** @param {Model} model @param {Key} [chat] @returns {Draft} */
 export const draftOf = (model, chat = model.pane.chat, pane = MAIN) => model.drafts[draftKey(chat, pane)] ?? { text: '' };
 
+/** @param {Draft} draft @param {string} text @param {boolean} [isMarked] @returns {Draft} */
+const withText = ({ hasMarkup, ...draft }, text, isMarked) => ({ ...draft, text, ...(isMarked && { hasMarkup: true }) });
+
 /** @param {Model} model @param {Key} chat @param {string} pane @param {Draft} draft @returns {Model} */
 function withDraft(model, chat, pane, draft) {
   const key = draftKey(chat, pane);
@@ -224,9 +227,9 @@ const AT_END = { atEnd: true, jump: null, start: null, screen: null, held: false
 /** @type {Record<string, (model: Model, message: any) => Model | Result>} */
 export const WRITING = {
   /** A slash command is removed from the input after it has led elsewhere. */
-  draft: (model, { pane, chat, text }) => [
+  draft: (model, { pane, chat, text, hasMarkup }) => [
     // Typing cancels a link that is still loading, which would take the rest of the sentence to another conversation.
-    withoutLeft(withDraft(text && model.linked ? { ...model, linked: 0 } : model, chat, pane, { ...draftOf(model, chat, pane), text }), chat),
+    withoutLeft(withDraft(text && model.linked ? { ...model, linked: 0 } : model, chat, pane, withText(draftOf(model, chat, pane), text, hasMarkup)), chat),
     isMessage(text) && !obstacle(model, chat, threadOf(pane)) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat, thread: threadOf(pane) }] : [],
   ],
 
