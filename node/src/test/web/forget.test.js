@@ -228,6 +228,14 @@ for (const open of ['@dan', '#general'])
     assert.equal(pane.chat, open.replace('dan', 'account-17'));
   });
 
+test('a direct conversation without messages leaves the list with its reader, as after a reload', () => {
+  const visiting = after(opened({ me: MEMBER }), { type: 'open', chat: '@dan' });
+  const left = (change) => after(withChat(visiting, '@dan', change), { type: 'open', chat: '#general' }).chats['@dan'];
+  assert.equal(left({ older: false }), undefined);
+  assert.ok(left({ older: false, lines: [line(3)] }));
+  assert.ok(left({ older: true }), 'its messages may not be loaded yet');
+});
+
 test('a conversation that begins during an erasure stays in the list', async (context) => {
   const model = withChat(opened({ me: MEMBER }), '@eve', { lastIndex: 10 });
   const page = pageWith(context, model, { messages: [line(1), line(2)] });

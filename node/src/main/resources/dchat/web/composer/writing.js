@@ -134,10 +134,14 @@ export function lost(before, key, gone) {
   return { ...model, chats };
 }
 
+/** Whether a node wouldn't list this direct conversation. @param {import('../state/model.js').Chat} chat */
+const isUnlisted = ({ kind, lines, older, live, lastIndex, unlistedAt = -1 }) =>
+  lastIndex <= unlistedAt || (kind === 'direct' && live && !older && !lines.length && !lastIndex);
+
 /** A pane has left a conversation, which may be gone or archived. @param {Model} model @param {Key} key @returns {Model} */
 export function withoutLeft(model, key) {
   const left = isOpen(model, key) ? null : model.chats[key];
-  if (left && (left.gone || left.archived || left.lastIndex <= (left.unlistedAt ?? -1)) && !hasText(model, left.key)) {
+  if (left && (left.gone || left.archived || isUnlisted(left)) && !hasText(model, left.key)) {
     const { [left.key]: gone, ...chats } = model.chats;
     return { ...model, chats };
   }
