@@ -122,7 +122,10 @@ test('going back retraces jumps into other conversations', () => {
 
 test('going back skips a room that has been deleted since', () => {
   const elsewhere = land(after(inMiddle(), open('#ops', { line: line(70, { room: 'ops' }) })), 70, 70, true);
-  const [deleted] = receive(after(elsewhere, open('@bob', { line: line(71) })), ['room_delete', { index: 72, room: 'ops' }]);
+  const [deleted] = receive(after(elsewhere, open('@bob', { line: line(71) })), [
+    'room_delete',
+    { index: 72, room: 'ops' },
+  ]);
   assert.equal(after(deleted, { type: 'back' }).pane.chat, '#general');
 });
 

@@ -148,7 +148,11 @@ test('signs that the writer has typed stay, wherever the cursor is', () => {
 });
 
 test('a list that was typed by hand leaves the code in it alone', () => {
-  const written = after([['type', '- a'], ['key', 'Shift+Enter'], ['type', '`cut -d x`']]);
+  const written = after([
+    ['type', '- a'],
+    ['key', 'Shift+Enter'],
+    ['type', '`cut -d x`'],
+  ]);
   written.input.setSelectionRange(written.input.value.length - 1, written.input.value.length - 1);
   written.key('Backspace');
   assert.equal(written.stored, '- a\n- `cut -d `');

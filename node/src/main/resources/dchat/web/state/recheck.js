@@ -56,7 +56,10 @@ const HANDLERS = {
   /** A conversation with an erased person has another name now, or is gone. */
   directs(model, /** @type {{cursor: number, dms: Listed[]}} */ { cursor, dms }) {
     const listed = Object.fromEntries(
-      dms.map(({ user, lastIndex, conversationId }) => [directKey(user), { ...newChat(directKey(user)), lastIndex, conversationId }]),
+      dms.map(({ user, lastIndex, conversationId }) => [
+        directKey(user),
+        { ...newChat(directKey(user)), lastIndex, conversationId },
+      ]),
     );
     /** @param {import('./model.js').Chat} [chat] */
     const successorOf = (chat) =>
