@@ -24,8 +24,8 @@ const edit = (from, to, text, after = '') => ({
   end: from + text.length,
 });
 
-/** @param {string} before */
-const beginsWord = (before) => BEFORE.test(before.replace(/[*_~]+$/, '').slice(-1));
+/** Only code can begin inside a word. @param {string} sign @param {string} before */
+const canOpen = (sign, before) => sign === '`' || BEFORE.test(before.replace(/[*_~]+$/, '').slice(-1));
 
 /**
  * Returns the formats whose closing signs follow the cursor, the outermost first.
@@ -46,7 +46,7 @@ export function openAt(text, at) {
   for (const sign of closing.match(/\*\*|~~|./g) ?? []) {
     let index = head.length;
     do index = free.slice(0, index).lastIndexOf(sign);
-    while (index >= 0 && sign !== '`' && !beginsWord(free.slice(Math.max(0, index - 6), index)));
+    while (index >= 0 && !canOpen(sign, free.slice(Math.max(0, index - 6), index)));
     if (index < 0) return undefined;
     spans.unshift({ sign, words: head.slice(index + sign.length) });
     head = head.slice(0, index);
