@@ -228,6 +228,16 @@ for (const open of ['@dan', '#general'])
     assert.equal(pane.chat, open.replace('dan', 'account-17'));
   });
 
+test('a draft that is older than its conversation stays listed after an erasure', async (context) => {
+  const drafted = after(withChat(opened({ me: MEMBER }), '@dan', {}), { type: 'draft', chat: '@dan', text: 'half' });
+  const dms = [{ user: 'account-17', lastIndex: 3, conversationId: 2 }];
+  const model = withChat(drafted, '@dan', { lastIndex: 3, conversationId: 2 });
+  const page = pageWith(context, model, { messages: [], dms, cursor: 9 });
+  page.receive('erased', { index: 9 });
+  await page.pass(30);
+  assert.deepEqual([page.model.chats['@dan']?.key, page.model.drafts['@dan'].text], ['@dan', 'half']);
+});
+
 test('a direct conversation without messages leaves the list with its reader, as after a reload', () => {
   const visiting = after(opened({ me: MEMBER }), { type: 'open', chat: '@dan' });
   const left = (change) => after(withChat(visiting, '@dan', change), { type: 'open', chat: '#general' }).chats['@dan'];

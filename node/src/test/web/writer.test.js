@@ -168,6 +168,14 @@ test('a draft remembers that the buttons have written into it', () => {
   assert.equal(written.stored, '**a** ');
 });
 
+test('a button that was pressed twice has written nothing', () => {
+  const written = after(Array(2).fill(['press', 'Bold']));
+  written.type('use `x` here');
+  written.input.setSelectionRange(6, 6);
+  written.key('Backspace');
+  assert.equal(written.stored, 'use `` here');
+});
+
 test('an empty block stays while the cursor goes to its language', () => {
   const written = after([['press', 'Code']]);
   written.input.setSelectionRange(0, 0);

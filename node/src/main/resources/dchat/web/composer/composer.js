@@ -167,10 +167,10 @@ export class Composer extends Component {
     }
     // Undo selects the restored text, which the next key would replace.
     if (text === this.plainPaste && !this.editing) input.selectionStart = input.selectionEnd;
-    // Redo may bring the markup back.
-    if (!text && !literal) this.hasMarkup = false;
+    // After an undo, redo may bring the markup back.
+    if (!text && (this.editing || !literal)) this.hasMarkup = false;
     const at = input.selectionStart;
-    this.last = { value: text, at, draft: this.hasMarkup && at === input.selectionEnd ? applied(text, settled(text, at)) : text };
+    this.last = { value: text, at, draft: (this.hasMarkup || this.continuesList) && at === input.selectionEnd ? applied(text, settled(text, at)) : text };
     actions.dispatch({ type: 'draft', chat: chat.key, text: this.last.draft, hasMarkup: this.hasMarkup });
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.
@@ -397,9 +397,9 @@ export class Composer extends Component {
     const edit = input && input.selectionStart === input.selectionEnd && editAt(input.value, input.selectionStart);
     if (!edit) return false;
     // A new item is finished while it is empty, but the rest of a list that was typed by hand stays the writer's own.
-    const { hasMarkup } = this;
-    this.mark(input, edit);
-    this.hasMarkup = hasMarkup;
+    this.continuesList = true;
+    this.edit(input, edit);
+    this.continuesList = false;
     return true;
   }
 

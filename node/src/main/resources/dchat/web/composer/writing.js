@@ -75,8 +75,8 @@ export function attachedTo(model, chat, pane = MAIN) {
 }
 
 /** The draft without the message that it answers or edits. @param {Draft} draft @returns {Draft} */
-const alone = ({ text, about, aside = '', files, alsoInRoom }) =>
-  ({ text: about?.act === 'edit' ? aside : text, ...(files?.length && { files }), ...(alsoInRoom && { alsoInRoom }) });
+const alone = ({ text, about, aside = '', files, alsoInRoom, hasMarkup }) =>
+  ({ ...(about?.act === 'edit' ? { text: aside } : withText({ text }, text, hasMarkup)), ...(files?.length && { files }), ...(alsoInRoom && { alsoInRoom }) });
 
 /** @param {Draft} draft */
 const hasUnsavedEdit = ({ text, about }) => about?.act === 'edit' && text.trim() && text !== about.line.text;

@@ -61,9 +61,11 @@ const HANDLERS = {
         { ...newChat(directKey(user)), lastIndex, conversationId },
       ]),
     );
+    // A text that is older than its conversation lacks the id, and can't move.
+    const moved = followRenames({ ...model, chats: { ...listed, ...model.chats } });
     /** @param {import('./model.js').Chat} [chat] */
     const successorOf = (chat) =>
-      chat?.kind === 'direct' && !listed[chat.key]
+      chat?.kind === 'direct' && !listed[chat.key] && !hasText(moved, chat.key)
         ? Object.values(listed).find(({ conversationId }) => conversationId && conversationId === chat.conversationId)
         : undefined;
     // The stream may have brought a new conversation since.

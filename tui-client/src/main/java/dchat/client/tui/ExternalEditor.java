@@ -73,7 +73,7 @@ final class ExternalEditor {
       return new Msg.NotEdited(editor + " exited with status " + status);
     }
     return text.equals(before)
-        ? new Msg.NotEdited(editor + " ended without saving")
+        ? new Msg.NotEdited(editor + " changed nothing")
         : new Msg.Edited(draft, text);
   }
 

@@ -155,9 +155,10 @@ public final class ScreenChat {
       return;
     }
     if (msg instanceof Msg.Edited || msg instanceof Msg.NotEdited) {
-      editor = Optional.empty();
       device.resume();
       apply(device.size(), device, effects);
+      // If the terminal is gone, the lines above throw, and the saved text must still be fetched.
+      editor = Optional.empty();
     }
     Step step = effects.apply(update, model, msg);
     dirty |= step.model() != model;
