@@ -57,7 +57,9 @@ function page(draft = '') {
     composer.followCursor();
   }
   const keys = {
-    Backspace: () => insert('', input.selectionStart - 1),
+    Backspace: () => composer.deleteBack() || insert('', input.selectionStart - 1),
+    ArrowLeft: () => move(input.selectionStart - 1),
+    ArrowRight: () => move(input.selectionStart + 1),
     End: () => move(`${input.value}\n`.indexOf('\n', input.selectionEnd)),
     'Shift+Enter': () => byDefault('breakLine', {}, '\n'),
   };
@@ -174,6 +176,44 @@ test('a button that was pressed twice has written nothing', () => {
   written.input.setSelectionRange(6, 6);
   written.key('Backspace');
   assert.equal(written.stored, 'use `` here');
+});
+
+test('Backspace deletes letters, never half of a format', () => {
+  const back = (times) => Array(times).fill(['key', 'Backspace']);
+  const inside = (label, text) => [
+    ['press', label],
+    ['type', text],
+    ['press', label],
+  ];
+  for (const [steps, expected] of [
+    [[...inside('Bold', 'Tuesdya '), ...back(3), ['type', 'ay ']], 'a **Tuesday** '],
+    [[...inside('Code', 'updte '), ...back(3), ['type', 'ate ']], 'a `update` '],
+    [[...inside('Italic', 'b'), ...back(2), ['type', 'c']], 'a c'],
+    [[['press', 'Bold'], ...back(2), ['type', 'll']], 'all'],
+    [[['press', 'Bold'], ['link', 'a.test', 'plan'], ['press', 'Bold'], ...back(1), ['type', 's']], 'a **plans**'],
+  ])
+    assert.equal(after([['type', 'a '], ...steps]).stored, expected);
+});
+
+test('a correction inside an open format leaves it open', () => {
+  const corrected = [
+    ['press', 'Bold'],
+    ['type', 'one tw '],
+    ['key', 'ArrowLeft'],
+    ['type', 'o'],
+  ];
+  assert.equal(after(corrected).stored, '**one two** ');
+  assert.equal(after([...corrected, ['key', 'ArrowRight'], ['type', 'three']]).stored, '**one two three**');
+});
+
+test('a link keeps the space that a phone adds to its text', () => {
+  assert.equal(
+    after([
+      ['link', 'a.test', 'plan '],
+      ['type', 'now'],
+    ]).stored,
+    '[plan](https://a.test) now',
+  );
 });
 
 test('an empty block stays while the cursor goes to its language', () => {

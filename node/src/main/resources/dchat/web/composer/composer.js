@@ -10,7 +10,7 @@ import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Away, Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
-import { applied, changeTo, formatsEnded, nextItem, settled, withOneSign } from './cursor.js';
+import { applied, changeTo, deletedBack, formatsEnded, nextItem, openAt, settled, withOneSign } from './cursor.js';
 import { loadFormatRow } from './format-row.js';
 import { blockAt } from './markup.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
@@ -93,7 +93,10 @@ export class Composer extends Component {
         ref: this.take,
         onInput: (/** @type {any} */ event) => this.editing || this.typed(event.currentTarget, /historyUndo|insertFrom(Paste|Drop)/.test(event.inputType)),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
-        onBeforeInput: (/** @type {any} */ event) => event.inputType === 'insertLineBreak' && this.breakLine(event),
+        onBeforeInput: (/** @type {any} */ event) => {
+          if (event.inputType === 'insertLineBreak') this.breakLine(event);
+          else if (event.inputType === 'deleteContentBackward' && event.cancelable && this.deleteBack()) event.preventDefault();
+        },
         onPaste: (/** @type {ClipboardEvent} */ event) => this.paste(event),
         onBlur: () => this.completion.close(),
         onselectionchange: () => {
@@ -169,8 +172,11 @@ export class Composer extends Component {
     if (text === this.plainPaste && !this.editing) input.selectionStart = input.selectionEnd;
     // After an undo, redo may bring the markup back.
     if (!text && (this.editing || !literal)) this.hasMarkup = false;
-    const at = input.selectionStart;
-    this.last = { value: text, at, draft: (this.hasMarkup || this.continuesList) && at === input.selectionEnd ? applied(text, settled(text, at)) : text };
+    // After a correction further left, the signs that close the format are still unfinished.
+    const { value, at: closing, draft } = this.last;
+    const rest = value.slice(closing);
+    const at = Math.max(input.selectionStart, !this.editing && value !== draft && text.endsWith(rest) && openAt(text, text.length - rest.length) ? text.length - rest.length : 0);
+    this.last = { value: text, at, draft: (this.hasMarkup || this.continuesList) && input.selectionStart === input.selectionEnd ? applied(text, settled(text, at)) : text };
     actions.dispatch({ type: 'draft', chat: chat.key, text: this.last.draft, hasMarkup: this.hasMarkup });
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.
@@ -184,12 +190,13 @@ export class Composer extends Component {
     return value === this.last.value ? this.last.draft : value;
   }
 
-  /** Finishes the markup that the cursor has left. */
-  followCursor() {
+  /** Finishes the markup that the cursor has left. Before a button's edit, any move counts. */
+  followCursor(isBeforeEdit = false) {
     const { input, last } = this;
     if (!input || input.value === this.draft()) return;
     const { value, selectionStart: start, selectionEnd: end } = input;
-    const { from = last.at, to = last.at } = blockAt(value, last.at) ?? {};
+    const open = !isBeforeEdit && openAt(value, last.at);
+    const { from = open ? open.from + open.head.length + open.spans[0].sign.length : last.at, to = last.at } = blockAt(value, last.at) ?? {};
     if (start < from || end > to) this.edit(input, changeTo(value, last.draft, start, end));
   }
 
@@ -197,7 +204,7 @@ export class Composer extends Component {
   key(event) {
     if (isComposing(event)) return;
     // The browser may not have reported the last move yet.
-    this.followCursor();
+    this.followCursor(event.ctrlKey || event.metaKey);
     const input = event.currentTarget;
     const asking = askingIn(this.props.model, this.props.pane);
     if (this.completion.takes(event, input)) {
@@ -287,6 +294,9 @@ export class Composer extends Component {
   send(confirmed) {
     const { model, actions, chat } = this.props;
     if (!this.input) return;
+    // Otherwise the message would lack the link that is being entered.
+    const linking = this.input.parentElement?.querySelector('form');
+    if (linking?.address?.value) return linking.requestSubmit();
     this.completion.close();
     const typed = this.ready(this.draft());
     const files = actions.attached(chat.key);
@@ -381,6 +391,10 @@ export class Composer extends Component {
     if (hasEnded && !continues && this.input) replaceText(this.input, '\n');
   }
 
+  deleteBack() {
+    return this.hasMarkup && this.editAtCursor(deletedBack);
+  }
+
   endFormats() {
     return this.hasMarkup && this.editAtCursor(formatsEnded);
   }
@@ -388,7 +402,7 @@ export class Composer extends Component {
   /** Applies the edit of a button or a shortcut. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */
   mark(input, edit) {
     this.hasMarkup = true;
-    this.edit(input, edit);
+    this.edit(input, smallest(input, edit));
   }
 
   /** Returns whether there was something to edit. @param {typeof formatsEnded} editAt */
@@ -398,7 +412,7 @@ export class Composer extends Component {
     if (!edit) return false;
     // A new item is finished while it is empty, but the rest of a list that was typed by hand stays the writer's own.
     this.continuesList = true;
-    this.edit(input, edit);
+    this.edit(input, smallest(input, edit));
     this.continuesList = false;
     return true;
   }
@@ -406,13 +420,16 @@ export class Composer extends Component {
   /** Applies an edit without completing names or emoji in it. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */
   edit(input, { from, to, text, start, end }) {
     this.editing = true;
-    replaceText(input, text, from, to);
+    if (text || from < to) replaceText(input, text, from, to);
     input.setSelectionRange(start, end);
     this.typed(input, true);
     this.editing = false;
     if (!/\n./.test(input.value.slice(start))) input.scrollTop = input.scrollHeight;
   }
 }
+
+/** Undo selects what an edit has replaced, so that must be no more than has changed. @param {HTMLTextAreaElement} input @param {import('./markup.js').Edit} edit */
+const smallest = ({ value }, edit) => ({ ...changeTo(value, applied(value, edit), 0, 0), start: edit.start, end: edit.end });
 
 /** @param {Props} props */
 const draftIn = ({ model, pane }) => draftOf(model, pane.chat, pane.id);

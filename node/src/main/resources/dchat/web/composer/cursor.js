@@ -88,6 +88,20 @@ export function switched(text, start, end, sign) {
   return (start === end && formatEnded(text, start, sign)) || toggled(text, start, end, sign);
 }
 
+/** Returns what Backspace does after signs: it goes back into a format, removes an empty one, or unlinks words. @param {string} text @param {number} at */
+export function deletedBack(text, at) {
+  const { sign = '', words } = openAt(text, at)?.spans.at(-1) ?? {};
+  if (sign && !words) return edit(at - sign.length, at + sign.length, '');
+  if (!/[*_~`)]/.test(text[at - 1] ?? '') || blockAt(text, at)) return undefined;
+  const pieces = piecesOfCell(lineBefore(text, at), {});
+  let end = at;
+  for (let piece; (piece = pieces.pop())?.kind === 'sign'; end -= piece.text.length) {
+    const label = piece.text[0] === ']' && pieces.pop()?.text;
+    if (label) return edit(end - piece.text.length - label.length - 1, end, label);
+  }
+  return end < at ? edit(end - ([...text.slice(end - 2, end)].pop()?.length ?? 1), end, '') : undefined;
+}
+
 /** Begins the next item of a list, or removes an empty one. @param {string} text @param {number} at */
 export function nextItem(text, at) {
   const line = lineBefore(text, at);

@@ -94,7 +94,7 @@
     if (from < to) return replaced(from, to, `[${text.slice(from, to)}](${url})`, '', '');
     const space = /[\p{L}\p{N}]/u.test(text[from - 1] ?? '') ? ' ' : '';
     const words = label.trim().slice(0, MAX_LABEL).replaceAll('[', '(').replaceAll(']', ')');
-    return replaced(from, to, `${space}[${words}](${url})`, '', '');
+    return replaced(from, to, `${space}[${words}](${url})${label.endsWith(' ') ? ' ' : ''}`, '', '');
   }
 
   /** Leaves only the words of a link or of code. @param {RegExpExecArray} found */
@@ -206,7 +206,7 @@
       const { input } = composer;
       if (!input) return;
       input.focus();
-      composer.followCursor();
+      composer.followCursor(true);
       // Signs mean nothing inside code.
       if (format !== code) composer.editAtCursor((text, at) => formatEnded(text, at, '`'));
       const { value, selectionStart: start, selectionEnd: end } = input;
@@ -231,7 +231,7 @@
         address.setCustomValidity(url ? '' : 'Enter a web address such as example.org/plan, or an e-mail address.');
         if (!url) return address.reportValidity();
         close();
-        this.apply((...at) => linked(...at, url, label?.value.trim() || address.value));
+        this.apply((...at) => linked(...at, url, label?.value.trim() ? label.value : address.value));
       };
       /** @param {KeyboardEvent} event */
       const onKeyDown = (event) => {

@@ -144,6 +144,16 @@ class BrowserComposerIT {
     photograph(page, "link");
     page.keyboard().press("Escape");
     assertThat(input).isFocused();
+    page.keyboard().press("Backspace");
+    page.keyboard().press("Backspace");
+    page.keyboard().type("cy");
+    assertThat(input).hasValue("**urgency**");
+    page.keyboard().press("ControlOrMeta+b");
+    page.keyboard().type(" see ");
+    press(page, "Link");
+    page.getByLabel("Address").fill("a.test");
+    press(page, "Send");
+    assertThat(input).hasValue("**urgency** see [a.test](https://a.test)");
     input.clear();
   }
 
