@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { applied, formatsEnded, nextItem } from './composer/cursor.js';
+import { applied, formatsEnded } from './composer/cursor.js';
 import './composer/format-buttons.js';
 import { TOOLS } from './composer/format-row.js';
 import { parse } from './composer/writing.js';
 import { linesOf } from './messages/format.js';
 
-const { FORMATS, linked, pressedAt, urlOf } = globalThis.formatButtons(TOOLS);
+const { FORMATS, linked, nextItem, pressedAt, urlOf } = globalThis.formatButtons(TOOLS);
 const LOOKS = { Bold: 'bold', Italic: 'italic', Strikethrough: 'struck' };
 const WORDS = [
   'ann',

@@ -11,7 +11,8 @@ Object.assign(globalThis, { CSS: { supports: () => true }, document: {}, matchMe
 const { Composer } = await import('./composer/composer.js');
 const { TOOLS } = await import('./composer/format-row.js');
 await import('./composer/format-buttons.js');
-const { FORMATS, FormatRow, linked, urlOf } = globalThis.formatButtons(TOOLS);
+const buttons = globalThis.formatButtons(TOOLS);
+const { FORMATS, FormatRow, linked, urlOf } = buttons;
 
 /** The real composer and buttons around a stand-in for the input. `stored` is what a reload and the preview get. */
 function page(draft = '') {
@@ -29,7 +30,7 @@ function page(draft = '') {
     setState() {},
   });
   Object.assign(composer.completion, { suggest() {}, close() {} });
-  composer.state.formats = FormatRow;
+  composer.state.formats = buttons;
   const input = (composer.input = {
     value: draft,
     selectionStart: draft.length,

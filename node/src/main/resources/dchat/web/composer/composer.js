@@ -10,7 +10,7 @@ import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Away, Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
 import { Completion } from './completion.js';
-import { applied, changeTo, deletedBack, formatsEnded, nextItem, openAt, settled, withOneSign } from './cursor.js';
+import { applied, changeTo, deletedBack, formatsEnded, openAt, settled } from './cursor.js';
 import { loadFormatRow } from './format-row.js';
 import { blockAt } from './markup.js';
 import { fenceFor, formsOf, offerOf, pasted } from './paste.js';
@@ -80,7 +80,7 @@ export class Composer extends Component {
       unconfirmed && h(SlipQuestion, { text: unconfirmed, answer: (isYes) => this.answerSlip(isYes) }),
       h(FormatOffer, { offer: offerOf(this.lastPaste, text), onClick: () => this.switchPaste() }),
       this.completion.view(this.input?.value ?? text),
-      !unconfirmed && formats && h(formats, { key: pane.visit, composer: this, text }),
+      !unconfirmed && formats && h(formats.FormatRow, { key: pane.visit, composer: this, text }),
       h('textarea', {
         id: inputId(pane.id),
         rows: 1,
@@ -181,7 +181,7 @@ export class Composer extends Component {
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.
     if (literal) this.completion.close();
-    else if (!(this.state.formats && this.editAtCursor(withOneSign))) this.completion.suggest(input);
+    else if (!(this.state.formats && this.editAtCursor(this.state.formats.withOneSign))) this.completion.suggest(input);
   }
 
   /** Returns the draft as of the last key. The model may be behind. */
@@ -211,7 +211,7 @@ export class Composer extends Component {
       event.preventDefault();
     } else if (isEnter(event)) {
       // An on-screen keyboard has no Shift Enter. Wherever Enter adds a line, Ctrl Enter sends.
-      const addsLines = isTouch() || this.completion.isInCode(input) || (this.state.formats && nextItem(input.value, input.selectionStart));
+      const addsLines = isTouch() || this.completion.isInCode(input) || this.state.formats?.nextItem(input.value, input.selectionStart);
       if (event.shiftKey || (addsLines && !event.ctrlKey && !event.metaKey && !event.altKey)) return;
       event.preventDefault();
       if (event.altKey || (event.ctrlKey && !addsLines)) {
@@ -386,7 +386,7 @@ export class Composer extends Component {
   breakLine(event) {
     const hasEnded = this.endFormats();
     // Somebody who writes Markdown without the buttons types the next dash, too.
-    const continues = this.state.formats && this.editAtCursor(nextItem);
+    const continues = this.state.formats && this.editAtCursor(this.state.formats.nextItem);
     if (hasEnded || continues) event.preventDefault();
     if (hasEnded && !continues && this.input) replaceText(this.input, '\n');
   }

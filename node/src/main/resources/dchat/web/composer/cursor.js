@@ -10,13 +10,13 @@
 import { AFTER, BEFORE, piecesOfCell } from '../messages/format.js';
 import { blockAt, toggled } from './markup.js';
 
-const ITEM = /^((?:> )? *)(?:([-*•])|(\d{1,8})\.) /;
+export const ITEM = /^((?:> )? *)(?:([-*•])|(\d{1,8})\.) /;
 
 /** @param {string} text @param {number} at */
-const lineBefore = (text, at) => text.slice(text.slice(0, at).lastIndexOf('\n') + 1, at);
+export const lineBefore = (text, at) => text.slice(text.slice(0, at).lastIndexOf('\n') + 1, at);
 
 /** @param {number} from @param {number} to @param {string} text @param {string} [after] follows the cursor @returns {Edit} */
-const edit = (from, to, text, after = '') => ({
+export const edit = (from, to, text, after = '') => ({
   from,
   to,
   text: text + after,
@@ -95,29 +95,12 @@ export function deletedBack(text, at) {
   if (!/[*_~`)]/.test(text[at - 1] ?? '') || blockAt(text, at)) return undefined;
   const pieces = piecesOfCell(lineBefore(text, at), {});
   let end = at;
-  for (let piece; (piece = pieces.pop())?.kind === 'sign'; end -= piece.text.length) {
+  for (let piece = pieces.pop(); piece?.kind === 'sign'; piece = pieces.pop()) {
     const label = piece.text[0] === ']' && pieces.pop()?.text;
     if (label) return edit(end - piece.text.length - label.length - 1, end, label);
+    end -= piece.text.length;
   }
   return end < at ? edit(end - ([...text.slice(end - 2, end)].pop()?.length ?? 1), end, '') : undefined;
-}
-
-/** Begins the next item of a list, or removes an empty one. @param {string} text @param {number} at */
-export function nextItem(text, at) {
-  const line = lineBefore(text, at);
-  const [sign, indent, bullet, number] = line.match(ITEM) ?? [];
-  if (!sign || blockAt(text, at)) return undefined;
-  if (line !== sign) return edit(at, at, `\n${indent}${bullet ?? `${Number(number) + 1}.`} `);
-  return /^./.test(text.slice(at)) ? undefined : edit(at - sign.length, at, '');
-}
-
-/** Keeps only the writer's own sign if the item has one already. @param {string} text @param {number} at */
-export function withOneSign(text, at) {
-  const line = lineBefore(text, at);
-  const [sign = '', indent, bullet] = line.match(ITEM) ?? [];
-  const own = line.slice(sign.length);
-  const isTwice = sign && (bullet ? /^[-*•] $/ : /^\d+\. $/).test(own);
-  return isTwice && !blockAt(text, at) ? edit(at - line.length, at, indent + own) : undefined;
 }
 
 /** Ends the formats at the cursor, and removes an empty block, item or quote there. @param {string} text @param {number} at */

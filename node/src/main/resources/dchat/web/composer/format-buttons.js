@@ -5,8 +5,8 @@
   /** @typedef {(text: string, start: number, end: number) => import('./markup.js').Edit} Format */
   /** @typedef {{composer: import('./composer.js').Composer, text: string}} Props */
   const { Component, h, commandKey, content, everybody, isTooLong, isTouch } = tools.page;
-  const { afterCommand, applied, blockAt, blocksIn, formatEnded, nextItem, openAt, switched, toggledBlock, widened } =
-    tools.markup;
+  const { afterCommand, blockAt, blocksIn, toggledBlock, widened } = tools.markup;
+  const { ITEM, applied, edit: inserted, formatEnded, lineBefore, openAt, switched } = tools.cursor;
   const { linesOf, wordsOf } = tools.parser;
 
   const LINK = /\[([^[\]\n]*)\]\((?:https?:\/\/|mailto:)(?:[^\s()]|\([^\s()]*\))*\)/g;
@@ -60,6 +60,24 @@
     const cursor = Math.max(from, start + edit.text.length - (to - from));
     return start === end ? { ...edit, start: cursor, end: cursor } : edit;
   };
+
+  /** Begins the next item of a list, or removes an empty one. @param {string} text @param {number} at */
+  function nextItem(text, at) {
+    const line = lineBefore(text, at);
+    const [sign, indent, bullet, number] = line.match(ITEM) ?? [];
+    if (!sign || blockAt(text, at)) return undefined;
+    if (line !== sign) return inserted(at, at, `\n${indent}${bullet ?? `${Number(number) + 1}.`} `);
+    return /^./.test(text.slice(at)) ? undefined : inserted(at - sign.length, at, '');
+  }
+
+  /** Keeps only the writer's own sign if the item has one already. @param {string} text @param {number} at */
+  function withOneSign(text, at) {
+    const line = lineBefore(text, at);
+    const [sign = '', indent, bullet] = line.match(ITEM) ?? [];
+    const own = line.slice(sign.length);
+    const isTwice = sign && (bullet ? /^[-*•] $/ : /^\d+\. $/).test(own);
+    return isTwice && !blockAt(text, at) ? inserted(at - line.length, at, indent + own) : undefined;
+  }
 
   /** Returns an address as a URL that the parser reads, or nothing if it is none. @param {string} typed */
   function urlOf(typed) {
@@ -311,5 +329,5 @@
     }
   }
 
-  return { FORMATS, FormatRow, linked, pressedAt, urlOf };
+  return { FORMATS, FormatRow, linked, nextItem, pressedAt, urlOf, withOneSign };
 };
