@@ -117,6 +117,7 @@ final class Bundle {
     options.setFoldConstants(true);
     options.setInlineVariables(CompilerOptions.Reach.ALL);
     options.setInlineConstantVars(true);
+    options.setCoalesceVariableNames(true);
     options.setLineLengthThreshold(100_000);
     options.setCollapseVariableDeclarations(true);
     options.setVariableRenaming(VariableRenamingPolicy.ALL);
