@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -100,7 +101,12 @@ class ConnectionLimitsTest extends HttpTest {
     start("limits.connections-per-address = 1");
     ask(node, ME, "/v1/events");
     for (int i = 0; i < 200; i++) {
-      connect(node, ME);
+      try {
+        connect(node, ME);
+      } catch (SocketException e) {
+        // The node can reset a connection before the call has returned.
+        assertThat(e).hasMessageContaining("reset");
+      }
     }
     assertThat(ask(node, ANOTHER, "/messages")).contains(" 200 ");
   }
