@@ -67,7 +67,11 @@ function page(draft = '') {
   return Object.assign(own, {
     composer,
     input,
-    type: (text) => [...text].forEach((letter) => insert(letter)),
+    type: (text) =>
+      [...text].forEach((data) => {
+        composer.beforeInput({ inputType: 'insertText', data });
+        insert(data);
+      }),
     paste: (text) =>
       byDefault('paste', { clipboardData: { getData: (type) => (type === 'text/plain' ? text : '') } }, text),
     key: (name) => keys[name](),
@@ -192,6 +196,12 @@ test('Backspace deletes letters, never half of a format', () => {
     [[...inside('Italic', 'b'), ...back(2), ['type', 'c']], 'a c'],
     [[['press', 'Bold'], ...back(2), ['type', 'll']], 'all'],
     [[['press', 'Bold'], ['link', 'a.test', 'plan'], ['press', 'Bold'], ...back(1), ['type', 's']], 'a **plans**'],
+    [[['press', 'Code'], ['type', 'rm *old*'], ...back(1)], 'a `rm *old`'],
+    [[['press', 'List'], ['type', '`lx`'], ...back(2), ['type', 's`']], '• a `ls`'],
+    [
+      [['press', 'List'], ['type', '[a](https://a.test/plam)'], ...back(2), ['type', 'n)']],
+      '• a [a](https://a.test/plan)',
+    ],
   ])
     assert.equal(after([['type', 'a '], ...steps]).stored, expected);
 });

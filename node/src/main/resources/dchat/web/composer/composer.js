@@ -93,10 +93,7 @@ export class Composer extends Component {
         ref: this.take,
         onInput: (/** @type {any} */ event) => this.editing || this.typed(event.currentTarget, /historyUndo|insertFrom(Paste|Drop)/.test(event.inputType)),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
-        onBeforeInput: (/** @type {any} */ event) => {
-          if (event.inputType === 'insertLineBreak') this.breakLine(event);
-          else if (event.inputType === 'deleteContentBackward' && event.cancelable && this.deleteBack()) event.preventDefault();
-        },
+        onBeforeInput: (/** @type {any} */ event) => this.beforeInput(event),
         onPaste: (/** @type {ClipboardEvent} */ event) => this.paste(event),
         onBlur: () => this.completion.close(),
         onselectionchange: () => {
@@ -331,7 +328,7 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.input.value = actions.draft(chat.key);
-    this.hasMarkup = false;
+    this.hasMarkup = this.typesSigns = false;
   }
 
   /** Returns the message or the command that a finished text is. @param {string} typed */
@@ -391,8 +388,16 @@ export class Composer extends Component {
     if (hasEnded && !continues && this.input) replaceText(this.input, '\n');
   }
 
+  /** @param {InputEvent} event */
+  beforeInput(event) {
+    if (event.inputType === 'insertLineBreak') this.breakLine(event);
+    else if (event.inputType === 'deleteContentBackward' && event.cancelable && this.deleteBack()) event.preventDefault();
+    else if (/^[*`\]]$/.test(event.data ?? '')) this.typesSigns = true;
+  }
+
+  /** Whoever types signs also deletes them one by one. */
   deleteBack() {
-    return this.hasMarkup && this.editAtCursor(deletedBack);
+    return this.hasMarkup && !this.typesSigns && this.editAtCursor(deletedBack);
   }
 
   endFormats() {

@@ -92,7 +92,7 @@ export function switched(text, start, end, sign) {
 export function deletedBack(text, at) {
   const { sign = '', words } = openAt(text, at)?.spans.at(-1) ?? {};
   if (sign && !words) return edit(at - sign.length, at + sign.length, '');
-  if (!/[*_~`)]/.test(text[at - 1] ?? '') || blockAt(text, at)) return undefined;
+  if (sign === '`' || !/[*_~`)]/.test(text[at - 1] ?? '') || blockAt(text, at)) return undefined;
   const pieces = piecesOfCell(lineBefore(text, at), {});
   let end = at;
   for (let piece = pieces.pop(); piece?.kind === 'sign'; piece = pieces.pop()) {

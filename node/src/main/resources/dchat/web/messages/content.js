@@ -107,7 +107,7 @@ function plainly(piece, reader) {
   const { me, origins, showProfile, isForReader } = reader;
   const { kind, text, url, host, label } = piece;
   switch (kind) {
-    case 'sign': return h('span', SIGN, text);
+    case 'sign': return h('span', text[0] === '#' ? { ...SIGN, class: 'sign hashes' } : SIGN, text);
     case 'code': return h('code', { translate: false }, text);
     case 'link': {
       const href = url ?? text.replace(/^(?=www\.)/i, 'https://');

@@ -35,7 +35,9 @@ export function copyOf(root, range, isAlone) {
 
 /** @param {any} node @param {Range} range @param {string} [all] the words of the whole selection @returns {Copy} */
 function visit(node, range, all) {
-  if (!range.intersectsNode(node) || node.matches?.(SKIPPED)) return NOTHING;
+  if (!range.intersectsNode(node)) return NOTHING;
+  if (node.matches?.('.hashes') && (all ?? '\n').includes('\n')) return { ...NOTHING, text: node.textContent };
+  if (node.matches?.(SKIPPED)) return NOTHING;
   if (node instanceof Text) {
     const from = node === range.startContainer ? range.startOffset : 0;
     const text = node.data.slice(from, node === range.endContainer ? range.endOffset : undefined);

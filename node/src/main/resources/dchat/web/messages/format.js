@@ -15,7 +15,7 @@ export const BEFORE = new RegExp(String.raw`^$|[\s("'\[{|:,;<>]|(?![${WORD}])[^\
 export const AFTER = new RegExp(String.raw`^$|^[\s)"'\]}|:,;<>!?%/-]|^\.(?![${WORD}])|^(?![${WORD}])[^\x00-\x7f]`, 'u');
 const FIRST = /^[^\s\p{Pe},;:]/u;
 const FIRST_OF_PATTERN = /^[.\/\\]/;
-const LAST = /[^\s\p{Ps}]$/u;
+const LAST = /^[^\s\p{Ps}]$/u;
 
 const FORMATS = ['*', '**', '***', '_', '~~'];
 const ALL = /** @type {const} */ (['bold', 'italic', 'struck']);

@@ -113,7 +113,7 @@ class BrowserInterruptionsIT {
     screenshot("discard");
     Page other = demo.browser.another(page.context(), demo.page("general"));
     other.locator(".outgoing").first().getByText("Discard").tap();
-    assertThat(page.locator(".outgoing .typed")).hasText("this stays");
+    assertThat(page.locator(".outgoing .typed")).hasText(new String[] {"this stays"});
     assertThat(other.locator(".troubles")).not().containsText("may have arrived");
     other.close();
     press(page, "Formatting");
