@@ -202,6 +202,9 @@ test('Backspace deletes letters, never half of a format', () => {
       [['press', 'List'], ['type', '[a](https://a.test/plam)'], ...back(2), ['type', 'n)']],
       '• a [a](https://a.test/plan)',
     ],
+    [[['type', '[x] 2*3 '], ...inside('Bold', 'bold'), ...back(1)], 'a [x] 2*3 **bol**'],
+    [[['press', 'List'], ['type', '_b_'], ...back(1)], '• a _b'],
+    [[['press', 'List'], ['type', '**b**'], ...back(2)], '• a **b'],
   ])
     assert.equal(after([['type', 'a '], ...steps]).stored, expected);
 });

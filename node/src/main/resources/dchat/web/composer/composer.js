@@ -328,7 +328,7 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.input.value = actions.draft(chat.key);
-    this.hasMarkup = this.typesSigns = false;
+    this.hasMarkup = false;
   }
 
   /** Returns the message or the command that a finished text is. @param {string} typed */
@@ -392,12 +392,17 @@ export class Composer extends Component {
   beforeInput(event) {
     if (event.inputType === 'insertLineBreak') this.breakLine(event);
     else if (event.inputType === 'deleteContentBackward' && event.cancelable && this.deleteBack()) event.preventDefault();
-    else if (/^[*`\]]$/.test(event.data ?? '')) this.typesSigns = true;
+    else if (/^[*_~`)]$/.test(event.data ?? '')) this.upToOwnSign = this.beforeCursor() + event.data;
   }
 
-  /** Whoever types signs also deletes them one by one. */
+  beforeCursor() {
+    return this.input?.value.slice(0, this.input.selectionStart) ?? '';
+  }
+
+  /** The signs that the writer has just typed are deleted one by one. */
   deleteBack() {
-    return this.hasMarkup && !this.typesSigns && this.editAtCursor(deletedBack);
+    const isOwn = [this.upToOwnSign, this.upToOwnSign?.slice(0, -1)].includes(this.beforeCursor());
+    return this.hasMarkup && !isOwn && this.editAtCursor(deletedBack);
   }
 
   endFormats() {
