@@ -22,7 +22,7 @@ import { Suggestions, choiceFor, choiceOf } from './suggestions.js';
 const SIGNS = { b: '**', i: '_', e: '```' };
 
 /** @param {HTMLTextAreaElement} input */
-const beforeCursor = (input) => input.value.slice(0, input.selectionStart);
+export const beforeCursor = (input) => input.value.slice(0, input.selectionStart);
 
 export class Completion {
   /** @type {Choice[]} */ choices = [];

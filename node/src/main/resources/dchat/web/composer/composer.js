@@ -9,7 +9,7 @@ import { copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Away, Externals, FormatOffer, Question, SlipQuestion, Statuses, TooLong, askingIn } from './notes.js';
-import { Completion } from './completion.js';
+import { Completion, beforeCursor } from './completion.js';
 import { applied, changeTo, deletedBack, formatsEnded, openAt, settled } from './cursor.js';
 import { loadFormatRow } from './format-row.js';
 import { blockAt } from './markup.js';
@@ -169,16 +169,22 @@ export class Composer extends Component {
     if (text === this.plainPaste && !this.editing) input.selectionStart = input.selectionEnd;
     // After an undo, redo may bring the markup back.
     if (!text && (this.editing || !literal)) this.hasMarkup = false;
-    // After a correction further left, the signs that close the format are still unfinished.
-    const { value, at: closing, draft } = this.last;
-    const rest = value.slice(closing);
-    const at = Math.max(input.selectionStart, !this.editing && value !== draft && text.endsWith(rest) && openAt(text, text.length - rest.length) ? text.length - rest.length : 0);
-    this.last = { value: text, at, draft: (this.hasMarkup || this.continuesList) && input.selectionStart === input.selectionEnd ? applied(text, settled(text, at)) : text };
+    const at = Math.max(input.selectionStart, this.unfinishedAt(text));
+    const settles = (this.hasMarkup || this.editsAtCursor) && input.selectionStart === input.selectionEnd;
+    this.last = { value: text, at, draft: settles ? applied(text, settled(text, at)) : text };
     actions.dispatch({ type: 'draft', chat: chat.key, text: this.last.draft, hasMarkup: this.hasMarkup });
     this.setState({ problem: '' });
     // Otherwise an emoji's name would be replaced.
     if (literal) this.completion.close();
     else if (!(this.state.formats && this.editAtCursor(this.state.formats.withOneSign))) this.completion.suggest(input);
+  }
+
+  /** Returns where the closing signs of an unfinished format stand after a correction further left, or 0. @param {string} text */
+  unfinishedAt(text) {
+    const { value, at, draft } = this.last;
+    if (this.editing || value === draft || !text.endsWith(value.slice(at))) return 0;
+    const closing = at + text.length - value.length;
+    return openAt(text, closing) ? closing : 0;
   }
 
   /** Returns the draft as of the last key. The model may be behind. */
@@ -392,16 +398,12 @@ export class Composer extends Component {
   beforeInput(event) {
     if (event.inputType === 'insertLineBreak') this.breakLine(event);
     else if (event.inputType === 'deleteContentBackward' && event.cancelable && this.deleteBack()) event.preventDefault();
-    else if (/^[*_~`)]$/.test(event.data ?? '')) this.upToOwnSign = this.beforeCursor() + event.data;
-  }
-
-  beforeCursor() {
-    return this.input?.value.slice(0, this.input.selectionStart) ?? '';
+    else if (this.input && /^[*_~`)]$/.test(event.data ?? '')) this.upToOwnSign = beforeCursor(this.input) + event.data;
   }
 
   /** The signs that the writer has just typed are deleted one by one. */
   deleteBack() {
-    const isOwn = [this.upToOwnSign, this.upToOwnSign?.slice(0, -1)].includes(this.beforeCursor());
+    const isOwn = this.input && [this.upToOwnSign, this.upToOwnSign?.slice(0, -1)].includes(beforeCursor(this.input));
     return this.hasMarkup && !isOwn && this.editAtCursor(deletedBack);
   }
 
@@ -421,9 +423,9 @@ export class Composer extends Component {
     const edit = input && input.selectionStart === input.selectionEnd && editAt(input.value, input.selectionStart);
     if (!edit) return false;
     // A new item is finished while it is empty, but the rest of a list that was typed by hand stays the writer's own.
-    this.continuesList = true;
+    this.editsAtCursor = true;
     this.edit(input, smallest(input, edit));
-    this.continuesList = false;
+    this.editsAtCursor = false;
     return true;
   }
 
