@@ -33,7 +33,7 @@ public sealed interface Msg {
   /** The external editor has ended with this text. */
   record Edited(LentDraft draft, String text) implements Msg {}
 
-  /** The external editor has failed. */
+  /** The external editor has failed, or has changed nothing. */
   record NotEdited(String reason) implements Msg {}
 
   /** A window with the focus has drawn new events. Those that have scrolled by stay unread. */

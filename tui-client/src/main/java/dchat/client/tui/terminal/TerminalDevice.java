@@ -75,7 +75,7 @@ public final class TerminalDevice implements AutoCloseable {
   private static final String UPDATE_BEGINS = "\u001b[?2026h\u001b[?25l";
   private static final String UPDATE_ENDS = "\u001b[?25h\u001b[?2026l";
 
-  /** Who reads the keys. */
+  /** The program that currently receives keyboard input. */
   private enum Owner {
     CHAT,
     /** The chat reads up to the answer to {@link #ASK_STATUS}. */

@@ -48,6 +48,15 @@ record TextRows(
 
   private Fold.Part part(List<Row.Span> head, Paragraph paragraph) {
     List<Row> rows = of(head, paragraph);
+    return switch (paragraph.kind()) {
+      case PLAIN, ITEM, QUOTE -> new Fold.Part(paragraph.kind(), rows);
+      case BLOCK, OUTPUT, TABLE ->
+          new Fold.Part(paragraph.kind(), rows, lastLine(head, paragraph, rows));
+    };
+  }
+
+  /** Returns the row in which a block's last line begins. */
+  private int lastLine(List<Row.Span> head, Paragraph paragraph, List<Row> rows) {
     int last = rows.size() - 1;
     if (paragraph.kind() == Paragraph.Kind.OUTPUT && !paragraph.language().equals("diff")) {
       last -= Row.wrap(head, spans(paragraph.lines().getLast(), Tone.CODE), width).size() - 1;
@@ -55,10 +64,7 @@ record TextRows(
     while (rows.get(last).spans().contains(CONTINUED)) {
       last--;
     }
-    return switch (paragraph.kind()) {
-      case PLAIN, ITEM, QUOTE -> new Fold.Part(paragraph.kind(), rows);
-      case BLOCK, OUTPUT, TABLE -> new Fold.Part(paragraph.kind(), rows, last);
-    };
+    return last;
   }
 
   private boolean fitsBeside(List<Row.Span> head, List<Paragraph> paragraphs) {
