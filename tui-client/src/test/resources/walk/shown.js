@@ -6,6 +6,7 @@
   const MAY_DIFFER = {
     'It depends on what was done in this tab.': '.deeds, .unreached, .outgoing, .secret, .problem, .empty',
     'It depends on when the reader came.': '.day, .for-you',
+    'A thread that the reader does not follow stays new until they come back to its room.': '.replies .badge.new',
     'Linked messages are read only near the screen.': '.what > :is(.linked, p:not([class]))',
     'Presence is polled.': '.people-list > :is(h3, ul)',
   };
