@@ -1,5 +1,5 @@
 # One DChat server for a host whose port 443 already has a proxy. Select this file with COMPOSE_FILE in .env.
-# node/docs/install/container.md has the steps.
+# node/docs/install/container-tasks.md has the steps.
 
 # The same as in compose.yaml, so that both use the same volume.
 name: dchat-server

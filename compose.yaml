@@ -1,5 +1,5 @@
 # One DChat server with HTTPS. Copy .env.example to .env, fill it in, and run: docker compose up --detach --wait
-# node/docs/install/container.md has the other steps. Put your own changes into compose.override.yaml.
+# node/docs/install/container-tasks.md has the other steps. Put your own changes into compose.override.yaml.
 
 # Fixed, so that a checkout in another folder finds the same volume.
 name: dchat-server

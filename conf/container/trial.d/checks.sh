@@ -11,9 +11,15 @@ print_logs() {
   done
 }
 
+# guide HOST COMMAND: runs a command of the installation guide.
+guide() {
+  manual install/container "$@"
+  check_advice
+}
+
 # page HOST COMMAND [EXAMPLE VALUE]...
 page() {
-  manual install/container "$@"
+  manual install/container-tasks "$@"
   check_advice
 }
 

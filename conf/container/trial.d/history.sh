@@ -51,7 +51,7 @@ make_mistakes() {
 start_before_dns() {
   step 'Start before the name resolves'
   configure 1 DCHAT_ACCEPT_TERMS=yes
-  page 1 "$UP"
+  guide 1 "$UP"
   on 1 'docker compose logs'
   check_advice
   ! grep -F -e --join -e 'NO BACKUPS' "$WORK/output" ||
@@ -68,7 +68,7 @@ invite_and_post() {
   step 'Invite the owner, and post'
   fetch 1 /metrics --output /dev/null
   refuses 403 1 /v1/accounts --json '{"name":"stranger","password":"seven blue herons"}'
-  page 1 "$EXEC invite"
+  guide 1 "$EXEC invite"
   code=$(grep -oP "https://$NAME/\S*invite=\K\S+" "$WORK/output")
   fetch 1 /v1/accounts --output /dev/null --json "$(jq -c --arg code "$code" '.invitation = $code' <<< "$OWNER")"
   sign_in
