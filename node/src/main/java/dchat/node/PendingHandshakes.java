@@ -15,6 +15,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the number and the age of one port's connections that haven't delivered a frame of Artery
  * yet. A peer sends one at once, and with TLS only a caller with a certificate can.
+ *
+ * <p>A follower's {@code PeerWatch} never sends one. It is closed like the others, and reconnects.
  */
 final class PendingHandshakes {
   private static final Logger log = LoggerFactory.getLogger(PendingHandshakes.class);

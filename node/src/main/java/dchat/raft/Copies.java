@@ -67,8 +67,8 @@ final class Copies {
     if (replica.persistent().findings().copyOf().isPresent() || !isFromOriginal(message)) {
       return false;
     }
-    if (message instanceof PeerMessage.PreVoteReply reply && reply.twins().isPresent()) {
-      learn(reply.twins().get());
+    if (message instanceof PeerMessage.TwinsFound news) {
+      learn(news.twins());
       return false;
     }
     return true;
@@ -155,7 +155,7 @@ final class Copies {
       return;
     }
     learn(twins);
-    var news = new PeerMessage.PreVoteReply(replica.header(), 0, false, Optional.of(twins));
+    var news = new PeerMessage.TwinsFound(replica.header(), twins);
     replica.directory().sendTo(twins.node(), twins.other(), news);
     for (Member member : replica.membership().othersThan(replica.self())) {
       replica.directory().sendTo(member.id(), member.raftAddress(), news);

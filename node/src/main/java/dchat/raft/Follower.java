@@ -317,7 +317,6 @@ final class Follower extends Role {
               Math.min(verifiedIndex, persistent.durableIndex()),
               readRound,
               replica.clientUrl(),
-              PeerSerializer.FORMAT,
               replica.readableFormat()));
     }
   }

@@ -60,11 +60,13 @@ final class NoLeaderWarning {
       isStarting = false;
       sinceNanos = OptionalLong.of(replica.nanos());
     }
-    if (message instanceof PeerMessage.PreVoteReply reply) {
-      answeredNanos.put(reply.from(), replica.nanos());
-      reply.writeMillis().ifPresent(time -> writeTimes.put(reply.from(), Duration.ofMillis(time)));
+    if (message instanceof PeerMessage.PreVoteReply || message instanceof PeerMessage.Pong) {
+      answeredNanos.put(message.from(), replica.nanos());
     }
-    if (Pings.include(message)) {
+    if (message instanceof PeerMessage.Pong pong) {
+      writeTimes.put(pong.from(), Duration.ofMillis(pong.writeMillis()));
+    }
+    if (message instanceof PeerMessage.PingOrPong) {
       // It may come from another chat.
       return;
     }

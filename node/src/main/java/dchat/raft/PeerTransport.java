@@ -23,4 +23,9 @@ public interface PeerTransport {
   default Runnable watch(Member peer, Runnable onEnded) {
     return () -> {};
   }
+
+  /** COMPAT(0.12.0): translates a message that has arrived; see {@link Pings0120}. */
+  default PeerMessage inCurrentForm(PeerMessage message) {
+    return message;
+  }
 }

@@ -21,6 +21,9 @@ import org.apache.pekko.util.ByteString;
  * Detects that a peer's process has ended, by a connection that is opened only for this: the kernel
  * closes it with the process. If the whole machine or the network fails, nothing closes the
  * connection, and only the election timeout helps.
+ *
+ * <p>The connection sends nothing, so the peer's listener takes it for an unfinished handshake, and
+ * closes it every 30 seconds. That is harmless: only a refused attempt to reconnect counts.
  */
 final class PeerWatch {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);

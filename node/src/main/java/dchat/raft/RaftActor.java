@@ -341,7 +341,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case PeerMessage message -> onPeerMessage(message);
+      case PeerMessage message -> onPeerMessage(setup.transport().inCurrentForm(message));
       case Propose(var bytes, var forward, var replyTo) ->
           role.propose(bytes, forward, replyTo::tell);
       case ProposeAll(var commands, var forward, var replyTo) -> {
@@ -494,10 +494,10 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
       noLeaderWarning.onOtherCluster(message);
     }
     boolean ownEcho = message.from().equals(setup.self());
-    if (ofThisCluster && !ownEcho && Pings.include(message)) {
+    if (ofThisCluster && !ownEcho && message instanceof PeerMessage.PingOrPong ping) {
       setup.transport().heard(message);
       noLeaderWarning.onPeerMessage(message);
-      replica.timeouts().onPing(message, role);
+      replica.timeouts().onPing(ping, role);
       return;
     }
     boolean ofThisChat = ofThisCluster && !ownEcho && !otherChats.isFromAnother(message);

@@ -40,8 +40,8 @@ final class UnansweredPings {
     largestBytesAfterPing = Math.max(largestBytesAfterPing, bytes);
   }
 
-  synchronized void pinged(PeerMessage.PreVoteRequest ping, long nowNanos) {
-    lastPing = ping.electionTerm();
+  synchronized void pinged(PeerMessage.Ping ping, long nowNanos) {
+    lastPing = ping.sentNanos();
     largestBytesAfterPing = 0;
     if (sinceNanos.isEmpty()) {
       sinceNanos = OptionalLong.of(nowNanos);
@@ -53,16 +53,17 @@ final class UnansweredPings {
     if (isAnswer(message)) {
       sinceNanos = OptionalLong.empty();
       doublings = 0;
-      if (message instanceof PeerMessage.PreVoteReply reply && reply.electionTerm() == lastPing) {
+      if (message instanceof PeerMessage.Pong pong && pong.pingSentNanos() == lastPing) {
         largestBytes = largestBytesAfterPing;
       }
-    } else if (Pings.include(message)) {
+    } else if (message instanceof PeerMessage.Ping) {
       pingsOfPeer++;
     }
   }
 
   private static boolean isAnswer(PeerMessage message) {
-    return message instanceof PeerMessage.PreVoteReply
+    return message instanceof PeerMessage.Pong
+        || message instanceof PeerMessage.PreVoteReply
         || message instanceof PeerMessage.AppendAccepted
         || message instanceof PeerMessage.SnapshotChunkStored
         || message instanceof PeerMessage.ForwardedReply;

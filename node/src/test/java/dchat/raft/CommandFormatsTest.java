@@ -98,7 +98,6 @@ class CommandFormatsTest extends ReplicaTest {
         0,
         0,
         "http://a",
-        PeerSerializer.FORMAT,
         commandFormat,
         Optional.empty());
   }

@@ -90,8 +90,8 @@ class CopiesTest extends ReplicaTest {
     assertThat(replica.settle().warnings())
         .map(Warning::text)
         .anyMatch(text -> text.contains("b:1 and elsewhere:1. The second one is a copy"));
-    assertThat(replica.expect(PeerMessage.PreVoteReply.class, A).twins())
-        .hasValue(new Twins(B, "b:1", ELSEWHERE, Optional.of("b1")));
+    assertThat(replica.expect(PeerMessage.TwinsFound.class, A).twins())
+        .isEqualTo(new Twins(B, "b:1", ELSEWHERE, Optional.of("b1")));
   }
 
   @Test
@@ -156,8 +156,7 @@ class CopiesTest extends ReplicaTest {
   private void isTold(Twins twins) {
     replica = replica(1, entry(1, 1));
     term = 1;
-    replica.tell(
-        new PeerMessage.PreVoteReply(header(A, "a:1", "a1"), 0, false, Optional.of(twins)));
+    replica.tell(new PeerMessage.TwinsFound(header(A, "a:1", "a1"), twins));
   }
 
   @Test

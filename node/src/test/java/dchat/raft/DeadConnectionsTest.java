@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -152,9 +153,8 @@ class DeadConnectionsTest {
     void run(int seconds) {
       for (int i = 0; i < seconds * STEPS_PER_SECOND; i++, steps++) {
         if (steps % STEPS_PER_SECOND == 0) {
-          long ping = steps | Long.MIN_VALUE;
-          send(new PeerMessage.PreVoteRequest(ReplicaFixture.header(SELF, 1), ping, 0, 0), SMALL);
-          in.add(new PeerMessage.PreVoteRequest(ReplicaFixture.header(A, 1), ping, 0, 0), SMALL);
+          send(new PeerMessage.Ping(ReplicaFixture.header(SELF, 1), steps, 0), SMALL);
+          in.add(new PeerMessage.Ping(ReplicaFixture.header(A, 1), steps, 0), SMALL);
         }
         out.step(this::answer);
         in.step(transport::heard);
@@ -164,8 +164,8 @@ class DeadConnectionsTest {
     private void answer(PeerMessage message) {
       var header = ReplicaFixture.header(A, 1);
       in.add(
-          message instanceof PeerMessage.PreVoteRequest ping
-              ? new PeerMessage.PreVoteReply(header, ping.electionTerm(), false)
+          message instanceof PeerMessage.Ping ping
+              ? new PeerMessage.Pong(header, ping.sentNanos(), 0, 0, 0, Optional.empty())
               : new PeerMessage.ForwardedReply(header, 1, List.of()),
           SMALL);
     }

@@ -64,18 +64,7 @@ class FrameLimitsTest {
     for (PeerMessage message :
         List.of(
             new PeerMessage.AppendEntries(
-                HEADER,
-                0,
-                0,
-                0,
-                List.of(entry),
-                1,
-                0,
-                0,
-                "http://a",
-                PeerSerializer.FORMAT,
-                16,
-                Optional.empty()),
+                HEADER, 0, 0, 0, List.of(entry), 1, 0, 0, "http://a", 16, Optional.empty()),
             new PeerMessage.ForwardedProposal(HEADER, 1, List.of(largest)),
             new PeerMessage.InstallSnapshot(
                 HEADER, log.describe(1_000), 1, 2, largest, true, "http://a"))) {

@@ -50,7 +50,6 @@ class HistoriesTest extends ReplicaTest {
         commit,
         0,
         "http://" + header.from(),
-        PeerSerializer.FORMAT,
         0,
         Optional.empty());
   }
@@ -173,8 +172,7 @@ class HistoriesTest extends ReplicaTest {
   }
 
   private static PeerMessage.AppendAccepted accepted(PeerMessage.Header from, long index) {
-    return new PeerMessage.AppendAccepted(
-        from, index, index, 0, "http://" + from.from(), PeerSerializer.FORMAT, 0);
+    return new PeerMessage.AppendAccepted(from, index, index, 0, "http://" + from.from(), 0);
   }
 
   @Test

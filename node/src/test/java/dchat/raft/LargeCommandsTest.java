@@ -121,7 +121,6 @@ class LargeCommandsTest extends ReplicaTest {
             0,
             0,
             "http://a",
-            sent.format(),
             sent.commandFormat(),
             sent.timeMillis()));
   }

@@ -40,7 +40,6 @@ class OtherChatsTest extends ReplicaTest {
             2,
             0,
             "http://" + leader,
-            PeerSerializer.FORMAT,
             0,
             Optional.empty()));
     replica.settle();

@@ -35,12 +35,10 @@ class PeerSerializerTest {
           40,
           3,
           "http://grüße",
-          PeerSerializer.FORMAT,
           4,
           Optional.of(1_700_000_000_125L));
   private static final PeerMessage.AppendAccepted ACCEPTED =
-      new PeerMessage.AppendAccepted(
-          ReplicaFixture.header(B, 7), 43, 42, 3, "http://b", PeerSerializer.FORMAT, 4);
+      new PeerMessage.AppendAccepted(ReplicaFixture.header(B, 7), 43, 42, 3, "http://b", 4);
 
   private final PeerSerializer serializer = new PeerSerializer();
 
@@ -79,16 +77,11 @@ class PeerSerializerTest {
             new PeerMessage.SnapshotChunkStored(header, 1, 2, Optional.of(new byte[0])),
             new PeerMessage.SnapshotChunkStored(header, 1, 2, Optional.of(new byte[64 << 10])),
             new PeerMessage.PreVoteReply(header, 8, true),
-            new PeerMessage.PreVoteReply(
-                header,
-                -1,
-                false,
-                Optional.empty(),
-                Optional.of(5L),
-                Optional.of(900L),
-                Optional.of(7L),
-                Optional.of(Map.of("DISK", 3L, "LINK", 1L << 40))),
-            new PeerMessage.PreVoteReply(header, 0, false, Optional.of(twins)))) {
+            new PeerMessage.Ping(header, -1, 5),
+            new PeerMessage.Pong(header, -1, 5, 900, 7, Optional.empty()),
+            new PeerMessage.Pong(
+                header, -1, 5, 900, 7, Optional.of(Map.of("DISK", 3L, "LINK", 1L << 40))),
+            new PeerMessage.TwinsFound(header, twins))) {
       byte[] bytes = serialization.serialize(message).get();
 
       assertThat(bytes.length).isLessThan(250 * 1024);

@@ -68,7 +68,7 @@ public final class ReplicaFixture {
   final AtomicReference<RaftStatus> status = new AtomicReference<>();
   final Set<NodeId> askedForData = ConcurrentHashMap.newKeySet();
   final Set<String> askedAt = ConcurrentHashMap.newKeySet();
-  final Map<NodeId, PeerMessage.PreVoteRequest> pings = new ConcurrentHashMap<>();
+  final Map<NodeId, PeerMessage.Ping> pings = new ConcurrentHashMap<>();
   final RecordingStateMachine stateMachine = new RecordingStateMachine();
   final RecordingMeter meter = new RecordingMeter();
   volatile long logLimit = Long.MAX_VALUE;
@@ -232,7 +232,7 @@ public final class ReplicaFixture {
       askedAt.add(to.raftAddress());
       return;
     }
-    if (message instanceof PeerMessage.PreVoteRequest ping && Pings.include(ping)) {
+    if (message instanceof PeerMessage.Ping ping) {
       pings.put(to.id(), ping);
       return;
     }
@@ -426,7 +426,6 @@ public final class ReplicaFixture {
             commit,
             0,
             "http://" + leader,
-            PeerSerializer.FORMAT,
             0,
             Optional.empty()));
   }
@@ -456,7 +455,6 @@ public final class ReplicaFixture {
             matchIndex,
             readRound,
             "http://" + from,
-            PeerSerializer.FORMAT,
             commandFormat));
   }
 

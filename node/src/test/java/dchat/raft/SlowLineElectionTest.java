@@ -119,12 +119,10 @@ class SlowLineElectionTest extends ReplicaTest {
     replica.appendEntries(A, 3, 0, 0, 0);
     RaftStatus before = replica.settle().status();
 
-    replica.tell(new PeerMessage.PreVoteRequest(ReplicaFixture.header(B, 9), -7, 0, 0));
-    replica.tell(new PeerMessage.PreVoteReply(ReplicaFixture.header(B, 9), -7, false));
+    replica.tell(new PeerMessage.Ping(ReplicaFixture.header(B, 9), -7, 0));
+    replica.tell(pong(B, 9, -7));
 
-    var answer = replica.expect(PeerMessage.PreVoteReply.class, B);
-    assertThat(answer.electionTerm()).isEqualTo(-7);
-    assertThat(answer.granted()).isFalse();
+    assertThat(replica.expect(PeerMessage.Pong.class, B).pingSentNanos()).isEqualTo(-7);
     assertThat(replica.settle().status()).isEqualTo(before);
   }
 
@@ -145,8 +143,12 @@ class SlowLineElectionTest extends ReplicaTest {
 
   private static void answerLatestPing(ReplicaFixture replica, NodeId peer) {
     replica.advance(ROUND_TRIP);
-    long sent = replica.pings.get(peer).electionTerm();
-    replica.tell(new PeerMessage.PreVoteReply(ReplicaFixture.header(peer, 3), sent, false));
+    replica.tell(pong(peer, 3, replica.pings.get(peer).sentNanos()));
+  }
+
+  private static PeerMessage pong(NodeId from, long term, long sentNanos) {
+    return new PeerMessage.Pong(
+        ReplicaFixture.header(from, term), sentNanos, 0, 0, 0, Optional.empty());
   }
 
   private ReplicaFixture candidate() {
@@ -173,6 +175,6 @@ class SlowLineElectionTest extends ReplicaTest {
     var header =
         new PeerMessage.Header(ReplicaFixture.CLUSTER, A, 3, none, none, none, Optional.of(millis));
     return new PeerMessage.AppendEntries(
-        header, 0, 0, 0, List.of(), 0, 0, 0, "http://a", 0, 0, Optional.empty());
+        header, 0, 0, 0, List.of(), 0, 0, 0, "http://a", 0, Optional.empty());
   }
 }

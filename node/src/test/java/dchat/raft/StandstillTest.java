@@ -45,7 +45,7 @@ class StandstillTest extends ReplicaTest {
   private void answers(NodeId peer, long received, long stored) {
     replica.tell(
         new PeerMessage.AppendAccepted(
-            header(peer, term), received, stored, 0, "http://" + peer, PeerSerializer.FORMAT, 0));
+            header(peer, term), received, stored, 0, "http://" + peer, 0));
   }
 
   private void bothAnswer(long received, long stored) {

@@ -72,7 +72,6 @@ class SurvivorTest extends ReplicaTest {
               2,
               0,
               "http://a",
-              PeerSerializer.FORMAT,
               0,
               Optional.empty()));
 

@@ -4,7 +4,6 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,7 +76,7 @@ class TimeoutRangeTest {
     assertThat(roundTrip.current(now)).isEmpty();
 
     for (int seconds = 59; seconds > 0; seconds--) {
-      roundTrip.answered(now, Duration.ofSeconds(seconds));
+      roundTrip.answered(now, now - seconds * 1_000 * MILLIS);
     }
 
     assertThat(roundTrip.current(now)).contains(ofMillis(1));
@@ -121,6 +120,6 @@ class TimeoutRangeTest {
 
   private void answerAfter(long millis) {
     now += millis * MILLIS;
-    roundTrip.answered(now, ofMillis(millis));
+    roundTrip.answered(now, now - millis * MILLIS);
   }
 }

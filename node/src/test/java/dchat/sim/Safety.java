@@ -114,6 +114,7 @@ final class Safety {
       case PeerMessage.ReadIndexReply ignored -> {}
       case PeerMessage.PreVoteRequest ignored -> {}
       case PeerMessage.PreVoteReply ignored -> {}
+      case PeerMessage.PingOrPong _, PeerMessage.TwinsFound _ -> {}
       case PeerMessage.RetireRequest ignored -> {}
       case PeerMessage.NotAMember ignored -> {}
       case PeerMessage.AppendRejected ignored -> {}

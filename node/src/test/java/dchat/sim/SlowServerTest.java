@@ -154,7 +154,6 @@ class SlowServerTest {
     sites.setWire(
         message ->
             message instanceof PeerMessage.PreVoteRequest request
-                    && request.electionTerm() > 0
                     && request.from().equals(other.id())
                 ? new PeerMessage.CommitAdvanced(message.header(), 0)
                 : message);
@@ -442,23 +441,21 @@ class SlowServerTest {
   @EnumSource(names = {"LINK", "TABLES"})
   void peers_that_report_no_delays_do_not_count_as_fast(Fault fault) {
     start(3);
-    sites.setWire(SlowServerTest::asOfEarlierVersion);
+    sites.setWire(SlowServerTest::withoutDelays);
     write(second);
     inject(fault, first);
     slowDown(Fault.DISK, third, 3_000);
     nothingHappens();
   }
 
-  private static PeerMessage asOfEarlierVersion(PeerMessage message) {
-    return message instanceof PeerMessage.PreVoteReply reply
-        ? new PeerMessage.PreVoteReply(
-            reply.header(),
-            reply.electionTerm(),
-            reply.granted(),
-            reply.twins(),
-            reply.appliedIndex(),
-            reply.applyMillis(),
-            reply.writeMillis(),
+  private static PeerMessage withoutDelays(PeerMessage message) {
+    return message instanceof PeerMessage.Pong pong
+        ? new PeerMessage.Pong(
+            pong.header(),
+            pong.pingSentNanos(),
+            pong.appliedIndex(),
+            pong.applyMillis(),
+            pong.writeMillis(),
             Optional.empty())
         : message;
   }
