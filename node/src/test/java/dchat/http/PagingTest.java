@@ -76,6 +76,18 @@ class PagingTest extends HttpTest {
   }
 
   @Test
+  void somebody_whom_a_person_has_paged_still_follows_after_the_first_round() {
+    long page = page("@oncall help");
+    node.logMillis += 10_000;
+    node.apply(new AdvancePage(page).encoded());
+
+    String read = "GET /v1/rooms/general/messages/m1/replies";
+    assertThat(ask("ann", read, "").at("/root/replies").asInt()).isEqualTo(1);
+    assertThat(ask("ann", read, "").at("/root/following").asBoolean()).isTrue();
+    assertThat(ask("bob", read, "").at("/root/following").asBoolean()).isFalse();
+  }
+
+  @Test
   void a_round_is_no_new_reply_for_a_bystander_but_hides_none() {
     long page = page("@oncall help");
     String read = "GET /v1/rooms/general/messages?threads=collapsed";

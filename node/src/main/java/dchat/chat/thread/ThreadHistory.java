@@ -107,14 +107,17 @@ public final class ThreadHistory {
         withFollowing(handle, conversation, root, me), request.newestLast(page), marker);
   }
 
-  /** Tells whether the first reply to a message would reach the reader. */
+  /**
+   * Tells whether the next reply to a message would reach the reader. Followers are stored with the
+   * first reply, but not with a page's round or notice.
+   */
   private static ChatEvent withFollowing(
       Handle handle, long conversation, ChatEvent root, long me) {
     Optional<Threading.Root> known =
         root.details().threading() instanceof Threading.Root thread
             ? Optional.of(thread)
             : Optional.empty();
-    if (known.filter(thread -> thread.summary().replies() > 0).isPresent()) {
+    if (known.filter(Threading.Root::following).isPresent()) {
       return root;
     }
     long index = root.index();
@@ -136,7 +139,9 @@ public final class ThreadHistory {
             .isPresent();
     return root.with(
         new Threading.Root(
-            known.map(Threading.Root::summary).orElse(ThreadSummary.empty(0)), following, false));
+            known.map(Threading.Root::summary).orElse(ThreadSummary.empty(0)),
+            following,
+            known.filter(Threading.Root::hasNewReplies).isPresent()));
   }
 
   /**
