@@ -31,6 +31,16 @@ class UnownedRoomsTest extends HttpTest {
     assertProblem(node.get("/v1/rooms"), 401, "sign-in-required");
   }
 
+  @Test
+  void it_is_not_in_the_export_of_a_guest() {
+    admin.put(OPS, "");
+    node.apply(HttpFixture.say("m1", "general", "hello"));
+    String guest = node.get("/v1/rooms/general/messages").json().at("/messages/0/user").asText();
+    assertThat(admin.get("/v1/accounts/~" + guest + "/export").body())
+        .contains("hello")
+        .doesNotContain("\"ops\"");
+  }
+
   /** Restoring reads the room from the tables again, as a restart does. */
   @Test
   void it_has_no_owner_until_it_is_given_one() {

@@ -48,7 +48,7 @@ public enum PersonDetails {
     @Override
     String query(ExportScope scope) {
       String owns =
-          "(c.owner = :account OR c.owner IS NULL AND e.log_index IS NOT NULL AND"
+          "(nullif(c.owner, 0) = :account OR c.owner IS NULL AND e.log_index IS NOT NULL AND"
               + BY_PERSON
               + ")";
       return "SELECT c.name AS \"room\", CASE WHEN "
