@@ -57,8 +57,11 @@ public class PersonErasureTables {
         guest);
     // A target may go on with " in ROOM". LIKE would take an underscore in the name for a wildcard.
     sql.update(
-        "UPDATE chat_audit SET target = ?, reason = '' WHERE subject = 0"
-            + " AND lower(substr(target || ' ', 1, %d)) = ?".formatted(guest.length() + 1),
+        """
+        UPDATE chat_audit SET target = ? || substr(target, %1$d), reason = ''
+        WHERE subject = 0 AND lower(substr(target || ' ', 1, %1$d)) = ?
+        """
+            .formatted(guest.length() + 1),
         replacement,
         guest + " ");
   }

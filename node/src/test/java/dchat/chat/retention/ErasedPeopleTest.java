@@ -184,6 +184,7 @@ class ErasedPeopleTest {
 
     assertThat(node.rows("chat_audit").toString())
         .contains("~gus.lee in general", "~gus_lee2 in general")
+        .containsPattern("guest \\d+ in general")
         .doesNotContainPattern("(?i)gus_lee\\b");
     assertThat(people.answer(people.post("gus_lee", "general", "again"))).isEqualTo("muted");
   }
