@@ -3,6 +3,7 @@ package dchat.http;
 import dchat.http.api.Exchange;
 import dchat.service.HeapBudget;
 import dchat.service.HeapBudget.Use;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,7 @@ final class ClientConnection {
   volatile boolean hasDroppedHead;
 
   private final Exchange.Capacity capacity;
+  private final Optional<InetAddress> address;
   private final LongSupplier nanoTime;
   private final HeapBudget.Loan incoming;
   private final HeapBudget.Loan outgoing;
@@ -55,7 +57,9 @@ final class ClientConnection {
   private boolean borrowsForWrite;
   private long borrowingSinceNanos;
 
-  ClientConnection(Exchange.Capacity capacity, LongSupplier nanoTime) {
+  ClientConnection(
+      Exchange.Capacity capacity, Optional<InetAddress> address, LongSupplier nanoTime) {
+    this.address = address;
     this.capacity = capacity;
     this.nanoTime = nanoTime;
     incoming = capacity.budget().loan();
@@ -157,7 +161,7 @@ final class ClientConnection {
   }
 
   private synchronized Exchange begin(int headBytes) {
-    exchange = Optional.of(new Exchange(capacity, headBytes));
+    exchange = Optional.of(new Exchange(capacity, address, headBytes));
     return exchange.get();
   }
 

@@ -76,7 +76,8 @@ final class ConnectionGate {
       Runnable onRefusal,
       LongSupplier nanoTime) {
     capacity =
-        new Exchange.Capacity(max, new AtomicInteger(), new AtomicInteger(), budget, onRefusal);
+        new Exchange.Capacity(
+            max, new AtomicInteger(), new AtomicInteger(), new AddressCounts(), budget, onRefusal);
     this.maxPerAddress = maxPerAddress;
     this.isProxy = isProxy;
     this.nanoTime = nanoTime;
@@ -97,7 +98,8 @@ final class ConnectionGate {
 
   /** Counts a new connection until it ends. */
   ClientConnection accept(InetAddress address) {
-    var connection = new ClientConnection(capacity, nanoTime);
+    var connection =
+        new ClientConnection(capacity, Optional.of(address).filter(isProxy.negate()), nanoTime);
     int ofAddress = counts.add(address);
     int socketsOfAddress = sockets.add(address);
     all.add(connection);

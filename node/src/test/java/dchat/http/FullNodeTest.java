@@ -40,11 +40,15 @@ class FullNodeTest extends HttpTest {
 
   /** Each connection has another address, and takes as few bytes as possible. */
   private Socket send(String request) throws IOException {
+    return send("127.0.0." + (2 + (sockets.size() + 1) % 200), request);
+  }
+
+  private Socket send(String from, String request) throws IOException {
     var socket = new Socket();
     sockets.add(socket);
     socket.setReceiveBufferSize(1);
     socket.setSoTimeout((int) TIMEOUT.toMillis());
-    socket.bind(new InetSocketAddress("127.0.0." + (2 + sockets.size() % 200), 0));
+    socket.bind(new InetSocketAddress(from, 0));
     socket.connect(node.server.address());
     socket.getOutputStream().write(request.getBytes(ISO_8859_1));
     return socket;
@@ -200,6 +204,33 @@ class FullNodeTest extends HttpTest {
     assertThat(rest(send("GET /live HTTP/1.1\r\nCookie: " + "x".repeat(20_000))))
         .startsWith("HTTP/1.1 503")
         .contains("Retry-After", "\"overloaded\"");
+  }
+
+  @Test
+  void unfinished_bodies_from_one_address_leave_memory_for_others() throws Exception {
+    start("body-timeout = 5m");
+    String unfinished =
+        "POST /chat HTTP/1.1\r\nHost: localhost\r\nContent-Length: 64000\r\n\r\n"
+            + " ".repeat(63_000);
+    for (int i = 0; i < 8; i++) {
+      send("127.0.0.1", unfinished);
+    }
+    // Three copies of each body take 1.1 % of the budget.
+    Await.until("the bodies are counted", TIMEOUT, () -> node.budget.usage() > 0.085);
+    assertThat(say("x".repeat(16_000)).status()).isEqualTo(200);
+
+    Loan others = useUp(Use.ANSWER);
+    assertProblem(say("x".repeat(16_000)), 503, "overloaded");
+    assertThat(say("hi").status()).isEqualTo(200);
+    String body = "{\"type\":\"chat\",\"room\":\"general\",\"user\":\"gus\",\"text\":\"hi\"}";
+    assertThat(status(send(unfinished.stripTrailing() + "\r\n\r\n" + "%-64000s".formatted(body))))
+        .isEqualTo("200");
+
+    disconnect();
+    Await.until(
+        "the address has no more bodies", TIMEOUT, () -> say("x".repeat(16_000)).status() == 200);
+    others.close();
+    awaitNothingBorrowed();
   }
 
   @Test

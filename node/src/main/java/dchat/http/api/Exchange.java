@@ -4,6 +4,7 @@ import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.service.HeapBudget;
 import dchat.service.HeapBudget.Use;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,11 @@ public final class Exchange {
   /** Up to this usage, lists get memory although transfers have taken their half of the budget. */
   private static final double FEW_LISTS = 0.6;
 
+  /** From this usage on, one address may have only a few large bodies in progress. */
+  private static final double FEW_BODIES = 0.65;
+
+  private static final int BODIES_PER_ADDRESS = 8;
+
   private static final Duration TRANSFER_WAIT = Duration.ofSeconds(10);
 
   /** The terminal's commands wait two seconds for a node. */
@@ -51,12 +57,14 @@ public final class Exchange {
    *
    * @param busy the number of requests in progress
    * @param transfers how many of them are transfers, or wait to become one
+   * @param bodies counts the large bodies in progress
    * @param onRefusal is run for each refusal, except if a transfer finds no memory
    */
   public record Capacity(
       int connections,
       AtomicInteger busy,
       AtomicInteger transfers,
+      AddressCounts bodies,
       HeapBudget budget,
       Runnable onRefusal) {
 
@@ -72,6 +80,7 @@ public final class Exchange {
   }
 
   private final Capacity capacity;
+  private final Optional<InetAddress> address;
   private final int headBytes;
   private final HeapBudget.Loan head;
   private final HeapBudget.Loan content;
@@ -82,7 +91,14 @@ public final class Exchange {
   private volatile boolean isStreamed;
   private volatile boolean lacksConnection;
 
-  public Exchange(Capacity capacity, int headBytes) {
+  /** How many large bodies the address had with this one, or 0. */
+  private volatile int bodyNumber;
+
+  /**
+   * @param address empty for a proxy, which sends the requests of many clients
+   */
+  public Exchange(Capacity capacity, Optional<InetAddress> address, int headBytes) {
+    this.address = address;
     this.capacity = capacity;
     this.headBytes = headBytes > SMALL_BYTES ? headBytes : 0;
     capacity.busy().incrementAndGet();
@@ -158,7 +174,16 @@ public final class Exchange {
 
   /** Borrows for a body that has reached this size. A refused one is dropped, so others finish. */
   Optional<Problem> borrowForBody(int bytes) {
-    if (bytes <= SMALL_BYTES / 2 || content.tryBorrow(Use.MESSAGE, (long) BODY_COPIES * bytes)) {
+    if (bytes <= SMALL_BYTES / 2) {
+      return Optional.empty();
+    }
+    if (bodyNumber == 0 && address.isPresent()) {
+      bodyNumber = capacity.bodies().add(address.get());
+      atEnd(() -> capacity.bodies().remove(address.get()));
+    }
+    // Anybody can send a body slowly, even without an account.
+    boolean isGreedy = bodyNumber > BODIES_PER_ADDRESS && capacity.budget().usage() > FEW_BODIES;
+    if (!isGreedy && content.tryBorrow(Use.MESSAGE, (long) BODY_COPIES * bytes)) {
       return Optional.empty();
     }
     content.release();
