@@ -89,9 +89,10 @@ public final class HookDeliveries extends Endpoint {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof ProblemException refused
         && refused.problem().type() == ProblemType.BODY_TOO_LARGE) {
-      services
-          .consensus()
-          .submitUntilKnown(OversizedRequests.report(hook, Request.newId(), request.bodyLength()));
+      PostByHook report = OversizedRequests.report(hook, Request.newId(), request.bodyLength());
+      // Above the webhook's limit, this drops the report. The sender still gets its 413.
+      proposals.count(request, report);
+      services.consensus().submitUntilKnown(report);
     }
   }
 
