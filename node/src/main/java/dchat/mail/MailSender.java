@@ -1,5 +1,8 @@
 package dchat.mail;
 
+import dchat.chat.command.MailCommand;
+import dchat.chat.command.MailCommand.Kind;
+import dchat.chat.command.MailCommand.RecordMail;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.MailSettings;
 import dchat.service.Outcome;
@@ -50,12 +53,23 @@ public final class MailSender {
       services.consensus().awaitLatest().toCompletableFuture().join();
       term = Optional.of(new Term(number, outbox(number)));
     }
-    term.orElseThrow()
-        .outbox()
-        .look(
-            command ->
-                services.consensus().submit(command, false).toCompletableFuture().join()
-                    instanceof Outcome.Applied);
+    term.orElseThrow().outbox().look(this::commit);
+  }
+
+  private boolean commit(RecordMail command) {
+    Outcome outcome = services.consensus().submit(command, false).toCompletableFuture().join();
+    // COMPAT(0.12.0): its nodes can't read a bounce, so the mail counts as sent.
+    var readable = new RecordMail(command.outcomes().stream().map(MailSender::asSent).toList());
+    return outcome instanceof Outcome.UpgradeUnderWay && !readable.equals(command)
+        ? commit(readable)
+        : outcome instanceof Outcome.Applied;
+  }
+
+  private static MailCommand.Outcome asSent(MailCommand.Outcome mail) {
+    Kind sent = mail.index() == 0 ? Kind.CONFIRMATION : Kind.MESSAGES;
+    return mail.kind() == Kind.BOUNCED
+        ? new MailCommand.Outcome(mail.account(), mail.since(), sent, mail.index())
+        : mail;
   }
 
   private Outbox outbox(long number) {

@@ -91,7 +91,8 @@ final class Outbox {
    */
   void look(Predicate<RecordMail> commit) {
     List<Key> done = unrecorded.keySet().stream().limit(RecordMail.MAX_OUTCOMES).toList();
-    if (!done.isEmpty() && record(commit, done.stream().map(unrecorded::get).toList())) {
+    if (!done.isEmpty()
+        && commit.test(new RecordMail(done.stream().map(unrecorded::get).toList()))) {
       done.forEach(unrecorded::remove);
     }
     queue(Topic.CONFIRMATION, due.candidates(Topic.CONFIRMATION));
@@ -99,24 +100,6 @@ final class Outbox {
       lookedAtMillis = clock.millis();
       queue(Topic.MESSAGES, due.candidates(Topic.MESSAGES));
     }
-  }
-
-  private static boolean record(Predicate<RecordMail> commit, List<Outcome> outcomes) {
-    // COMPAT(0.12.0): its nodes can't read a bounce, so the mail counts as sent.
-    List<Outcome> readable =
-        outcomes.stream()
-            .map(
-                it ->
-                    it.kind() != Kind.BOUNCED
-                        ? it
-                        : new Outcome(
-                            it.account(),
-                            it.since(),
-                            it.index() == 0 ? Kind.CONFIRMATION : Kind.MESSAGES,
-                            it.index()))
-            .toList();
-    return commit.test(new RecordMail(outcomes))
-        || !readable.equals(outcomes) && commit.test(new RecordMail(readable));
   }
 
   private synchronized void queue(Topic topic, List<MailAddress> candidates) {
