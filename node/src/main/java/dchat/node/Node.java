@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -80,7 +81,7 @@ public final class Node {
    */
   public static Node start(NodeSettings settings) {
     NodeTls tls = NodeTls.load(settings, InstantSource.system());
-    checkAddresses(settings, Node::bindBriefly);
+    checkAddresses(settings, HostPort::port);
     Lifecycle lifecycle = Lifecycle.resume(new RepairablePlace(settings));
     Optional<JoinedCluster> found =
         lifecycle
@@ -114,12 +115,12 @@ public final class Node {
   }
 
   /**
-   * Runs the checks of {@link #start} that bind no port, change no file and contact no server, so
-   * the node may be running. Throws the same exceptions.
+   * Runs the checks of {@link #start} that take none of its ports, change no file and contact no
+   * server, so the node may be running. Throws the same exceptions.
    */
   static void check(NodeSettings settings) {
     NodeTls.read(settings, InstantSource.system(), Optional.empty());
-    checkAddresses(settings, Node::requireOwn);
+    checkAddresses(settings, _ -> 0);
     if (settings.data() instanceof DataPlace.Folder(Path folder)) {
       DataFolder.check(folder, identity(settings));
     }
@@ -239,39 +240,29 @@ public final class Node {
         .withFallback(settings.config());
   }
 
-  /** Finds out whether the node could listen at an address. */
-  private interface Probe {
-    void test(InetSocketAddress address) throws IOException;
-  }
-
-  /** Checks the ports before the data folder is opened, so that a wrong port changes nothing. */
-  private static void checkAddresses(NodeSettings settings, Probe probe) {
-    checkAddress("http", settings.http(), probe);
-    checkAddress("raft", settings.raftBind(), probe);
-    checkAddress("presence", settings.presenceBind(), probe);
+  /**
+   * Checks the ports before the data folder is opened, so that a wrong port changes nothing. Also
+   * logs the warnings about the settings.
+   *
+   * @param port chooses the port to try at an address; 0 for any free one
+   */
+  private static void checkAddresses(NodeSettings settings, ToIntFunction<HostPort> port) {
+    checkAddress("http", settings.http(), port);
+    checkAddress("raft", settings.raftBind(), port);
+    checkAddress("presence", settings.presenceBind(), port);
     OwnAddress.warning(settings).ifPresent(log::warn);
+    settings.heap().warning().ifPresent(log::warn);
   }
 
-  private static void checkAddress(String use, HostPort address, Probe probe) {
-    try {
-      probe.test(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()));
+  private static void checkAddress(String use, HostPort address, ToIntFunction<HostPort> port) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.setReuseAddress(true);
+      socket.bind(
+          new InetSocketAddress(InetAddress.getByName(address.host()), port.applyAsInt(address)));
     } catch (UnknownHostException e) {
       throw new InTheWay("can't listen for " + use + " at " + address + ": unknown host", e);
     } catch (IOException e) {
       throw new InTheWay("can't listen for " + use + " at " + address + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static void bindBriefly(InetSocketAddress address) throws IOException {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(address);
-    }
-  }
-
-  private static void requireOwn(InetSocketAddress address) throws IOException {
-    if (!address.getAddress().isAnyLocalAddress() && !OwnAddress.isOwn(address.getAddress())) {
-      throw new IOException("this machine doesn't have that address");
     }
   }
 }
