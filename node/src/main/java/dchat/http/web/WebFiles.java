@@ -30,7 +30,7 @@ import org.apache.pekko.http.javadsl.model.MediaTypes;
 final class WebFiles {
   private static final String FOLDER = "/dchat/web/";
 
-  private static final List<String> STYLES =
+  static final List<String> STYLES =
       List.of(
           "page/style.css",
           "messages/chat.css",
@@ -121,7 +121,7 @@ final class WebFiles {
     return new WebFiles();
   }
 
-  /** Removes comments and needless spaces. No string in the styles has these characters. */
+  /** Removes comments and needless spaces. A test checks that the strings stay as they are. */
   private static String compact(String css) {
     return css.replaceAll("(?s)/\\*.*?\\*/", "")
         .replaceAll("\\s*([{;}>,])\\s*", "$1")

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,22 @@ class WebFilesTest {
           .isNotEmpty()
           .allSatisfy(file -> assertThat(bundled.contains(Files.readString(file))).isTrue());
     }
+  }
+
+  @Test
+  void compacting_the_styles_changes_none_of_their_strings() throws IOException {
+    // Comments come first, because they may contain quotes.
+    var commentOrString = Pattern.compile("(?s)/\\*.*?\\*/|(\"[^\"]*\"|'[^']*')");
+    List<String> strings = new ArrayList<>();
+    for (String name : WebFiles.STYLES) {
+      commentOrString
+          .matcher(Files.readString(Path.of("src/main/resources/dchat/web", name)))
+          .results()
+          .filter(found -> found.group(1) != null)
+          .forEach(found -> strings.add(found.group(1)));
+    }
+    assertThat(strings).isNotEmpty();
+    assertThat(textOf("/")).containsSubsequence(strings);
   }
 
   private String textOf(String path) {
