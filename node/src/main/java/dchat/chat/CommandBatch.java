@@ -21,6 +21,7 @@ import dchat.chat.event.PersonalEvent;
 import dchat.chat.message.MessageLookup;
 import dchat.chat.moderation.AuditLog;
 import dchat.chat.moderation.Moderation;
+import dchat.chat.paging.Alert;
 import dchat.chat.retention.CountedTime;
 import dchat.chat.retention.LogTime;
 import dchat.chat.retention.Retention;
@@ -248,7 +249,12 @@ public final class CommandBatch {
     }
     lastAdded =
         Optional.of(
-            new Added(event, place, session.map(SessionRef::account).orElse(0L), events.size()));
+            new Added(
+                event,
+                place,
+                session.map(SessionRef::account).orElse(0L),
+                events.size(),
+                Optional.empty()));
     events.add(place.addressed(event));
   }
 
@@ -258,17 +264,27 @@ public final class CommandBatch {
    * @param author 0 for a guest or a webhook
    * @param position among the events of the batch
    */
-  public record Added(ChatEvent event, Place place, long author, int position) {}
+  public record Added(
+      ChatEvent event, Place place, long author, int position, Optional<Alert> alert) {}
 
   /** Returns the event that the entry at this index has just stored. */
   public Optional<Added> addedAt(long index) {
     return lastAdded.filter(added -> added.event().index() == index);
   }
 
+  /** Says what the event that a webhook has just stored means for pages. */
+  public void describeLast(Alert alert) {
+    lastAdded =
+        lastAdded.map(
+            it ->
+                new Added(it.event(), it.place(), it.author(), it.position(), Optional.of(alert)));
+  }
+
   /** Passes this on to readers in place of the last stored event. */
   public void replaceLast(ChatEvent event) {
     Added last = lastAdded.orElseThrow();
-    lastAdded = Optional.of(new Added(event, last.place(), last.author(), last.position()));
+    lastAdded =
+        Optional.of(new Added(event, last.place(), last.author(), last.position(), last.alert()));
     events.set(last.position(), last.place().addressed(event));
   }
 

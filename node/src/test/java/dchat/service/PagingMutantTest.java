@@ -38,8 +38,8 @@ class PagingMutantTest {
             mutant(
                 "has the rules of 0.11.0",
                 "chat/RuleSet.java",
-                "ringsInDoubt() {\n    return true;",
-                "ringsInDoubt() {\n    return false;"),
+                "return new RuleSet();",
+                "return new Rules090();"),
             MISSED),
         arguments(
             mutant(
@@ -84,7 +84,10 @@ class PagingMutantTest {
             "those whom a repeat"),
         arguments(
             mutant(
-                "ignores repeats for a day", STARTS, "Duration.ofHours(1)", "Duration.ofDays(1)"),
+                "ignores repeats for a day",
+                "chat/paging/StoredPage.java",
+                "Duration.ofHours(1)",
+                "Duration.ofDays(1)"),
             MISSED),
         arguments(
             mutant(
@@ -97,8 +100,8 @@ class PagingMutantTest {
             mutant(
                 "makes the paged follow",
                 "chat/thread/FollowerRules.java",
-                "!batch.ruleSet().ringsInDoubt()",
-                "true"),
+                "return FollowerTables.STARTERS;",
+                "return FollowerTables.STARTERS_IF.formatted(FollowerTables.IS_PERSONAL);"),
             "follow a program's thread"),
         arguments(
             mutant(

@@ -35,7 +35,7 @@ public final class GroupRules {
   public GroupRules(CommandBatch batch) {
     this.batch = batch;
     tables = new GroupTables(batch.tables().sql());
-    paging = new PageRules(batch);
+    paging = batch.ruleSet().pages(batch);
   }
 
   /** Creates a group, or replaces its members. */
@@ -48,7 +48,8 @@ public final class GroupRules {
     Set<Long> members = new HashSet<>(tables.members(command.name()));
     // Lists of members leave out deactivated accounts, which return to the group when reactivated.
     // But nobody should return to a shift that is long over.
-    members.retainAll(isOnCall(command.name()) ? Set.of() : batch.moderation().deactivated());
+    members.retainAll(
+        paging.isOnCall(command.name()) ? Set.of() : batch.moderation().deactivated());
     members.addAll(command.members());
     return save(actor, command.name(), members, now);
   }
@@ -68,7 +69,7 @@ public final class GroupRules {
     if (!exists(command.name())) {
       return new Rejected(Reason.UNKNOWN_GROUP);
     }
-    if (batch.ruleSet().ringsInDoubt() && paging.isSecondGroup(command.name())
+    if (paging.isSecondGroup(command.name())
         || !batch.moderation().hooksPaging(command.name()).isEmpty()) {
       return new Rejected(Reason.GROUP_IN_USE);
     }
@@ -92,10 +93,6 @@ public final class GroupRules {
       tables.add(name, Set.of(account));
     }
     return hasRoom;
-  }
-
-  private boolean isOnCall(String name) throws SQLException {
-    return batch.ruleSet().ringsInDoubt() && (paging.pages(name) || paging.isSecondGroup(name));
   }
 
   private boolean exists(String name) {

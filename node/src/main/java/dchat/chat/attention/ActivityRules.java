@@ -11,7 +11,6 @@ import dchat.chat.conversation.PosterRules;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.VisiblePeople;
 import dchat.chat.event.ChatEvent;
-import dchat.chat.thread.FollowerRules;
 import dchat.chat.thread.ThreadTables;
 import dchat.chat.thread.Threading;
 import java.sql.SQLException;
@@ -50,7 +49,7 @@ public class ActivityRules {
         written(added.get(), permitted(added.get(), mentions));
       }
     } else if (command instanceof MessageCommand.Recover) {
-      new FollowerRules(batch).recovered(now.index());
+      batch.ruleSet().followers(batch).recovered(now.index());
     }
   }
 
@@ -109,10 +108,9 @@ public class ActivityRules {
     Optional<ThreadTables.Position> position =
         isReply || isEdit ? batch.tables().threads().position(message) : Optional.empty();
     if (position.isPresent()) {
-      new FollowerRules(batch)
-          .written(added, message, position.get().root()).stream()
-              .filter(isReachable)
-              .forEach(follower -> reached.putIfAbsent(follower, Cause.THREAD));
+      batch.ruleSet().followers(batch).written(added, message, position.get().root()).stream()
+          .filter(isReachable)
+          .forEach(follower -> reached.putIfAbsent(follower, Cause.THREAD));
     }
     batch.replaceLast(
         event.with(new Mentioned(mentions.names(), Map.copyOf(reached), Optional.empty())));

@@ -44,7 +44,7 @@ public final class SubscriptionRules {
     this.batch = batch;
     tables = batch.tables().subscriptions();
     reminders = new ReminderTables(batch.tables().sql());
-    followers = new FollowerRules(batch);
+    followers = batch.ruleSet().followers(batch);
   }
 
   public ChatResult apply(AttentionCommand.Personal command, Moment now) throws SQLException {

@@ -4,10 +4,8 @@ import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
 import dchat.chat.paging.PageTables.Group;
 import dchat.chat.paging.StoredPage.Course;
-import dchat.chat.retention.LogTime;
 import dchat.chat.thread.ReplyRules;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +16,6 @@ import java.util.Set;
  * the page rings, because a needless page costs a minute, and a missing one costs the night.
  */
 final class PageStarts {
-  /** An alert that still fires pages again this long after it was taken. */
-  static final Duration SILENCE = Duration.ofHours(1);
-
   private static final int ROUNDS_AFTER_NEWS = 4;
 
   /** The thread's page, as the message finds it. */
@@ -36,11 +31,11 @@ final class PageStarts {
   private final RoundRules rounds;
   private final PageEndings endings;
 
-  PageStarts(CommandBatch batch, RoundRules rounds, PageEndings endings) {
-    this.batch = batch;
-    this.rounds = rounds;
+  PageStarts(PageEndings endings) {
     this.endings = endings;
-    tables = new PageTables(batch.tables().sql());
+    rounds = endings.rounds;
+    batch = rounds.batch;
+    tables = rounds.tables;
   }
 
   /**
@@ -72,11 +67,6 @@ final class PageStarts {
       return Found.WAITING;
     }
     return page.isTakenLately(batch.clockMillis()) ? Found.TAKEN_LATELY : Found.OVER;
-  }
-
-  /** If the clocks have gone back, one page too many is better than a silent alert. */
-  static boolean isRecent(long millis, Duration period, long clockMillis) {
-    return clockMillis - millis < period.toMillis() && !LogTime.wentBack(millis, clockMillis);
   }
 
   /** The next round keeps its time, or frequent news would put off the second group for ever. */
@@ -116,13 +106,5 @@ final class PageStarts {
       throws SQLException {
     CommandBatch.Added added = batch.addedAt(now.index()).orElseThrow();
     return rounds.onCall(groups, isEscalated, added.place(), added.author());
-  }
-
-  /** Called for an alert that calls no group. It must not look taken because an earlier one was. */
-  void firesWithoutCalling(long root, Moment now) throws SQLException {
-    if (tables.inThread(root).filter(StoredPage::isResolved).isPresent()) {
-      endings.remove(root);
-      new ReplyRules(batch).summaryChanged(root, now.index());
-    }
   }
 }

@@ -31,7 +31,7 @@ public enum PageState {
     return this == WAITING || this == UNANSWERED;
   }
 
-  boolean isStopped() {
+  public boolean isStopped() {
     return !lacksAnswer() && this != TAKEN;
   }
 }

@@ -1,7 +1,9 @@
 package dchat.chat.paging;
 
+import dchat.chat.retention.LogTime;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 
 /**
  * The latest page of a thread. The migrations V50 and V52 describe the fields.
@@ -10,7 +12,7 @@ import java.sql.SQLException;
  * @param startedAtMillis the time of that message
  * @param needsCheck whether {@link PageTables#fewOrMark} has marked it, with 2 in {@code announce}
  */
-record StoredPage(
+public record StoredPage(
     long root,
     long message,
     long room,
@@ -24,6 +26,9 @@ record StoredPage(
     boolean needsNotice,
     boolean needsCheck,
     Course course) {
+
+  /** An alert that still fires pages again this long after it was taken. */
+  public static final Duration SILENCE = Duration.ofHours(1);
 
   /** In place of the time of the last round. */
   static final long DUE_AT_ONCE = 0;
@@ -58,7 +63,7 @@ record StoredPage(
   }
 
   /** Selects the pages {@code p} for {@link #read}. A condition follows. */
-  static final String SELECT =
+  public static final String SELECT =
       """
       SELECT p.root, p.message, m.conversation, m.account, m.at, p.state, p.rounds, p.last_round,
         p.changed_at, p.resolved_at, p.announce, c.latest, c.max_rounds, c.escalated,
@@ -68,10 +73,11 @@ record StoredPage(
       """;
 
   /** The condition that the page {@code p} gets further rounds. */
-  static final String IS_WAITING = "p.announce = 0 AND p.state = 'waiting' AND p.resolved_at = 0";
+  public static final String IS_WAITING =
+      "p.announce = 0 AND p.state = 'waiting' AND p.resolved_at = 0";
 
   /** The condition that it can be taken. */
-  static final String IS_OPEN =
+  public static final String IS_OPEN =
       "p.announce = 0 AND p.state IN ('waiting', 'unanswered') AND p.resolved_at = 0";
 
   /** The newest message that has called for it and isn't deleted, or else its first. */
@@ -88,7 +94,7 @@ record StoredPage(
         WHERE g.root = p.root AND g.active = 1), 0)\
       """;
 
-  static StoredPage read(ResultSet row) throws SQLException {
+  public static StoredPage read(ResultSet row) throws SQLException {
     return new StoredPage(
         row.getLong(1),
         row.getLong(2),
@@ -128,24 +134,26 @@ record StoredPage(
     return course.isEscalated() || round >= RoundRules.FIRST_ESCALATED_ROUND;
   }
 
-  boolean isResolved() {
+  public boolean isResolved() {
     return resolvedAtMillis != 0;
   }
 
-  boolean isTakenAndUnresolved() {
-    return state == PageState.TAKEN && !isResolved();
+  public boolean isTakenLately(long clockMillis) {
+    return state == PageState.TAKEN
+        && !isResolved()
+        && isRecent(changedAtMillis, SILENCE, clockMillis);
   }
 
-  boolean isTakenLately(long clockMillis) {
-    return isTakenAndUnresolved()
-        && PageStarts.isRecent(changedAtMillis, PageStarts.SILENCE, clockMillis);
+  /** If the clocks have gone back, one page too many is better than a silent alert. */
+  public static boolean isRecent(long millis, Duration period, long clockMillis) {
+    return clockMillis - millis < period.toMillis() && !LogTime.wentBack(millis, clockMillis);
   }
 
   boolean isOpen() {
     return state.lacksAnswer() && !isResolved();
   }
 
-  boolean isWaiting() {
+  public boolean isWaiting() {
     return state == PageState.WAITING && !isResolved();
   }
 }

@@ -21,9 +21,9 @@ import java.util.OptionalLong;
  * The rules for who follows a thread, and how far they have read it. The caller has checked the
  * session, and that the account can see the conversation.
  */
-public final class FollowerRules {
+public class FollowerRules {
   private final CommandBatch batch;
-  private final FollowerTables tables;
+  protected final FollowerTables tables;
 
   public FollowerRules(CommandBatch batch) {
     this.batch = batch;
@@ -39,18 +39,11 @@ public final class FollowerRules {
     long index = added.event().index();
     tables.addMentioned(root, reply, index);
     if (reply == index) {
-      addStarters(root, added.place().id(), index - 1);
+      tables.addStarters(starters(), root, added.place().id(), index - 1);
       tables.follow(root, added.author(), index);
       tables.deliver(root, reply, added.author());
     }
     return tables.reachedBy(reply);
-  }
-
-  /** In 0.11.0, makes those follow whom a page's new reply has called. */
-  public void called(CommandBatch.Added added, long root) throws SQLException {
-    long index = added.event().index();
-    tables.addMentioned(root, index, index);
-    addStarters(root, added.place().id(), index - 1);
   }
 
   /** Called after a message was recovered. A reply gives its thread followers, but isn't unread. */
@@ -58,13 +51,14 @@ public final class FollowerRules {
     Optional<ThreadTables.Position> position = batch.tables().threads().position(message);
     if (position.isPresent()) {
       CommandBatch.Added added = batch.addedAt(message).orElseThrow();
-      addStarters(position.get().root(), added.place().id(), message);
+      tables.addStarters(starters(), position.get().root(), added.place().id(), message);
       tables.followUnlessLeft(position.get().root(), added.author(), message);
     }
   }
 
-  private void addStarters(long root, long conversation, long since) throws SQLException {
-    tables.addStarters(root, conversation, since, !batch.ruleSet().ringsInDoubt());
+  /** Returns the query for the accounts that follow a thread from its first reply on. */
+  protected String starters() {
+    return FollowerTables.STARTERS;
   }
 
   public ChatResult follow(FollowThread command, Moment now) throws SQLException {

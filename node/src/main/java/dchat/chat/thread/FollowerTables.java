@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 public record FollowerTables(Statements sql) {
 
   /** The causes that make somebody follow. {@code @here} and {@code @channel} don't. */
-  static final String IS_PERSONAL = "cause IN ('mention', 'reply', 'group', 'page')";
+  public static final String IS_PERSONAL = "cause IN ('mention', 'reply', 'group', 'page')";
 
   /** The root's author, those whom it is meant for, and everybody in a direct conversation. */
-  private static final String STARTERS_IF =
+  public static final String STARTERS_IF =
       "SELECT account FROM chat_event WHERE log_index = ? UNION SELECT account FROM chat_activity"
           + " WHERE message = ? AND %s UNION SELECT account FROM chat_membership WHERE conversation"
           + " = ? AND conversation < 0";
@@ -49,25 +49,14 @@ public record FollowerTables(Statements sql) {
     add(root, since, false, "?", account);
   }
 
-  /**
-   * Adds the {@link #STARTERS}, except those who have left.
-   *
-   * @param withPaged whether a program's page makes people follow too, as in 0.11.0
-   */
-  void addStarters(long root, long conversation, long since, boolean withPaged)
+  /** Adds the accounts of a query such as {@link #STARTERS}, except those who have left. */
+  public void addStarters(String starters, long root, long conversation, long since)
       throws SQLException {
-    add(
-        root,
-        since,
-        false,
-        withPaged ? STARTERS_IF.formatted(IS_PERSONAL) : STARTERS,
-        root,
-        root,
-        conversation);
+    add(root, since, false, starters, root, root, conversation);
   }
 
   /** Adds those whom a reply names since the entry at this index: the reply or its edit. */
-  void addMentioned(long root, long reply, long index) throws SQLException {
+  public void addMentioned(long root, long reply, long index) throws SQLException {
     add(
         root,
         index - 1,

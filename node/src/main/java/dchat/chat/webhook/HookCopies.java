@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * may lag behind, so a copy can arrive after the next message. An equal body is taken for a copy
  * only if all that has arrived since fits such a sender; "down, up, down" at one URL doesn't.
  */
-record HookCopies(Statements sql) {
+public class HookCopies {
   /** A node holds a request for up to six seconds during an election. */
   private static final long WITHIN_MILLIS = 10_000;
 
@@ -31,15 +31,20 @@ record HookCopies(Statements sql) {
    *
    * @param message the log index of the message that it has posted, or of which it was a copy
    */
-  private record Request(long index, String host, String content, long message) {
+  protected record Request(long index, String host, String content, long message) {
     boolean wasPosted() {
       return index == message;
     }
   }
 
+  private final Statements sql;
+
+  public HookCopies(Statements sql) {
+    this.sql = sql;
+  }
+
   /** Returns the log index of the message that another URL got first. */
-  Optional<Long> original(
-      Hook hook, String content, Arrival arrival, long atMillis, boolean countsRepeats)
+  Optional<Long> original(Hook hook, String content, Arrival arrival, long atMillis)
       throws SQLException {
     List<Request> recent =
         sql.list(
@@ -64,15 +69,13 @@ record HookCopies(Statements sql) {
         .filter(request -> request.wasPosted() && request.content().equals(content))
         .map(Request::message)
         .filter(
-            message ->
-                message > reached
-                    || countsRepeats && message == reached && lags(arrival, message, recent))
+            message -> message > reached || message == reached && lags(arrival, message, recent))
         .findFirst()
         .filter(message -> !wasSkipped(message, recent));
   }
 
   /** Returns whether another URL has had more repeats of an alert, which weren't posted. */
-  private static boolean lags(Arrival arrival, long message, List<Request> recent) {
+  protected boolean lags(Arrival arrival, long message, List<Request> recent) {
     Map<String, Long> counts =
         recent.stream()
             .filter(request -> request.message() == message)

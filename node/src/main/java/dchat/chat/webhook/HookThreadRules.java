@@ -22,16 +22,13 @@ import java.util.Optional;
  * The rules that move a webhook's message into a thread. They run after it was posted, so no thread
  * can make it fail, and a retry is recognized even if its key leads elsewhere by then.
  */
-final class HookThreadRules {
+public class HookThreadRules {
   private final CommandBatch batch;
-  private final HookThreadTables keys;
+  protected final HookThreadTables keys;
   private final ThreadTables threads;
   private final ReplyRules replies;
-  private Optional<Posted> last = Optional.empty();
 
-  private record Posted(long index, Alert alert) {}
-
-  HookThreadRules(CommandBatch batch) {
+  public HookThreadRules(CommandBatch batch) {
     this.batch = batch;
     keys = new HookThreadTables(batch.tables().sql());
     threads = batch.tables().threads();
@@ -69,7 +66,7 @@ final class HookThreadRules {
     if (!hook.alarm().pages().isEmpty()) {
       groups.add(hook.alarm().pages());
     }
-    last = Optional.of(new Posted(index, new Alert(kind(thread, beyond, isNew), groups)));
+    batch.describeLast(new Alert(kind(thread, beyond, isNew), groups));
   }
 
   private static Alert.Kind kind(Optional<NamedThread> thread, Beyond beyond, boolean isNew) {
@@ -81,13 +78,6 @@ final class HookThreadRules {
       return Alert.Kind.NEWS;
     }
     return state.isPresent() ? Alert.Kind.REPEAT : Alert.Kind.UNCERTAIN;
-  }
-
-  /** Returns it only once, although each wrapper of the command asks. */
-  Optional<Alert> alertAt(long index) {
-    Optional<Alert> alert = last.filter(posted -> posted.index() == index).map(Posted::alert);
-    last = Optional.empty();
-    return alert;
   }
 
   /** People may go on below a deleted root, but an alert needs one that says what is broken. */
@@ -120,10 +110,9 @@ final class HookThreadRules {
    * Without its key, an alert's repeat would page again, and its end wouldn't stop the page. Kept
    * keys count again when they are used, so two go at a time.
    */
-  private void makeRoom(Hook hook) throws SQLException {
-    boolean keepsPages = batch.ruleSet().ringsInDoubt();
-    for (long root : keys.surplus(hook, keepsPages ? 2 : 1)) {
-      if (keepsPages && new PageRules(batch).isInUse(root)) {
+  protected void makeRoom(Hook hook) throws SQLException {
+    for (long root : keys.surplus(hook, 2)) {
+      if (new PageRules(batch).isInUse(root)) {
         keys.keep(root);
       } else {
         batch.tables().hooks().forgetThread(root);
@@ -155,10 +144,8 @@ final class HookThreadRules {
     return isNew;
   }
 
-  private Reported after(Reported before, NamedThread named, int truncated) {
-    return batch.ruleSet().ringsInDoubt()
-        ? before.after(named, truncated)
-        : before.replacedBy(named);
+  protected Reported after(Reported before, NamedThread named, int truncated) {
+    return before.after(named, truncated);
   }
 
   private void setState(long root, Place place, NamedThread.State state, long index)

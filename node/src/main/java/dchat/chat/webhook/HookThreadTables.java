@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Stores the threads that senders have named, in the transaction of its connection. */
-record HookThreadTables(Statements sql) {
+public record HookThreadTables(Statements sql) {
   /** The number of keys of one webhook. Commands in the log depend on it, so it never changes. */
   static final int MAX_KEYS = 1_000;
 
@@ -44,7 +44,7 @@ record HookThreadTables(Statements sql) {
    * Returns the roots whose keys have to make room for a new one: the least recently used, but
    * firing alerts last.
    */
-  List<Long> surplus(Hook hook, int max) throws SQLException {
+  public List<Long> surplus(Hook hook, int max) throws SQLException {
     return sql.list(
         "SELECT root FROM chat_hook_thread WHERE hook = ? AND firing < %d ORDER BY firing DESC, used_index DESC LIMIT ? OFFSET %d"
             .formatted(KEPT, MAX_KEYS - 1),

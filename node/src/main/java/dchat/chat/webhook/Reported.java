@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param alerts see {@link NamedThread#alerts}; the most recently reported come first
  * @param truncated how many alerts its last message has left out
  */
-record Reported(boolean isFiring, List<String> alerts, int truncated) {
+public record Reported(boolean isFiring, List<String> alerts, int truncated) {
   static final Reported NOTHING = new Reported(false, List.of(), 0);
 
   /** Begins the number of truncated alerts in {@link #stored}. No hash does. */
@@ -37,11 +37,6 @@ record Reported(boolean isFiring, List<String> alerts, int truncated) {
     return message.fires()
         ? new Reported(true, known.distinct().limit(NamedThread.MAX_ALERTS).toList(), leftOut)
         : NOTHING;
-  }
-
-  /** In 0.11.0, a thread knew only its last message. */
-  Reported replacedBy(NamedThread message) {
-    return message.state().isPresent() ? new Reported(message.fires(), message.alerts(), 0) : this;
   }
 
   /**
