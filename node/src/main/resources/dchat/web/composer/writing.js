@@ -7,7 +7,7 @@
 
 import { isDeactivated, titleOf } from '../accounts/directory.js';
 import { NOTHING_UNREAD, chatOf, reloaded, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
-import { GENERAL, conversationOf, isGroup } from '../state/conversation.js';
+import { GENERAL, conversationOf } from '../state/conversation.js';
 import { forget } from '../state/forget.js';
 import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, threadOf, threadOfDraft, threadPane, turned, withPane, withThread, withoutStops } from '../state/panes.js';
 import { caughtUp, withOverlooked } from '../reading/screen.js';
@@ -94,7 +94,6 @@ export const obstacle = (model, chat, thread) => model.me?.ended || model.chats[
 export function readOnly(model, key, thread) {
   const chat = chatOf(model, key);
   if (chat.kind === 'room') return chat.mayPost === false && !thread ? 'Only some people can post here. You can reply in threads.' : '';
-  if (!isGroup(chat) && model.deletedPartners.includes(chat.name)) return 'You can’t write to a deleted account.';
   return chat.people.every((name) => isDeactivated(model, name)) ? 'You can’t write to a deactivated account.' : '';
 }
 
