@@ -31,8 +31,9 @@ export const isSilent = () => Boolean(chosen().off);
  * @param {import('../api/nodes.js').Nodes} nodes @param {import('../state/model.js').Model} model @param {string} former
  */
 export async function endReplacedSession(nodes, model, former) {
-  const problem = await renew(nodes, model, chosen()).catch(() => ONLY_OPEN);
-  if (!problem) await endSession(nodes, former);
+  const choice = chosen();
+  const problem = await renew(nodes, model, choice).catch(() => ONLY_OPEN);
+  if (!problem || !choice.sent) await endSession(nodes, former);
 }
 
 /**
