@@ -118,6 +118,11 @@ public final class ApiOptions {
       if (fallsBackToAdminToken
           && outcome instanceof Outcome.Rejected(String code, _)
           && NEEDS_SIGN_IN.contains(code)) {
+        if (!code.equals("sign-in-required")) {
+          spec.commandLine()
+              .getErr()
+              .println("Your session has ended. Trying the admin token instead.");
+        }
         // Without a session, the client also finds the token of a node on this machine.
         try (ClusterClient administrator = nodes.connect(adminToken.token())) {
           return administrator.call(call, timeout.orElse(usualTimeout), new ProgressNotes(spec));
