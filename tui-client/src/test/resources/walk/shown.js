@@ -49,6 +49,9 @@
     return [...rows.slice(-MESSAGES).map(lineOf), ...new Set(statuses.map(String).sort())];
   }
 
+  /** Nodes don't tell a new page whether a room that it has lost was private. */
+  const withoutSignIfGone = (line) => (line.includes('[gone]') ? line.replace(/^#/, '') : line);
+
   const isFiltered = (part) => all('[type=search], .filters select', part).some((field) => field.value);
 
   /** A new page lacks what was entered in a form and not saved. */
@@ -61,7 +64,7 @@
     if (document.querySelector(LOST_ROOM)) return '{}';
     const parts = {
       title: [document.title],
-      list: all('nav header button, nav li, nav footer :is(.me, .paused)').map(lineOf),
+      list: all('nav header button, nav li, nav footer :is(.me, .paused)').map(lineOf).map(withoutSignIfGone),
       bars: all('.page-bar, .join, .obstacle, .thread-page').map(lineOf),
     };
     for (const pane of all('main .pane')) {
