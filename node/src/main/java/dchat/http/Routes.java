@@ -27,6 +27,7 @@ import dchat.http.endpoint.cluster.RecoveryEndpoint;
 import dchat.http.endpoint.cluster.TrustEndpoint;
 import dchat.http.endpoint.cluster.WatchEndpoints;
 import dchat.http.endpoint.conversation.ActivityEndpoints;
+import dchat.http.endpoint.conversation.AudienceEndpoint;
 import dchat.http.endpoint.conversation.ChatEndpoint;
 import dchat.http.endpoint.conversation.ConversationEndpoints;
 import dchat.http.endpoint.conversation.MessagesEndpoint;
@@ -92,6 +93,7 @@ final class Routes {
                     new PortraitEndpoints(context).routes(),
                     new SearchEndpoints(context).routes(),
                     new SubscriptionEndpoints(context).routes(),
+                    new AudienceEndpoint(context).routes(),
                     new ActivityEndpoints(context).routes(),
                     new PageEndpoints(context).routes(),
                     threads.routes(),

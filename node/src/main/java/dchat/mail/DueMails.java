@@ -117,9 +117,7 @@ final class DueMails {
     MailAddress to = box.address();
     Moderation moderation = chat.view().get().moderation();
     Optional<Account> account = chat.accounts().withId(to.account());
-    if (account.isEmpty()
-        || moderation.isDeactivated(to.account())
-        || moderation.isBanned(to.account(), now)) {
+    if (account.isEmpty() || !box.mayGetMail(moderation, now)) {
       return false;
     }
     return switch (topic) {

@@ -29,10 +29,7 @@ public final class DueTimer implements Runnable {
   /** Many people choose nine o'clock, and many alerts fire together. */
   private static final int MAX_AT_ONCE = 200;
 
-  /**
-   * Proposals that arrive together are applied together, and everybody's messages wait for that.
-   */
-  private static final int MAX_TOGETHER = 20;
+  private static final int PORTION = 20;
 
   private record Planned(LongPredicate isDueAt, LogCommand command) {}
 
@@ -92,19 +89,16 @@ public final class DueTimer implements Runnable {
       plannedAtIndex = index;
     }
     long now = clock.millis();
-    proposed =
-        propose(plan.stream().filter(it -> it.isDueAt().test(now)).map(Planned::command).toList());
+    List<LogCommand> due =
+        plan.stream().filter(it -> it.isDueAt().test(now)).map(Planned::command).toList();
+    proposed = Portions.write(due, PORTION, this::propose).toCompletableFuture();
   }
 
-  private CompletableFuture<?> propose(List<LogCommand> due) {
-    CompletableFuture<Void> first =
-        CompletableFuture.allOf(
-            due.stream()
-                .limit(MAX_TOGETHER)
+  private CompletionStage<Boolean> propose(List<LogCommand> commands) {
+    return CompletableFuture.allOf(
+            commands.stream()
                 .map(command -> submit.apply(command).toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new));
-    return due.size() <= MAX_TOGETHER
-        ? first
-        : first.thenCompose(done -> propose(due.subList(MAX_TOGETHER, due.size())));
+                .toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> true);
   }
 }

@@ -27,14 +27,6 @@ public final class MailOutcomes {
     FAILED
   }
 
-  /**
-   * Failures without a success in between.
-   *
-   * @param isSerious whether they concern the server, the sender or a second account. One recipient
-   *     may fail for its own reasons
-   */
-  private record Streak(long account, long since, long last, boolean isSerious) {}
-
   /** The first and the latest attempt since the server last got as far as a recipient. */
   private record Outage(long since, long last) {
     /** Each pause is as long as all earlier ones together. */
@@ -46,7 +38,7 @@ public final class MailOutcomes {
 
   private final InstantSource clock;
   private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
-  private Optional<Streak> streak = Optional.empty();
+  private Optional<FailureStreak> streak = Optional.empty();
   private Optional<Outage> outage = Optional.empty();
   private long sentAtMillis;
 
@@ -106,9 +98,9 @@ public final class MailOutcomes {
     counts.merge(Kind.FAILED, 1L, Long::sum);
     long now = clock.millis();
     if (sentAtMillis < firstMillis) {
-      Streak old = recent().orElse(new Streak(account, now, now, false));
-      boolean isSerious = old.isSerious() || isOurs || account != old.account();
-      streak = Optional.of(new Streak(old.account(), old.since(), now, isSerious));
+      streak =
+          Optional.of(
+              recent().orElse(FailureStreak.begin(account, now)).with(account, isOurs, now));
     }
   }
 
@@ -120,11 +112,11 @@ public final class MailOutcomes {
   /** Leaves out the server's answer, which may quote an address. */
   public synchronized Optional<String> warning() {
     return recent()
-        .filter(it -> it.isSerious() && it.last() - it.since() >= TOLERATED.toMillis())
+        .filter(it -> it.isSerious() && it.lastMillis() - it.sinceMillis() >= TOLERATED.toMillis())
         .map(it -> "The mail server accepts no e-mail. `dchat mail test ADDRESS` shows why.");
   }
 
-  private Optional<Streak> recent() {
-    return streak.filter(it -> clock.millis() - it.last() < FORGOTTEN_AFTER.toMillis());
+  private Optional<FailureStreak> recent() {
+    return streak.filter(it -> clock.millis() - it.lastMillis() < FORGOTTEN_AFTER.toMillis());
   }
 }

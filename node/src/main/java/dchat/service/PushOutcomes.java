@@ -38,23 +38,21 @@ public final class PushOutcomes {
   public record Attempt(long account, long postedMillis, boolean isPage) {}
 
   /**
-   * Failures without a success in between.
+   * A service's failures. Any member can subscribe with a URL that always fails.
    *
-   * @param isSerious whether they affect a page or a second account. Any member can subscribe with
-   *     a URL that always fails
    * @param hasLostPage whether a page won't be retried. It may be the night's only push
    */
-  private record Streak(
-      long account, long since, long last, int status, boolean isSerious, boolean hasLostPage) {
+  private record Trouble(FailureStreak streak, int status, boolean hasLostPage) {
     boolean isOutage(long now) {
-      return isSerious && (hasLostPage ? now : last) - since >= TOLERATED.toMillis();
+      long lasted = (hasLostPage ? now : streak.lastMillis()) - streak.sinceMillis();
+      return streak.isSerious() && lasted >= TOLERATED.toMillis();
     }
   }
 
   private final InstantSource clock;
   private final Map<Kind, Long> counts = new EnumMap<>(Kind.class);
   private final Map<String, Long> acceptedAt = new HashMap<>();
-  private final Map<String, Streak> streaks = new HashMap<>();
+  private final Map<String, Trouble> streaks = new HashMap<>();
   private Set<String> inUse = Set.of();
   private boolean isKnown;
 
@@ -87,10 +85,11 @@ public final class PushOutcomes {
       return false;
     }
     long now = clock.millis();
-    Streak old = streaks.getOrDefault(service, new Streak(push.account, now, now, 0, false, false));
-    boolean isSerious = old.isSerious || push.isPage || push.account != old.account;
+    Trouble old =
+        streaks.getOrDefault(
+            service, new Trouble(FailureStreak.begin(push.account, now), 0, false));
     boolean hasLostPage = old.hasLostPage || push.isPage && isFinal;
-    var next = new Streak(old.account, old.since, now, status, isSerious, hasLostPage);
+    var next = new Trouble(old.streak.with(push.account, push.isPage, now), status, hasLostPage);
     return streaks.put(service, next) == null;
   }
 

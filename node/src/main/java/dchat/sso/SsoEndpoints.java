@@ -18,7 +18,6 @@ import dchat.chat.command.SsoCommand.Identity;
 import dchat.chat.command.TwoFactorCommand.Purpose;
 import dchat.chat.message.ConversationHistory;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
@@ -282,7 +281,7 @@ public final class SsoEndpoints extends Endpoint {
       case Outcome.Applied(ChatResult.Accepted accepted) -> accepted.index();
       case Outcome.Applied(ChatResult.Rejected rejected) -> throw problem(rejected, answer);
       case Outcome.UpgradeUnderWay(String reason) ->
-          throw Proposals.upgradeUnderWay(reason).asException();
+          throw Rejections.upgradeUnderWay(reason).asException();
       default ->
           throw ProblemType.NO_QUORUM.exception(
               "The cluster can't store the sign-in at the moment. Try again.");

@@ -191,7 +191,7 @@ public final class HookEndpoints extends Endpoint {
     return Json.response(
         signs
             ? body.put("secret", Tokens.hash(token))
-            : body.put("url", proposals.publicUrl(request) + "/v1/hooks/" + name + "/" + token));
+            : body.put("url", publicUrl(request) + "/v1/hooks/" + name + "/" + token));
   }
 
   private HttpResponse remove(Request request, Authority by, String name) {

@@ -1,6 +1,7 @@
 package dchat.service;
 
 import static dchat.chat.People.ADMINISTRATOR;
+import static dchat.chat.command.PagingCommand.TakePages.PORTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
@@ -25,6 +26,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +88,13 @@ class PageStormTest {
       var take = new PagingCommand.TakePages(people.by("user0"), ids);
       end(
           "taking " + ids.size(),
-          Stream.concat(take.earlierParts().stream(), Stream.of(take)).toArray(LogCommand[]::new));
+          Stream.concat(
+                  take.pages().stream()
+                      .limit((take.pages().size() - 1L) / PORTION * PORTION)
+                      .gather(Gatherers.windowFixed(PORTION))
+                      .map(some -> new PagingCommand.TakePages(take.origin(), some)),
+                  Stream.of(take))
+              .toArray(LogCommand[]::new));
       assertThat(open()).hasSize(pages - ids.size());
 
       fillUpTo(pages);

@@ -12,7 +12,7 @@ public record AccountKinds(Statements sql) {
       "(SELECT account FROM chat_role WHERE role = '%s' UNION SELECT bot FROM chat_bot_maker)"
           .formatted(Role.BOT.code());
 
-  boolean isBot(long account) throws SQLException {
+  public boolean isBot(long account) throws SQLException {
     return sql.exists("SELECT 1 FROM chat_account WHERE id = ? AND id IN " + BOTS, account);
   }
 

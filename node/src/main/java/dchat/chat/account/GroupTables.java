@@ -50,9 +50,8 @@ public record GroupTables(Statements sql) {
     }
   }
 
-  /** Returns whether the account was in any group. */
-  boolean leaveAll(long account) throws SQLException {
-    return sql.update("DELETE FROM chat_group_member WHERE account = ?", account) > 0;
+  void leaveAll(long account) throws SQLException {
+    sql.update("DELETE FROM chat_group_member WHERE account = ?", account);
   }
 
   /** One statement for all accounts, because no other command is applied meanwhile. */

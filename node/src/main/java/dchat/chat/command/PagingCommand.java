@@ -2,7 +2,6 @@ package dchat.chat.command;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Commands for pages: mentions of a group that repeat until somebody takes them. */
 public sealed interface PagingCommand extends LogCommand {
@@ -41,23 +40,15 @@ public sealed interface PagingCommand extends LogCommand {
    */
   @Stored(name = "take_pages", format = LogCommand.PAGING)
   record TakePages(Origin origin, List<Long> pages) implements PagingCommand, ByAnyAccount {
+    /** As many pages as one entry can take without making other writes wait. */
+    public static final int PORTION = 50;
+
     /** Refuses an empty or a longer list. */
     public TakePages {
       pages = List.copyOf(pages);
       if (pages.isEmpty() || pages.size() > MAX_TAKEN_AT_ONCE) {
         throw new IllegalArgumentException("no pages, or too many");
       }
-    }
-
-    /**
-     * Returns the commands to apply before this one, each by itself, so that this one has little
-     * left to do. Everybody's messages wait for an entry.
-     */
-    public List<TakePages> earlierParts() {
-      int size = 50;
-      return IntStream.iterate(0, from -> from + size < pages.size(), from -> from + size)
-          .mapToObj(from -> new TakePages(origin, pages.subList(from, from + size)))
-          .toList();
     }
   }
 

@@ -4,6 +4,7 @@ import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.attention.QuietHours;
 import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.moderation.Moderation;
 import dchat.chat.push.Interest;
 import dchat.chat.thread.ThreadColumns;
 import java.sql.ResultSet;
@@ -111,7 +112,13 @@ public final class DueQueries {
       long newest,
       long pausedUntilMillis,
       QuietHours quiet,
-      List<Long> sessions) {}
+      List<Long> sessions) {
+    /** Returns whether its account has access to the chat, without which it gets no mail. */
+    public boolean mayGetMail(Moderation moderation, long now) {
+      return !moderation.isDeactivated(address.account())
+          && !moderation.isBanned(address.account(), now);
+    }
+  }
 
   /**
    * A message that a mail may name. It has no text, so no mail can contain one.

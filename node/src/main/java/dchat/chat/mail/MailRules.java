@@ -39,7 +39,7 @@ public final class MailRules {
   /** Sets an address. The session has been checked. */
   public ChatResult set(SetAddress command, Moment now) throws SQLException {
     long account = command.session().account();
-    if (isBot(account)) {
+    if (new AccountKinds(sql).isBot(account)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     List<MailAddress> old = tables.of(account);
@@ -78,7 +78,7 @@ public final class MailRules {
     Optional<MailAddress> old = tables.of(account).stream().findFirst();
     if (!batch.policy().sso().usesEmail()
         || batch.account(account).isEmpty()
-        || isBot(account)
+        || new AccountKinds(sql).isBot(account)
         || !sql.exists("SELECT 1 FROM chat_sso_link WHERE account = ?", account)
         || old.filter(it -> !it.yieldsTo(command.address())).isPresent()) {
       return new Accepted(now.index(), true);
@@ -199,9 +199,5 @@ public final class MailRules {
 
   private static boolean isConfirmed(MailAddress address) {
     return address.status() == Status.CONFIRMED;
-  }
-
-  private boolean isBot(long account) throws SQLException {
-    return sql.exists("SELECT 1 WHERE ? IN " + AccountKinds.BOTS, account);
   }
 }

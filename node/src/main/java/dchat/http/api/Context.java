@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 public record Context(
     Api api,
     Proposals proposals,
+    Redirects redirects,
     Consistency consistency,
     HttpSettings settings,
     Services services,
@@ -20,9 +21,11 @@ public record Context(
 
   public Context(
       Api api, HttpSettings settings, Services services, AddressBans bans, Executor blocking) {
+    var redirects = new Redirects(settings, services.consensus());
     this(
         api,
-        new Proposals(services, settings, blocking),
+        new Proposals(services, settings, redirects, blocking),
+        redirects,
         new Consistency(services.consensus(), services.chat()),
         settings,
         services,

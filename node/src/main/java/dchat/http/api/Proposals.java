@@ -2,17 +2,11 @@ package dchat.http.api;
 
 import static dchat.http.api.Futures.await;
 
-import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.Conversation;
-import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
-import dchat.chat.command.ModerationCommand;
-import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
-import dchat.chat.command.SessionRef;
 import dchat.chat.command.WebhookCommand;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
@@ -22,19 +16,18 @@ import dchat.service.CommandCheck;
 import dchat.service.Consensus;
 import dchat.service.Outcome;
 import dchat.service.PersonLimits;
+import dchat.service.Portions;
 import dchat.service.ReadMarkers;
 import dchat.service.Services;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -49,8 +42,7 @@ public final class Proposals {
 
   private final Services services;
   private final Consensus consensus;
-  private final HttpSettings settings;
-  private final Optional<String> publicUrl;
+  private final Explanations explanations;
   private final Redirects redirects;
   private final PersonLimits limits;
   private final ReadMarkers markers;
@@ -59,11 +51,12 @@ public final class Proposals {
   /**
    * @param blocking runs queries
    */
-  Proposals(Services services, HttpSettings settings, Executor blocking) {
+  Proposals(Services services, HttpSettings settings, Redirects redirects, Executor blocking) {
     this.blocking = blocking;
     this.services = services;
     this.consensus = services.consensus();
-    this.settings = settings;
+    this.redirects = redirects;
+    explanations = new Explanations(services, blocking);
     limits =
         new PersonLimits(
             settings.personLimits().commands(),
@@ -75,8 +68,6 @@ public final class Proposals {
             consensus::submitUntilApplied,
             CompletableFuture.delayedExecutor(
                 ReadMarkers.PAUSE.toMillis(), TimeUnit.MILLISECONDS, blocking));
-    publicUrl = settings.publicUrl();
-    redirects = new Redirects(settings, publicUrl);
   }
 
   /**
@@ -185,7 +176,7 @@ public final class Proposals {
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
     return outcome instanceof Outcome.Applied(ChatResult.Rejected(ChatResult.Reason reason))
-        ? explained(reason, command.withoutPlacement(), rejected)
+        ? explanations.of(reason, command.withoutPlacement(), rejected)
         : CompletableFuture.completedFuture(respond(request, outcome, accepted));
   }
 
@@ -220,57 +211,9 @@ public final class Proposals {
       case Outcome.Applied(ChatResult.Rejected rejected) ->
           throw new IllegalArgumentException("not handled here: " + rejected);
       case Outcome.NotLeader(Optional<Member> leader) -> redirects.toLeader(request, leader);
-      case Outcome.Overloaded(String reason) -> overloaded(reason);
-      case Outcome.UpgradeUnderWay(String reason) -> upgradeUnderWay(reason).response();
-      case Outcome.Unknown(String reason) -> outcomeUnknown(reason + SEND_AGAIN);
-    };
-  }
-
-  /** Tells people how long they are banned or muted and why, who else may do it, or when. */
-  private CompletionStage<HttpResponse> explained(
-      ChatResult.Reason reason,
-      LogCommand command,
-      Function<ChatResult.Reason, HttpResponse> rejected) {
-    return switch (reason) {
-      case BANNED, MUTED ->
-          CompletableFuture.completedFuture(
-              services
-                  .restriction(command)
-                  .map(why -> Rejections.restricted(reason, why).response())
-                  .orElseGet(() -> rejected.apply(reason)));
-      case UNKNOWN_ROOM ->
-          CompletableFuture.completedFuture(
-              misspelledRoom(command)
-                  .map(Problem::response)
-                  .orElseGet(() -> rejected.apply(reason)));
-      case NOT_ALLOWED ->
-          CompletableFuture.completedFuture(Rejections.notAllowed(command).response());
-      case SLOW_MODE ->
-          CompletableFuture.supplyAsync(() -> services.slowModeLeft(message(command)), blocking)
-              .thenApply(left -> Rejections.slowMode(left).response());
-      default -> CompletableFuture.completedFuture(rejected.apply(reason));
-    };
-  }
-
-  private Optional<Problem> misspelledRoom(LogCommand command) {
-    OptionalLong sender = command.sender().stream().mapToLong(SessionRef::account).findAny();
-    return command
-        .where()
-        .flatMap(Conversation::room)
-        .flatMap(room -> Rejections.misspelledRoom(room, services.chat().get(), sender));
-  }
-
-  private ChatCommand.Chat message(LogCommand command) {
-    return switch (command) {
-      case FileCommand.PostFiles post ->
-          new ChatCommand.Chat(
-              post.id(),
-              services.accounts().withId(post.session().account()).orElseThrow().name(),
-              "files",
-              post.conversation().room().orElseThrow());
-      case ChatCommand.Chat chat -> chat;
-      case AsMember(var session, ChatCommand.Chat chat) -> chat;
-      default -> throw new IllegalArgumentException("slow mode concerns only messages");
+      case Outcome.Overloaded(String reason) -> Rejections.overloaded(reason);
+      case Outcome.UpgradeUnderWay(String reason) -> Rejections.upgradeUnderWay(reason).response();
+      case Outcome.Unknown(String reason) -> Rejections.outcomeUnknown(reason + SEND_AGAIN);
     };
   }
 
@@ -292,10 +235,7 @@ public final class Proposals {
     return submitAsOne(request, commands, commands.size(), accepted);
   }
 
-  /**
-   * The same for any number of commands that may be repeated. What is proposed together is applied
-   * together, within one timeout, and all other writes wait for it.
-   */
+  /** The same in {@link Portions}, for any number of commands that may be repeated. */
   public HttpResponse submitInPortions(
       Request request, List<? extends LogCommand> commands, Supplier<HttpResponse> accepted) {
     return submitAsOne(request, commands, PORTION, accepted);
@@ -312,18 +252,25 @@ public final class Proposals {
     request.refuseRest();
     count(request, commands.subList(0, 1));
     List<Outcome> outcomes = new ArrayList<>();
-    for (var next : commands.stream().gather(Gatherers.windowFixed(portion)).toList()) {
-      List<Outcome> latest = await(consensus.submitAll(next, redirects.forwards(request)));
-      outcomes.addAll(latest);
-      if (!latest.stream().allMatch(Outcome.Applied.class::isInstance)) {
-        break;
-      }
-    }
+    boolean forward = redirects.forwards(request);
+    await(
+        Portions.write(
+            commands,
+            portion,
+            next ->
+                consensus
+                    .submitAll(next, forward)
+                    .thenApply(
+                        latest -> {
+                          outcomes.addAll(latest);
+                          return latest.stream().allMatch(Outcome.Applied.class::isInstance);
+                        })));
     Function<ChatResult.Reason, HttpResponse> rejected = why -> Rejections.of(why, "").response();
     for (int i = 0; i < outcomes.size(); i++) {
       if (i >= portion && !(outcomes.get(i) instanceof Outcome.Applied)) {
         // The usual answers would say that nothing was written.
-        return outcomeUnknown("Only a part has certainly taken effect. Send the request again.");
+        return Rejections.outcomeUnknown(
+            "Only a part has certainly taken effect. Send the request again.");
       }
       if (!(outcomes.get(i) instanceof Outcome.Applied(ChatResult.Accepted done))) {
         return await(respond(request, commands.get(i), outcomes.get(i), Responses::ok, rejected));
@@ -331,16 +278,6 @@ public final class Proposals {
     }
     await(consensus.awaitOwnWrites());
     return accepted.get();
-  }
-
-  /**
-   * Does expensive work that ends with a proposal. If this node would redirect the proposal anyway,
-   * it redirects the request at once instead.
-   */
-  public HttpResponse orRedirect(Request request, Supplier<HttpResponse> work) {
-    return consensus.status().isLeader() || redirects.forwards(request)
-        ? work.get()
-        : redirect(request, consensus.status().leader());
   }
 
   /** Counts a command that the caller proposes itself. */
@@ -362,58 +299,5 @@ public final class Proposals {
     if (!request.isFromExemptAddress()) {
       limits.count(commands, request.addressName());
     }
-  }
-
-  /** Adds something to the audit log that an administrator did outside of the chat. */
-  public void note(Request request, String action, String target) {
-    note(request.addressName(), action, target);
-  }
-
-  /** The same for a client of another node. */
-  public void note(String address, String action, String target) {
-    consensus.submitAndForget(
-        new ModerationCommand.Note(Origin.administrator(address), action, target));
-  }
-
-  /** Returns the base URL for links that people can open. */
-  public String publicUrl(Request request) {
-    return publicUrl
-        .or(
-            () ->
-                request
-                    .header("Host")
-                    .map(host -> request.http().getUri().getScheme() + "://" + host))
-        .orElse("");
-  }
-
-  /** Redirects a command that only the leader can propose. */
-  public HttpResponse redirect(Request request, Optional<Member> leader) {
-    return redirects.toLeader(request, leader);
-  }
-
-  /** Returns whether a change of the members or the leader is forwarded instead of redirected. */
-  public boolean forwardsChange(Request request) {
-    return redirects.forwardsChange(request);
-  }
-
-  /** Redirects to the leader's own address, for operators. */
-  public HttpResponse redirectToNode(Request request, Optional<Member> leader) {
-    return redirects.toNode(request, leader);
-  }
-
-  public static HttpResponse overloaded(String reason) {
-    return Problem.of(ProblemType.OVERLOADED, reason).with("Retry-After", "1").response();
-  }
-
-  public static Problem upgradeUnderWay(String reason) {
-    return Problem.of(
-            ProblemType.UPGRADE_UNDER_WAY,
-            "The cluster is being upgraded (%s). Try again when all nodes run the new version."
-                .formatted(reason))
-        .with("Retry-After", "30");
-  }
-
-  public static HttpResponse outcomeUnknown(String reason) {
-    return Problem.of(ProblemType.OUTCOME_UNKNOWN, reason).response();
   }
 }

@@ -4,8 +4,10 @@ import dchat.http.message.Json;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.raft.cluster.Member;
+import dchat.service.Consensus;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -16,19 +18,26 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
  * to the leader, unless the client wants a redirect. For {@code POST /chat}, it redirects by
  * default, also without a leader, because programs rely on that.
  */
-final class Redirects {
+public final class Redirects {
   /** How a request chooses between forwarding and redirecting (RFC 7240, {@code Prefer}). */
   private static final String PREFERENCE = "dchat-not-leader=";
 
   private final HttpSettings settings;
-  private final Optional<String> publicUrl;
+  private final Consensus consensus;
+
+  Redirects(HttpSettings settings, Consensus consensus) {
+    this.settings = settings;
+    this.consensus = consensus;
+  }
 
   /**
-   * @param publicUrl where redirects lead to instead of the leader's own address
+   * Does expensive work that ends with a proposal. If this node would redirect the proposal anyway,
+   * it redirects the request at once instead.
    */
-  Redirects(HttpSettings settings, Optional<String> publicUrl) {
-    this.settings = settings;
-    this.publicUrl = publicUrl;
+  public HttpResponse orRedirect(Request request, Supplier<HttpResponse> work) {
+    return consensus.status().isLeader() || forwards(request)
+        ? work.get()
+        : toLeader(request, consensus.status().leader());
   }
 
   boolean forwards(Request request) {
@@ -36,7 +45,7 @@ final class Redirects {
   }
 
   /** Changes of members are redirected by default, as in earlier versions. */
-  boolean forwardsChange(Request request) {
+  public boolean forwardsChange(Request request) {
     return preference(request).orElse(settings.forward());
   }
 
@@ -63,15 +72,16 @@ final class Redirects {
    * Redirects to the public address if there is one, because clients may not be able to reach the
    * nodes directly.
    */
-  HttpResponse toLeader(Request request, Optional<Member> leader) {
-    return to(leader.flatMap(member -> publicUrl.or(member::clientUrl)), request, leader);
+  public HttpResponse toLeader(Request request, Optional<Member> leader) {
+    return to(
+        leader.flatMap(member -> settings.publicUrl().or(member::clientUrl)), request, leader);
   }
 
   /**
    * Redirects to the leader's own address, for operators. The public address might lead to any
    * node.
    */
-  HttpResponse toNode(Request request, Optional<Member> leader) {
+  public HttpResponse toNode(Request request, Optional<Member> leader) {
     return to(leader.flatMap(Member::clientUrl), request, leader);
   }
 

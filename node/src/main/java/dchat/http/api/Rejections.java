@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Turns rejections of the state machine and refusals of the services into problems. */
 public final class Rejections {
@@ -392,5 +393,21 @@ public final class Rejections {
     // RFC 6750, section 3.1: so that libraries know that they have to sign in again.
     return Problem.of(type, detail)
         .with("WWW-Authenticate", ended ? "Bearer error=\"invalid_token\"" : "Bearer");
+  }
+
+  public static HttpResponse overloaded(String reason) {
+    return Problem.of(ProblemType.OVERLOADED, reason).with("Retry-After", "1").response();
+  }
+
+  public static Problem upgradeUnderWay(String reason) {
+    return Problem.of(
+            ProblemType.UPGRADE_UNDER_WAY,
+            "The cluster is being upgraded (%s). Try again when all nodes run the new version."
+                .formatted(reason))
+        .with("Retry-After", "30");
+  }
+
+  public static HttpResponse outcomeUnknown(String reason) {
+    return Problem.of(ProblemType.OUTCOME_UNKNOWN, reason).response();
   }
 }

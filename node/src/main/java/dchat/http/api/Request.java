@@ -58,6 +58,11 @@ public final class Request {
     return http.getUri().getPathString().startsWith("/v1/");
   }
 
+  /** Returns the scheme and host by which the client has reached this node. */
+  public Optional<String> origin() {
+    return header("Host").map(host -> http.getUri().getScheme() + "://" + host);
+  }
+
   public Optional<String> header(String name) {
     return http.getHeader(name).map(HttpHeader::value);
   }

@@ -1,6 +1,8 @@
 package dchat.http.endpoint;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.VisiblePeople;
 import dchat.http.api.Api;
@@ -10,6 +12,7 @@ import dchat.http.api.Context;
 import dchat.http.api.Futures;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.Proposals;
+import dchat.http.api.Redirects;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -35,6 +38,7 @@ import org.apache.pekko.http.javadsl.server.Route;
 public abstract class Endpoint {
   protected final Api api;
   protected final Proposals proposals;
+  protected final Redirects redirects;
   protected final Consistency consistency;
   protected final HttpSettings settings;
   protected final Services services;
@@ -47,6 +51,7 @@ public abstract class Endpoint {
   protected Endpoint(Context context) {
     api = context.api();
     proposals = context.proposals();
+    redirects = context.redirects();
     consistency = context.consistency();
     settings = context.settings();
     services = context.services();
@@ -130,5 +135,16 @@ public abstract class Endpoint {
   /** Answers with a body that needs the database. */
   protected final HttpResponse answerFromDatabase(Supplier<ObjectNode> body) {
     return query(() -> Json.response(body.get()));
+  }
+
+  /** Adds something to the audit log that an administrator did outside of the chat. */
+  protected final void audit(String address, String action, String target) {
+    consensus.submitAndForget(
+        new ModerationCommand.Note(Origin.administrator(address), action, target));
+  }
+
+  /** Returns the base URL for links that people can open. */
+  protected final String publicUrl(Request request) {
+    return settings.publicUrl().or(request::origin).orElse("");
   }
 }

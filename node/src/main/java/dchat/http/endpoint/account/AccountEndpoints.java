@@ -99,7 +99,7 @@ public final class AccountEndpoints extends Endpoint {
           var command = new AccountCommand.RegisterFrom(account, invitation, address, displayName);
           return register(request, command, onCreation);
         };
-    return proposals.orRedirect(
+    return redirects.orRedirect(
         request, () -> registrations.run(address, invitation, registration));
   }
 
@@ -259,7 +259,7 @@ public final class AccountEndpoints extends Endpoint {
     String old = fields.required("old");
     String next = fields.required("new");
     requireStrong(services, "new", next, member.name());
-    return proposals.orRedirect(request, () -> replacePassword(request, id, member, old, next));
+    return redirects.orRedirect(request, () -> replacePassword(request, id, member, old, next));
   }
 
   private HttpResponse replacePassword(
@@ -286,7 +286,7 @@ public final class AccountEndpoints extends Endpoint {
   private HttpResponse deleteAccount(Request request, Caller member) {
     JsonFields fields = await(request.fields("password"));
     String password = fields.required("password");
-    return proposals.orRedirect(request, () -> deleteAccount(request, member, password));
+    return redirects.orRedirect(request, () -> deleteAccount(request, member, password));
   }
 
   private HttpResponse deleteAccount(Request request, Caller member, String password) {

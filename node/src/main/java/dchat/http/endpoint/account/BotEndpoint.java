@@ -58,7 +58,7 @@ public final class BotEndpoint extends Endpoint {
     long validMillis = SessionEndpoints.OF_BOTS.toMillis();
     Function<String, LogCommand> withPassword =
         phc -> new RenewBot(by.origin(), bot.id(), phc, Tokens.hash(token), validMillis);
-    return proposals.orRedirect(
+    return redirects.orRedirect(
         request,
         () ->
             proposals.prepareAndSubmit(
@@ -75,7 +75,7 @@ public final class BotEndpoint extends Endpoint {
     JsonFields fields = await(request.fields("name", ChosenToken.FIELD));
     String name = Valid.accountName("name", fields.name("name"));
     String token = ChosenToken.in(fields, tokens);
-    return proposals.orRedirect(request, () -> add(request, by, id, name, token));
+    return redirects.orRedirect(request, () -> add(request, by, id, name, token));
   }
 
   private HttpResponse add(Request request, Authority by, String id, String name, String token) {

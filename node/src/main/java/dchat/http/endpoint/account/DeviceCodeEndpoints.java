@@ -64,7 +64,7 @@ public final class DeviceCodeEndpoints extends Endpoint {
             Json.object()
                 .put("deviceCode", code.secret())
                 .put("code", code.userCode())
-                .put("link", proposals.publicUrl(request) + "/#code=" + code.userCode())
+                .put("link", publicUrl(request) + "/#code=" + code.userCode())
                 .put("expiresInSeconds", DeviceCode.LIFETIME.toSeconds())
                 .put("intervalSeconds", POLL_SECONDS))
         .withStatus(StatusCodes.CREATED);

@@ -170,7 +170,7 @@ public final class InvitationEndpoints extends Endpoint {
           ObjectNode body =
               Json.object()
                   .put("code", code)
-                  .put("link", proposals.publicUrl(request) + "/#invite=" + code)
+                  .put("link", publicUrl(request) + "/#invite=" + code)
                   .put("uses", uses)
                   .put("expiresAt", Json.time(expiry));
           if (!rooms.isEmpty()) {

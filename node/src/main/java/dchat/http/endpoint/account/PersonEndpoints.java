@@ -111,7 +111,7 @@ public final class PersonEndpoints extends Endpoint {
     String password = fields.required("new");
     AccountEndpoints.requireStrong(services, "new", password, name);
     services.authenticator().limits().beforeRegistration(request.addressName());
-    return proposals.orRedirect(request, () -> resetPassword(request, id, name, code, password));
+    return redirects.orRedirect(request, () -> resetPassword(request, id, name, code, password));
   }
 
   private HttpResponse resetPassword(

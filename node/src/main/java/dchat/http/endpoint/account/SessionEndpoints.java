@@ -93,7 +93,7 @@ public final class SessionEndpoints extends Endpoint {
             codes.code(fields),
             fields.flag("takeover"),
             fields.optionalText("device", MAX_DEVICE_LENGTH));
-    return proposals.orRedirect(request, () -> signIn(request, given));
+    return redirects.orRedirect(request, () -> signIn(request, given));
   }
 
   private HttpResponse signIn(Request request, Credentials given) {

@@ -91,9 +91,9 @@ public final class MembershipEndpoints extends Endpoint {
     return switch (reply) {
       case RaftActor.Done done -> Json.response(changed(done, request.addressName()));
       case RaftActor.NotLeader(Optional<Member> leader) ->
-          leader.isPresent() && proposals.forwardsChange(request)
+          leader.isPresent() && redirects.forwardsChange(request)
               ? forward(request, change, leader.get())
-              : proposals.redirectToNode(request, leader);
+              : redirects.toNode(request, leader);
       case RaftActor.Refused(RaftActor.Refusal why, String reason) ->
           problem(why, reason).response();
     };
@@ -107,7 +107,7 @@ public final class MembershipEndpoints extends Endpoint {
     PeerCalls peers = services.peers();
     ObjectNode question = change.json().put("client", request.addressName());
     if (await(peers.call(leader, PING, Json.object(), PING_TIMEOUT)).isEmpty()) {
-      return proposals.redirectToNode(request, Optional.of(leader));
+      return redirects.toNode(request, Optional.of(leader));
     }
     Duration timeout = settings.proposeTimeout().plus(PING_TIMEOUT);
     return forwarded(request, await(peers.call(leader, CHANGE, question, timeout)));
@@ -124,7 +124,7 @@ public final class MembershipEndpoints extends Endpoint {
     }
     return answer.has("done")
         ? Json.response(answer.get("done"))
-        : proposals.redirectToNode(request, Optional.empty());
+        : redirects.toNode(request, Optional.empty());
   }
 
   /** Makes a change that another member has forwarded. It has checked the admin token. */
@@ -144,7 +144,7 @@ public final class MembershipEndpoints extends Endpoint {
   private ObjectNode changed(RaftActor.Done done, String client) {
     // An observer repeats its request until it has caught up.
     if (!done.what().equals(RaftActor.Done.ALREADY_MEMBER)) {
-      proposals.note(client, "members", done.what());
+      audit(client, "members", done.what());
     }
     var view = await(consensus.cluster().view(ClusterEndpoints.VIEW_TIMEOUT));
     return describe(

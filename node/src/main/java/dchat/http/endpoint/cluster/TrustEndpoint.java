@@ -67,7 +67,7 @@ public final class TrustEndpoint extends Endpoint {
     }
     others.values().forEach(Endpoint::await);
     tellTrusted(trusted);
-    proposals.note(request, "members", "trusted the tables of " + id);
+    audit(request.addressName(), "members", "trusted the tables of " + id);
     return Json.response(describe(id, others));
   }
 

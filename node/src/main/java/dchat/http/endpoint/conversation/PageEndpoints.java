@@ -1,5 +1,6 @@
 package dchat.http.endpoint.conversation;
 
+import static dchat.chat.command.PagingCommand.TakePages.PORTION;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
@@ -21,6 +22,7 @@ import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
 import dchat.service.Outcome;
+import dchat.service.Portions;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -113,16 +115,19 @@ public final class PageEndpoints extends Endpoint {
         await(request.fields("pages")).numbers("pages", PagingCommand.MAX_TAKEN_AT_ONCE);
     var take =
         new PagingCommand.TakePages(Origin.member(member.session(), request.addressName()), ids);
-    List<PagingCommand.TakePages> parts = take.earlierParts();
-    if (!parts.isEmpty()) {
-      // The limits count all parts as one more command.
+    if (ids.size() > PORTION) {
+      // The limits count all portions as one more command.
       proposals.count(request, take);
-    }
-    for (PagingCommand.TakePages part : parts) {
-      // The whole command reports what has gone wrong.
-      if (!(await(services.consensus().submitAnywhere(part)) instanceof Outcome.Applied)) {
-        break;
-      }
+      // The whole command then has little left to do, and reports what has gone wrong.
+      List<Long> earlier = ids.subList(0, (ids.size() - 1) / PORTION * PORTION);
+      await(
+          Portions.write(
+              earlier,
+              PORTION,
+              some ->
+                  consensus
+                      .submitAnywhere(new PagingCommand.TakePages(take.origin(), some))
+                      .thenApply(Outcome.Applied.class::isInstance)));
     }
     return proposals.submitAndQuery(
         request,

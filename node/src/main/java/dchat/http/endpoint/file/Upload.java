@@ -10,7 +10,6 @@ import dchat.chat.file.CheckedFiles;
 import dchat.chat.file.FileHistory;
 import dchat.chat.file.FileHistory.Found;
 import dchat.chat.file.PartKey;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
@@ -290,7 +289,7 @@ final class Upload {
                   case Outcome.Applied(ChatResult.Rejected(ChatResult.Reason reason)) ->
                       throw Rejections.of(reason, "").asException();
                   case Outcome.UpgradeUnderWay(String reason) ->
-                      throw Proposals.upgradeUnderWay(reason).asException();
+                      throw Rejections.upgradeUnderWay(reason).asException();
                   default -> {
                     if (deadlineNanos - System.nanoTime() <= 0) {
                       throw gaveUp(outcome).with("Retry-After", "1").asException();
