@@ -31,7 +31,7 @@ final class ApplyWatchdog {
   /** From the answers to {@link Pings}. */
   private final Map<NodeId, Long> appliedByPeers = new HashMap<>();
 
-  /** The ticks of recent batches that had any, by their last entry. */
+  /** The ticks that recent batches took, by their last index, if they took any. */
   private final NavigableMap<Long, Long> ticksByBatch = new TreeMap<>();
 
   /** The last entry of the batch in progress, or 0 if there is none. */
@@ -49,8 +49,8 @@ final class ApplyWatchdog {
   private OptionalLong peerTicks = OptionalLong.empty();
 
   /**
-   * Adds up over batches, so that tables that stall again and again count, too. Each tick in which
-   * this node keeps up takes one off.
+   * The ticks in which this node was outrun, summed over batches so that repeated short stalls
+   * count too. Each tick in which it keeps up takes one off.
    */
   private long outrunTicks;
 
@@ -157,7 +157,11 @@ final class ApplyWatchdog {
     return !isStuck() || time(ticksWithoutLeader).compareTo(limit) >= 0;
   }
 
-  /** The second condition bounds the wait after an outage that all nodes had. */
+  /**
+   * Returns whether this batch has taken much longer than on the fastest voter. After a long outage
+   * of all nodes, the factor alone would allow a multiple of that outage, so the write timeout
+   * bounds the wait.
+   */
   private boolean isOutrun() {
     long needed = Math.max(commonTicks, peerTicks.orElse(0));
     return ticks > needed * Leader.OUTRUN_FACTOR || exceedsWriteTimeout(ticks - needed);

@@ -2,7 +2,10 @@ package dchat.raft;
 
 import java.time.Duration;
 
-/** What can make one node slow. A cause comes before those that it slows down too. */
+/**
+ * What can make one node slow. Only the first that applies is reported, so the order matters: a
+ * process that pauses also measures a slow disk and slow tables.
+ */
 enum Bottleneck {
   PROCESS(75, "%s gets too little processor time: it pauses for %s ms, and %s for %s ms."),
   DISK(100, "%s has a slow disk: a write takes %s ms, and on %s %s ms."),

@@ -19,7 +19,7 @@ final class ChunkWindow {
   /** Artery drops messages if thousands are queued. */
   static final int MAX_CHUNKS = 256;
 
-  /** The queue on a full line takes a quarter of its round trip. */
+  /** Allows a quarter more than the link holds, so queueing adds a quarter to the round trip. */
   private static final double GAIN = 1.25;
 
   /** Nothing else arrives while a chunk does, so it must take far less than an election timeout. */
@@ -75,14 +75,14 @@ final class ChunkWindow {
     return Math.clamp(fitting, Math.min(MIN_CHUNK_BYTES, limit), limit);
   }
 
-  /** Sends a new chunk. */
   void send(PeerMessage.InstallSnapshot chunk, long nanos) {
     transmit(chunk, nanos, false);
   }
 
   /**
-   * Returns whether the peer has lost chunks that it had stored, if it now asks for this one. It
-   * then asks for the first chunk, or stays at an earlier one. Other low numbers are late answers.
+   * Returns whether a request for this chunk shows that the peer has lost chunks that it had
+   * stored. A lower number than before may just be a late answer, so it counts only if it is 0 or
+   * follows a timeout.
    */
   boolean isLostByPeer(long nextChunk) {
     return nextChunk < stored && (nextChunk == 0 || timeouts > 0);

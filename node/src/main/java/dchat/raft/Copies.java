@@ -13,18 +13,19 @@ import java.util.Optional;
 import org.slf4j.Logger;
 
 /**
- * Distinguishes a copy of a member from a member that has moved. Both have its id and its disk, but
- * only a copy runs while the member still answers at the recorded address. If a copy took the
- * member's place, each of the two would lack what the other has acknowledged.
+ * Distinguishes a copy of a member, such as a cloned virtual machine, from a member that has moved.
+ * Both have its id and its disk, but only a copy runs while the member still answers at the
+ * recorded address. If a copy took the member's place, each of the two would lack what the other
+ * has acknowledged.
  *
- * <p>So whoever hears a member from another address asks at the recorded one. If that keeps
- * answering, all members and the copy are notified, and the copy never takes part again. Used only
- * on the RaftActor's thread.
+ * <p>So a node that receives a member's message from another address probes the recorded one. If
+ * that keeps answering, all members and the copy are notified, and the copy never takes part again.
+ * Used only on the RaftActor's thread.
  */
 final class Copies {
   /**
-   * How often the original has to answer a question that the other one has caused. Messages from
-   * both addresses alone prove nothing, because those from before a move may arrive late.
+   * How many probes the recorded address has to answer, each sent after a message from the other
+   * address. Messages from both alone prove nothing, because those from before a move may be late.
    */
   private static final int PROOFS = 2;
 
@@ -54,7 +55,7 @@ final class Copies {
 
   private final Map<Place, Suspect> suspects = new LinkedHashMap<>();
 
-  /** With the time of the latest news about them. */
+  /** The duplicates found so far, each with the time of its latest report. */
   private final Map<Twins, Long> known = new LinkedHashMap<>();
 
   Copies(Replica replica, Logger log) {
@@ -123,7 +124,7 @@ final class Copies {
         replica.settings().electionTimeoutMax().plus(PeerDirectory.SILENCE), suspect.askedNanos);
   }
 
-  /** Every version answers this question in every role, and it changes nothing. */
+  /** Probes with a read-index request, which every role answers. The id 0 marks the probe. */
   private void ask(Place recorded) {
     var question = new PeerMessage.ReadIndexRequest(replica.header(), 0);
     replica.directory().sendTo(recorded.node(), recorded.address(), question);

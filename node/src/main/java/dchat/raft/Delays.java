@@ -60,7 +60,10 @@ final class Delays {
     tickedNanos = replica.nanos();
   }
 
-  /** A process that stutters sends its pings while it runs, so only late ticks show its pauses. */
+  /**
+   * Measures this process's pauses by how late its ticks are. Round trips can't show them, because
+   * it sends pings only while it runs.
+   */
   void onTick() {
     long elapsed = replica.nanos() - tickedNanos;
     tickedNanos += elapsed;
@@ -84,7 +87,9 @@ final class Delays {
     add(writes, bytes, took);
   }
 
-  /** A full batch is a backlog, which the other nodes have applied in small pieces. */
+  /**
+   * Ignores a full batch: that is a backlog, which the other nodes have applied in small pieces.
+   */
   void applied(List<LogEntry> batch, Duration took) {
     if (batches.isDue() && batch.size() < replica.settings().maxApplyEntries()) {
       add(batches, batch.stream().mapToLong(LogEntry::sizeBytes).sum(), took);
@@ -97,7 +102,10 @@ final class Delays {
     }
   }
 
-  /** The round trip can't grow while pings may queue behind the cluster's own traffic. */
+  /**
+   * Updates the link's delay. During bulk traffic it may only fall, because pings then wait in a
+   * queue, and would make a healthy link look slow.
+   */
   void measureLink() {
     if (replica.log().isAsLarge(replica.commitIndex() + 1, BULK_BYTES)) {
       bulkNanos = replica.nanos();

@@ -21,7 +21,10 @@ final class LostDisks {
   /** The voters with another disk than the recorded one, and without this chat on it. */
   private final Set<NodeId> lost = new TreeSet<>();
 
-  /** Whether one of them leads another chat, which proves that it isn't alone. */
+  /**
+   * Whether one of them has committed entries as the leader of another history. The others have
+   * then moved on, even if this node hasn't received messages from all of them.
+   */
   private boolean isOutvoted;
 
   private boolean hasLogged;

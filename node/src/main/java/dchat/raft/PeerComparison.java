@@ -31,7 +31,7 @@ final class PeerComparison {
 
   private record Report(NodeId from, long nanos, Map<Bottleneck, Duration> delays) {}
 
-  /** Begins after ten seconds of evidence, and takes up to twice as long to end. */
+  /** A finding with hysteresis: it holds after 10 s of evidence, and takes up to 20 s to end. */
   private static final class Verdict {
     private static final int SECONDS = 10;
 
@@ -67,7 +67,7 @@ final class PeerComparison {
     Stream.of(Bottleneck.values()).forEach(cause -> slow.put(cause, new Verdict()));
   }
 
-  /** Returns this node's report. It has none while it couldn't take over from another. */
+  /** Returns this node's delays for a pong, or nothing while it is in trouble or catching up. */
   Optional<Map<String, Long>> report() {
     Map<String, Long> millis = new TreeMap<>();
     replica.delays().usual().forEach((cause, time) -> millis.put(cause.name(), time.toMillis()));
@@ -115,8 +115,8 @@ final class PeerComparison {
   }
 
   /**
-   * Another slow voter can't stand in for this one. It stops reporting while it is late, so the two
-   * would be ready in turns.
+   * Counts only much faster voters as able to take over the clients. A second slow voter stops
+   * reporting while it is late, so if it counted, the two would become ready and unready in turns.
    */
   private void judgeLateness(List<NodeId> faster) {
     boolean isEvident = replica.membership().isMajority(faster);
@@ -125,7 +125,7 @@ final class PeerComparison {
     othersCanServe = replica.membership().isMajority(outrunBy);
   }
 
-  /** The health's warning reaches only the leader's log, and only if it lasts a minute. */
+  /** Logs on the slow node, because the health check logs only on the leader, after a minute. */
   private void logCause() {
     Optional<Bottleneck> cause = namedCause();
     if (!cause.equals(loggedCause)) {
@@ -191,7 +191,10 @@ final class PeerComparison {
     return causes().findFirst().map(descriptions::get);
   }
 
-  /** The same for administrators, who know that a distant site or an observer is far away. */
+  /**
+   * Describes why this node is slow, unless its link is merely long. Administrators already know
+   * that a distant site or an observer is far away.
+   */
   Optional<String> warning() {
     return namedCause().map(descriptions::get);
   }
@@ -200,9 +203,7 @@ final class PeerComparison {
     return causes().filter(cause -> cause != Bottleneck.LINK || !isMerelyFar()).findFirst();
   }
 
-  /**
-   * Returns the voter that would lead best, if this node is slow and it is twice as fast in all.
-   */
+  /** If this node is slow, returns the fastest voter with less than half of its total delay. */
   Optional<NodeId> muchFasterVoter(Predicate<NodeId> among) {
     return causes()
         .flatMap(this::fasterIn)
@@ -222,7 +223,10 @@ final class PeerComparison {
         .filter(peer -> isMuchLonger(own.get(cause), peer.delays().get(cause), cause.margin()));
   }
 
-  /** Only a link's past tells a distance from a fault. */
+  /**
+   * Returns whether a long round trip is due to distance: the link was never much faster and is
+   * within the supported range, or this node is an observer.
+   */
   private boolean isMerelyFar() {
     Duration now = own.getOrDefault(Bottleneck.LINK, Duration.ZERO);
     Duration best = replica.delays().bestLink().orElse(now);

@@ -89,7 +89,10 @@ final class Pings0120 {
     };
   }
 
-  /** Restores the sign bit from the next one, because a monotonic clock may be negative. */
+  /**
+   * Recovers a ping's time, whose sign bit was overwritten to make the term negative. A monotonic
+   * clock may be negative too, so the sign is copied from the next bit.
+   */
   private static long sentNanos(long term) {
     return term << 1 >> 1;
   }

@@ -39,7 +39,7 @@ final class RecentTimes {
     }
   }
 
-  /** Returns the time that all but one of a full window took at least. */
+  /** Returns the time that six of the last seven samples reach. One fast outlier is ignored. */
   Optional<Duration> atLeast() {
     List<Duration> times = sorted();
     return times.size() < WINDOW - 1

@@ -40,7 +40,8 @@ final class SnapshotPace {
   }
 
   /**
-   * A transfer that starts over late isn't limited, so a failing peer can't slow writes for long.
+   * Limits writes only if this transfer begins soon after the last completed one. A peer whose
+   * transfers keep failing therefore can't slow writes for long.
    */
   void transferBegan() {
     transferring = true;
@@ -73,7 +74,8 @@ final class SnapshotPace {
   /** Returns whether a command of this size may be appended now. */
   boolean allows(int bytes) {
     long needed = bytes < LARGE_BYTES ? 0 : (long) HEADROOM * bytes;
-    // The last quarter is left for the entries that the log keeps anyway.
+    // The budget grows from 1/4 of the log to 3/4 at a progress of 1.5. The last quarter is left
+    // for the entries that the log keeps anyway.
     return !limited || writtenBytes + needed <= keptBytes * (0.25 + progress / 3);
   }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * show.
  */
 final class Stalls {
-  /** Busy machines cause shorter ones all the time. */
+  /** The shortest delay that counts as a stall. Busy machines cause shorter ones all the time. */
   static final Duration SHORTEST = Duration.ofMillis(150);
 
   /** A line that loses packets stalls again within that time, while an accident is forgotten. */
@@ -24,7 +24,7 @@ final class Stalls {
    */
   static final int FREQUENT = 8;
 
-  /** A line that keeps stalling will do worse one day. */
+  /** How many stalls are added up, as a margin for a longer one than any seen so far. */
   private static final int COUNTED = 4;
 
   private record Arrival(long term, long sentMillis, long nanos) {}

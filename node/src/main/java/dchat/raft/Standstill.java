@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 
 /**
  * Notices that this leader commits nothing although a majority answers its heartbeats, which no
- * election timeout would reveal. It always says so. It steps down only if another leader can do
- * better: with slow disks, a slow line or a long snapshot, an election would only throw away what
- * is under way. Used only on the RaftActor's thread.
+ * election timeout would reveal. It always logs that, but steps down only if entries don't reach a
+ * majority and the others can elect a leader. With slow disks, a slow link or a long snapshot, an
+ * election would only throw away what is under way. Used only on the RaftActor's thread.
  */
 final class Standstill {
-  /** The patience in longest election timeouts, which administrators raise on slow machines. */
+  /** The wait for a commit, in maximum election timeouts. Slow machines have longer ones. */
   private static final int TIMEOUTS = 10;
 
   private static final int MAX_DOUBLINGS = 3;
@@ -75,7 +75,7 @@ final class Standstill {
     return hasPatiencePassed(waiting.orElseThrow().sinceNanos());
   }
 
-  /** They won't get this node's vote, because its log is longer than theirs. */
+  /** The peers need a majority without this node, which has a longer log and refuses to vote. */
   private boolean othersCanElect(Peers peers) {
     List<NodeId> answering =
         peers.all().stream()
@@ -142,7 +142,10 @@ final class Standstill {
     return replica.nanos() - sinceNanos >= patience().toNanos();
   }
 
-  /** On a slow line, a peer that falls silent must count as silent before it counts as starved. */
+  /**
+   * Returns how long to wait for a commit. It exceeds the contact timeout, or a dead peer on a slow
+   * link would look like a live one that gets no entries.
+   */
   private Duration patience() {
     Duration configured = replica.settings().electionTimeoutMax().multipliedBy(TIMEOUTS);
     Duration ofLine = replica.timeouts().longestContact().multipliedBy(2);

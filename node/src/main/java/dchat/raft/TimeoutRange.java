@@ -39,7 +39,8 @@ record TimeoutRange(Duration min, Duration max) {
     Duration oneLoss = settings.heartbeatInterval().multipliedBy(2).plus(roundTrip.multipliedBy(3));
     Duration manyLosses = shorter(stalls.multipliedBy(2), longestStall(roundTrip));
     Duration min = longer(floor.min, shorter(longer(oneLoss, manyLosses), CEILING));
-    // Two nodes compete if they time out before either's request has reached the other.
+    // The spread covers the link, because the vote splits if two nodes time out before either's
+    // request has reached the other.
     Duration spread =
         longer(floor.max.minus(floor.min), shorter(roundTrip.multipliedBy(2), MAX_SPREAD));
     return new TimeoutRange(min, min.plus(spread));

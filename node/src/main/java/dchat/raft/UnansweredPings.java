@@ -7,9 +7,10 @@ import java.util.OptionalLong;
  * Notices that the connection to one peer is dead while the peer's own connection still works, as
  * after a firewall has forgotten one of them. Thread-safe.
  *
- * <p>A missing answer isn't enough, because either direction may be slow or full. Answers travel in
- * order with the peer's own pings, so counting those measures the wait without any delay on the way
- * back. And this node's pings get extra time if they are queued after a large message.
+ * <p>A missing answer isn't enough, because either direction may be slow or full. The peer pings
+ * every second, on the connection that also carries its answers. So if several of its pings arrive
+ * without an answer, the way back isn't to blame. And this node's pings get extra time if they are
+ * queued after a large message.
  */
 final class UnansweredPings {
   /** Longer than TCP stalls on a working link. */

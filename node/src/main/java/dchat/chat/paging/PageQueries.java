@@ -31,7 +31,8 @@ public final class PageQueries {
       """;
 
   /**
-   * The second groups count from their round on, or if one of the page's messages has called them.
+   * The condition that the page {@code p} calls the reader. A member of a second group counts only
+   * after the escalation, or if one of the page's messages has called them.
    */
   private static final String CALLS_ME =
       """

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The rules for a message that calls paging groups. An alert that nobody had seen when they took
- * the page rings, because a needless page costs a minute, and a missing one costs the night.
+ * The rules for a message that calls paging groups. A new alert pages even if the thread's page was
+ * just taken, because the taker may not have seen it, and a missed page is worse than a needless
+ * one.
  */
 final class PageStarts {
   private static final int ROUNDS_AFTER_NEWS = 4;
@@ -39,7 +40,8 @@ final class PageStarts {
   }
 
   /**
-   * Applies the message that was just stored. It is news for a group that the thread hasn't had.
+   * Applies the message that was just stored. Even a repeat is news if it names a group that this
+   * thread hasn't paged.
    */
   void called(long root, List<Group> groups, boolean isRepeat, Moment now) throws SQLException {
     Optional<StoredPage> earlier = endings.checked(root, now);
@@ -69,7 +71,7 @@ final class PageStarts {
     return page.isTakenLately(batch.clockMillis()) ? Found.TAKEN_LATELY : Found.OVER;
   }
 
-  /** The next round keeps its time, or frequent news would put off the second group for ever. */
+  /** Adds news to a page, but keeps its timer, so that frequent news can't delay escalation. */
   private void join(StoredPage page, List<Group> groups, Moment now) throws SQLException {
     tables.addGroups(page.root(), groups);
     tables.save(
@@ -91,7 +93,7 @@ final class PageStarts {
     start(root, all, course, now);
   }
 
-  /** If it calls nobody, its first round is due at once, to say so. */
+  /** Starts a page. If it calls nobody, its first round is due at once, to tell the thread. */
   private void start(long root, List<Group> groups, Course course, Moment now) throws SQLException {
     Set<Long> called = onCall(groups, course.isEscalated(), now);
     tables.start(

@@ -30,7 +30,7 @@ public record StoredPage(
   /** An alert that still fires pages again this long after it was taken. */
   public static final Duration SILENCE = Duration.ofHours(1);
 
-  /** In place of the time of the last round. */
+  /** A value of {@code changedAtMillis} so early that the next round is due at once. */
   static final long DUE_AT_ONCE = 0;
 
   /** What has happened to a page beyond its rounds. */
@@ -124,7 +124,8 @@ public record StoredPage(
   }
 
   /**
-   * Returns the account that its rounds leave out. What has joined it may be news to its sender.
+   * Returns the account that its rounds don't call: its sender, or 0 once another message has
+   * joined the page, because the sender may not have seen that one.
    */
   long spared() {
     return course.latest() == message ? sender : 0;
@@ -144,7 +145,10 @@ public record StoredPage(
         && isRecent(changedAtMillis, SILENCE, clockMillis);
   }
 
-  /** If the clocks have gone back, one page too many is better than a silent alert. */
+  /**
+   * Returns whether a time lies within the last period. If the clock has since been set back, it
+   * doesn't, because one page too many is better than a silent alert.
+   */
   public static boolean isRecent(long millis, Duration period, long clockMillis) {
     return clockMillis - millis < period.toMillis() && !LogTime.wentBack(millis, clockMillis);
   }

@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 final class JournalRepair {
   private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
 
-  /** Between two pages, which makes about 8 MiB a second. */
+  /** The pause between two pages of a scan, which limits it to about 8 MiB a second. */
   private static final Duration PAUSE = Duration.ofMillis(62);
 
   private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
 
-  /** An idle log, or one with a few large entries, may never be compacted. */
+  /** How often a rewrite waits for compaction. An idle or short log may never be compacted. */
   static final int MAX_WAITS = 4;
 
   /** The journal's actor. */

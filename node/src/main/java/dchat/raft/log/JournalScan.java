@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
  * page at a time, and keeps only the checksums of their entries.
  */
 final class JournalScan {
-  /** {@link RootCause#describe} would advise to replace a node that is repairing itself. */
+  /** Avoids {@link RootCause#describe}, which advises replacing a node that may yet recover. */
   static final String DAMAGED_PAGE = "its database has a damaged page";
 
   /** The result of one step. */
@@ -138,7 +138,8 @@ final class JournalScan {
         && found.lastIndex() == wanted.lastIndex()
         && LongStream.rangeClosed(found.baseIndex(), found.lastIndex())
             .allMatch(index -> found.term(index) == wanted.term(index))
-        // If an entry differs although its row has a valid checksum, the memory is wrong.
+        // Entries are compared only if some row has no checksum. If an entry differs although its
+        // row's checksum is valid, the memory is wrong, and a rewrite would store that damage.
         && (allHaveChecksums || found.entries().stream().allMatch(this::isInMemory));
   }
 
