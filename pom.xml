@@ -36,6 +36,7 @@
     <pekko-testkit.version>1.7.0</pekko-testkit.version>
     <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
+    <lz4-java.version>1.17.1</lz4-java.version>
     <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <postgresql.version>42.7.15</postgresql.version>
     <hikaricp.version>7.1.0</hikaricp.version>
@@ -43,14 +44,14 @@
     <jdbi.version>3.56.0</jdbi.version>
     <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <acme4j.version>4.0.0</acme4j.version>
-    <java-otp.version>0.4.0</java-otp.version>
+    <acme4j.version>5.1.0</acme4j.version>
+    <java-otp.version>1.0.0</java-otp.version>
     <zxing.version>3.6.0</zxing.version>
     <nimbus.version>11.39.1</nimbus.version>
-    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>11.0</nimbus-jose-jwt.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <logback.version>1.6.10</logback.version>
-    <kubernetes-client.version>27.0.1</kubernetes-client.version>
+    <kubernetes-client.version>28.0.0</kubernetes-client.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <micrometer.version>1.18.1</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -61,7 +62,7 @@
     <junit.version>5.14.5</junit.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <lincheck.version>2.39</lincheck.version>
+    <lincheck.version>3.7</lincheck.version>
     <!-- Where libraries ask for different versions of these: the newest of them. -->
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -219,6 +220,12 @@
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-persistence-jdbc_${scala.binary.version}</artifactId>
         <version>${pekko-persistence-jdbc.version}</version>
+      </dependency>
+      <!-- Pekko asks for an older version, and unpacks any LZ4 message that a peer sends. -->
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4-java.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>
@@ -412,8 +419,8 @@
       </dependency>
       <!-- Only for its linearizability verifier. Other libraries bring other versions of the excluded ones. -->
       <dependency>
-        <groupId>org.jetbrains.kotlinx</groupId>
-        <artifactId>lincheck-jvm</artifactId>
+        <groupId>org.jetbrains.lincheck</groupId>
+        <artifactId>lincheck</artifactId>
         <version>${lincheck.version}</version>
         <scope>test</scope>
         <exclusions>

@@ -3,9 +3,7 @@ package dchat.history;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jetbrains.lincheck.jvm.agent.InstrumentationMode;
+import org.jetbrains.lincheck.jvm.agent.LincheckInstrumentation;
 
 /**
  * Runs {@link LincheckSearch} on each room of a history. It uses a separate JVM, because Lincheck
@@ -36,7 +36,7 @@ public final class LincheckJudge {
     Path errors = folder.resolve("errors");
     Files.write(history, events.stream().map(HistoryLines::write).toList());
     Process search =
-        new ProcessBuilder(command(folder, history))
+        new ProcessBuilder(command(history))
             .redirectOutput(verdicts.toFile())
             .redirectError(errors.toFile())
             .start();
@@ -63,21 +63,14 @@ public final class LincheckJudge {
     return byRoom;
   }
 
-  private static List<String> command(Path folder, Path history) throws IOException {
-    // Lincheck's own test runner would load these classes from the jar inside its jar.
-    Path bootstrap = folder.resolve("bootstrap.jar");
-    try (InputStream jar = LincheckJudge.class.getResourceAsStream("/bootstrap.jar")) {
-      Files.copy(jar, bootstrap);
-    }
+  private static List<String> command(Path history) {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:+UseSerialGC",
         "-XX:+EnableDynamicAgentLoading",
         "-Djdk.attach.allowAttachSelf=true",
-        // Otherwise Lincheck instruments the model on first use, which only its runner prepares.
-        "-Dlincheck.instrumentAllClasses=true",
         "-cp",
-        bootstrap + File.pathSeparator + System.getProperty("java.class.path"),
+        System.getProperty("java.class.path"),
         LincheckJudge.class.getName(),
         history.toString());
   }
@@ -88,6 +81,9 @@ public final class LincheckJudge {
 
   /** Prints each room of a history file, and then its verdict. */
   public static void main(String[] arguments) throws NoSuchMethodException {
+    // The verifier needs the agent, which Lincheck's own test runner would install.
+    LincheckInstrumentation.INSTANCE.attachJavaAgentDynamically(null);
+    LincheckInstrumentation.INSTANCE.install(InstrumentationMode.STRESS);
     for (var room : byRoom(HistoryLines.read(Path.of(arguments[0]))).entrySet()) {
       System.out.print(room.getKey() + "\t");
       System.out.flush();
