@@ -1,2 +1,5 @@
-/** Writes files so that they survive a crash or a power cut, and reads byte-order marks. */
+/**
+ * Writes files so that they survive a crash or a power cut, reads byte-order marks, and finds the
+ * JVM's startup cache.
+ */
 package dchat.io;

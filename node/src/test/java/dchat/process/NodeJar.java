@@ -1,10 +1,8 @@
 package dchat.process;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dchat.io.StartupCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,9 +23,7 @@ public final class NodeJar {
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote");
 
-  private static final Path TARGET = Path.of("target").toAbsolutePath();
-  private static final Path JAR = TARGET.resolve("dchat-node.jar");
-  private static final Path CACHE = TARGET.resolve("dchat-node.aot");
+  private static final Path JAR = Path.of("target/dchat-node.jar").toAbsolutePath();
 
   private NodeJar() {}
 
@@ -61,15 +57,6 @@ public final class NodeJar {
 
   /** Returns the options that use the cache, or none if there is no cache for this jar. */
   public static List<String> aotCache() {
-    boolean fits = Files.exists(CACHE) && timeOf(CACHE).compareTo(timeOf(path())) >= 0;
-    return fits ? List.of("-XX:AOTCache=" + CACHE, "-Xlog:aot*=off,cds*=off") : List.of();
-  }
-
-  private static FileTime timeOf(Path file) {
-    try {
-      return Files.getLastModifiedTime(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return StartupCache.options(path());
   }
 }

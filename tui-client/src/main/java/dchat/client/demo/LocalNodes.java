@@ -1,5 +1,6 @@
 package dchat.client.demo;
 
+import dchat.io.StartupCache;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -87,12 +88,12 @@ public record LocalNodes(int size, int offset) {
                 i -> "node" + i, i -> List.of(raftPort(i), FIRST_PRESENCE_PORT + offset + i)));
   }
 
-  List<String> command(int i, Path jar, List<String> jvmOptions, Path data) throws IOException {
+  List<String> command(int i, Path jar, List<String> jvmOptions, Path data) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
-    command.addAll(cacheOptions(jar));
+    command.addAll(StartupCache.options(jar));
     command.addAll(jvmOptions);
     command.addAll(List.of("-jar", jar.toString(), "--id", "node" + i));
     command.addAll(List.of("--http-port", "" + httpPort(i), "--raft-port", "" + raftPort(i)));
@@ -105,15 +106,6 @@ public record LocalNodes(int size, int offset) {
         .filter(i -> i != self)
         .map(i -> "node" + i + "=127.0.0.1:" + raftPort(i))
         .collect(Collectors.joining(","));
-  }
-
-  /** Returns JVM options for the cache of a training run, if it matches the jar. */
-  public static List<String> cacheOptions(Path jar) throws IOException {
-    Path cache = jar.resolveSibling("dchat-node.aot");
-    boolean fits =
-        Files.isReadable(cache)
-            && Files.getLastModifiedTime(cache).compareTo(Files.getLastModifiedTime(jar)) >= 0;
-    return fits ? List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off,cds*=off") : List.of();
   }
 
   public static Path home() {

@@ -17,6 +17,7 @@ import dchat.client.demo.LocalNodes;
 import dchat.client.fake.RealNodes;
 import dchat.client.fake.SharedName;
 import dchat.client.fake.WebBrowser;
+import dchat.io.StartupCache;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -148,7 +149,7 @@ final class NamedChat implements AutoCloseable {
     command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(RealNodes.CHEAP_PASSWORDS);
     command.addAll(List.of(options));
-    command.addAll(LocalNodes.cacheOptions(jar));
+    command.addAll(StartupCache.options(jar));
     command.addAll(List.of("-jar", jar.toString()));
     return command;
   }

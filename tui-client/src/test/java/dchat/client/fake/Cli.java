@@ -1,6 +1,7 @@
 package dchat.client.fake;
 
 import dchat.client.cli.Main;
+import dchat.io.StartupCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,21 +14,18 @@ import java.util.stream.Stream;
 public final class Cli {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Path JAR = TARGET.resolve("dchat.jar");
-  private static final Path CACHE = TARGET.resolve("dchat.aot");
+  private static final List<String> CACHE = StartupCache.options(JAR);
 
   private static final List<String> CODE =
-      isCacheCurrent()
-          ? List.of("-XX:AOTCache=" + CACHE, "-Xlog:aot*=off,cds*=off", "-cp", JAR.toString())
+      !CACHE.isEmpty() && isJarCurrent()
+          ? Stream.concat(CACHE.stream(), Stream.of("-cp", JAR.toString())).toList()
           : List.of("-cp", System.getProperty("java.class.path"));
 
   private Cli() {}
 
   /** The cache needs the jar, which may be from an earlier build and lack the code under test. */
-  private static boolean isCacheCurrent() {
+  private static boolean isJarCurrent() {
     long packaged = JAR.toFile().lastModified();
-    if (packaged == 0 || CACHE.toFile().lastModified() < packaged) {
-      return false;
-    }
     try (Stream<Path> files = Files.walk(TARGET.resolve("classes"))) {
       return files
           .filter(file -> file.toString().endsWith(".class"))
