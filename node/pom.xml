@@ -12,7 +12,7 @@
   <name>DChat node</name>
 
   <properties>
-    <!-- What the image stands on: any JRE from 25 on. Pin it by digest where that matters. -->
+    <!-- What the image stands on: any JRE from 25 on, with a shell. Pin it by digest where that matters. -->
     <dchat.image.base>eclipse-temurin:25-jre-noble</dchat.image.base>
     <dchat.image.architecture>amd64</dchat.image.architecture>
     <dchat.image>dchat-node:dev</dchat.image>
@@ -377,12 +377,17 @@
               <path>
                 <from>${project.basedir}/../k8s/image</from>
                 <into>/usr/local/bin</into>
-                <includes>dchat</includes>
+                <includes>dchat,start-node</includes>
+              </path>
+              <path>
+                <from>${project.basedir}</from>
+                <into>/opt/dchat/node</into>
+                <includes>jvm.options,select-jvm-options</includes>
               </path>
             </paths>
             <permissions>
               <permission>
-                <file>/usr/local/bin/dchat</file>
+                <file>/{usr/local/bin/dchat,usr/local/bin/start-node,opt/dchat/node/select-jvm-options}</file>
                 <mode>755</mode>
               </permission>
             </permissions>
@@ -396,37 +401,9 @@
               <port>10000</port>
               <port>11000</port>
             </ports>
-            <jvmFlags>
-              <!-- JDKs from 28 on lack AlwaysActAsServerClassMachine. -->
-              <jvmFlag>-XX:+IgnoreUnrecognizedVMOptions</jvmFlag>
-              <jvmFlag>--sun-misc-unsafe-memory-access=allow</jvmFlag>
-              <jvmFlag>--enable-native-access=ALL-UNNAMED</jvmFlag>
-              <!-- The rest is for the node's other memory, and for commands in its container. -->
-              <jvmFlag>-XX:MaxRAMPercentage=45</jvmFlag>
-              <!-- Otherwise the C library keeps what SQLite and the compiler have freed. -->
-              <jvmFlag>-XX:TrimNativeHeapInterval=5000</jvmFlag>
-              <!-- Those of jvm.options, which says why. -->
-              <jvmFlag>-XX:+AlwaysActAsServerClassMachine</jvmFlag>
-              <jvmFlag>-XX:MaxGCPauseMillis=50</jvmFlag>
-              <jvmFlag>-XX:GCTimeRatio=1</jvmFlag>
-              <jvmFlag>-XX:InitialRAMPercentage=0</jvmFlag>
-              <jvmFlag>-XX:MinHeapSize=32m</jvmFlag>
-              <jvmFlag>-XX:MaxHeapFreeRatio=50</jvmFlag>
-              <jvmFlag>-XX:InitiatingHeapOccupancyPercent=60</jvmFlag>
-              <jvmFlag>-XX:+UnlockExperimentalVMOptions</jvmFlag>
-              <jvmFlag>-XX:G1MaxNewSizePercent=35</jvmFlag>
-              <jvmFlag>-XX:NewSize=24m</jvmFlag>
-              <jvmFlag>-XX:G1ExpandByPercentOfAvailable=1</jvmFlag>
-              <jvmFlag>-XX:-ClassUnloadingWithConcurrentMark</jvmFlag>
-              <jvmFlag>-XX:MetaspaceSize=512m</jvmFlag>
-              <jvmFlag>-XX:+UseTransparentHugePages</jvmFlag>
-              <jvmFlag>-XX:InlineSmallCode=1000</jvmFlag>
-              <jvmFlag>-Xss16m</jvmFlag>
-              <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
-              <!-- Pods come back under their names with other addresses. -->
-              <jvmFlag>-Dsun.net.inetaddr.ttl=2</jvmFlag>
-              <jvmFlag>-Dsun.net.inetaddr.negative.ttl=1</jvmFlag>
-            </jvmFlags>
+            <entrypoint>
+              <part>/usr/local/bin/start-node</part>
+            </entrypoint>
             <environment>
               <!-- By default, the C library has eight arenas per core of the machine, and each grows. -->
               <MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX>

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs the image's {@code dchat} with files in place of a control group. The only program on its
- * path is a {@code java} that prints its arguments.
+ * Runs the image's scripts with files in place of a control group. The only program on its path is
+ * a {@code java} that prints its arguments.
  */
 @Tag("gate")
 class ImageLauncherTest {
@@ -46,7 +48,11 @@ class ImageLauncherTest {
   }
 
   private Result dchat(String... args) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("/bin/sh", root.resolve("dchat").toString()));
+    return run("dchat", args);
+  }
+
+  private Result run(String script, String... args) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("/bin/sh", root.resolve(script).toString()));
     command.addAll(List.of(args));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().clear();
@@ -69,6 +75,40 @@ class ImageLauncherTest {
     Files.writeString(
         group.resolve("memory.stat"),
         "inactive_anon 4096\ninactive_file " + half + "\nactive_file " + half + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "25.0.1+8-LTS, none",
+    "26+35, GCTimeRatio",
+    "27-ea+5, GCTimeRatio|ServerClassMachine"
+  })
+  void the_node_gets_the_launchers_options_for_the_images_java(String version, String leftOut)
+      throws Exception {
+    Files.writeString(
+        root.resolve("start-node"),
+        Files.readString(Path.of("../k8s/image/start-node"))
+            .replace("/opt/dchat/node", root.toString()));
+    Files.copy(Path.of("select-jvm-options"), root.resolve("select-jvm-options"));
+    Files.copy(Path.of("jvm.options"), root.resolve("jvm.options"));
+    Files.writeString(
+        root.resolve("java"),
+        """
+        #!/bin/sh
+        if [ "$1" = --full-version ]; then echo openjdk %s; else printf '%%s\\n' "$@"; fi
+        """
+            .formatted(version));
+    Predicate<String> isLeftOut = Pattern.compile(leftOut).asPredicate();
+    List<String> expected =
+        Files.readAllLines(Path.of("jvm.options")).stream()
+            .filter(line -> !line.startsWith("#") && !isLeftOut.test(line))
+            .toList();
+
+    assertThat(run("start-node", "--id", "two  words").lines())
+        .containsSubsequence(expected)
+        .noneMatch(isLeftOut)
+        .contains("-XX:TrimNativeHeapInterval=5000")
+        .endsWith("dchat.node.Main", "--id", "two  words");
   }
 
   @Test

@@ -70,14 +70,6 @@ class KubernetesTest {
   }
 
   @Test
-  void the_image_has_the_jvm_options_of_the_launcher() {
-    assertThat(Manifests.text(Path.of("jvm.options")).lines())
-        .filteredOn(line -> !line.startsWith("#"))
-        .isNotEmpty()
-        .allSatisfy(option -> assertThat(pom()).contains("<jvmFlag>" + option + "</jvmFlag>"));
-  }
-
-  @Test
   void without_a_ready_pod_an_ingress_still_finds_nodes_that_show_the_chat() {
     Manifests services = Manifests.read("base/services.yaml");
     var clients = services.get(V1Service.class, "dchat").getSpec();

@@ -32,7 +32,7 @@ class MemoryLimitTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"pom.xml", "../k8s/fast-start"})
+  @ValueSource(strings = {"../k8s/image/start-node", "../k8s/fast-start"})
   void both_images_have_the_documented_minimum(String file) throws IOException {
     assertMinimum(shareIn(file), 512);
     assertThat(Path.of("docs/install/requirements.md")).content().contains("at least 512 MiB");

@@ -61,22 +61,21 @@ final class BenchNodes implements Victims {
     return cluster.withNodes(jar.toAbsolutePath(), options, trust);
   }
 
-  private static List<String> ordinaryOptions() throws IOException {
-    Path defaults = LocalNodes.home().resolve("node/jvm.options");
+  /** Returns the launchers' options, so that a benchmark measures an ordinary node. */
+  private static List<String> ordinaryOptions() throws IOException, InterruptedException {
+    Path script = LocalNodes.home().resolve("node/select-jvm-options");
     List<String> options = new ArrayList<>();
-    if (Files.isReadable(defaults)) {
-      Files.readAllLines(defaults).stream()
-          .filter(line -> line.startsWith("-"))
-          .filter(line -> Runtime.version().feature() < 26 || !line.contains("GCTimeRatio"))
-          .filter(line -> Runtime.version().feature() < 27 || !line.contains("ServerClassMachine"))
-          .forEach(options::add);
+    if (Files.exists(script)) {
+      Process select = new ProcessBuilder("" + script, "" + Runtime.version().feature()).start();
+      options.addAll(select.inputReader().readAllLines());
+      if (select.waitFor() != 0) {
+        throw new IOException(script + " failed: " + select.errorReader().readLine());
+      }
     }
     if (!System.getProperty("os.name").equals("Linux")) {
-      // Only Linux has the option for huge pages in that file.
+      // Only Linux has the option for huge pages in jvm.options.
       options.add("-XX:+IgnoreUnrecognizedVMOptions");
     }
-    // As in the launchers, so that a benchmark measures an ordinary node.
-    options.addAll(List.of("-XX:TrimNativeHeapInterval=5000", "-Xlog:trimnative=off"));
     return options;
   }
 

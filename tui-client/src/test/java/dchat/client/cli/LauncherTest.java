@@ -61,6 +61,7 @@ class LauncherTest {
       Files.createFile(home.resolve(module).resolve("pom.xml"));
     }
     Files.createFile(home.resolve("node/jvm.options"));
+    Files.copy(Path.of("../node/select-jvm-options"), home.resolve("node/select-jvm-options"));
     writeJar(home.resolve("node/target/dchat-node.jar"));
     writeJar(home.resolve("tui-client/target/dchat.jar"));
   }
@@ -172,7 +173,11 @@ class LauncherTest {
         .contains("-XX:MaxGCPauseMillis=50", "-Xss16m")
         .doesNotContain("ServerClassMachine", "GCTimeRatio", "jvm.options", "#");
     assertThat(nodeOptions("26")).contains("ServerClassMachine").doesNotContain("GCTimeRatio");
-    assertThat(nodeOptions("25")).contains("jvm.options");
+    assertThat(nodeOptions("25"))
+        .containsSubsequence(
+            Files.readAllLines(home.resolve("node/jvm.options")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList());
   }
 
   @ParameterizedTest

@@ -29,6 +29,9 @@ class PackagedLauncherTest {
     Files.copy(Path.of("../conf/package/dchat"), launcher);
     Files.copy(
         Path.of("../conf/package/java-search.sh"), folder.resolve("my dchat/java-search.sh"));
+    Path node = Files.createDirectory(folder.resolve("my dchat/node"));
+    Files.copy(Path.of("../node/jvm.options"), node.resolve("jvm.options"));
+    Files.copy(Path.of("../node/select-jvm-options"), node.resolve("select-jvm-options"));
     Files.createSymbolicLink(folder.resolve("link"), Path.of("my dchat/bin/dchat"));
     // Before macOS 12.3, readlink has no -f.
     script("tools/readlink", "[ $# = 1 ] && PATH=/usr/bin:/bin exec readlink \"$1\"");
@@ -55,9 +58,11 @@ class PackagedLauncherTest {
 
   @Test
   void later_jdks_get_all_options_except_those_that_have_changed() throws Exception {
-    Path options = Files.createDirectory(folder.resolve("my dchat/node")).resolve("jvm.options");
-    Files.copy(Path.of("../node/jvm.options"), options);
-    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("25")))).contains("@" + options.toRealPath());
+    assertThat(node(Map.of("DCHAT_JAVA_HOME", java("25"))))
+        .containsSubsequence(
+            Files.readAllLines(Path.of("../node/jvm.options")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList());
     assertThat(node(Map.of("DCHAT_JAVA_HOME", java("26"))))
         .contains("ServerClassMachine")
         .doesNotContain("GCTimeRatio");
