@@ -18,8 +18,7 @@
     <!-- Code that does nothing. -->
     <module name="UnusedLocalVariable">
       <property name="allowUnnamedVariables" value="true" />
-      <!-- From 22 on, the rule also refuses names in a case or a record pattern that only explain it. -->
-      <property name="jdkVersion" value="21" />
+      <property name="jdkVersion" value="25" />
     </module>
     <module name="EmptyStatement" />
     <module name="SimplifyBooleanExpression" />

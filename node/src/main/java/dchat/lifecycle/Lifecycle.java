@@ -64,7 +64,7 @@ public final class Lifecycle {
   /** Returns whether the node is {@link Stage.Upgraded}, or was before its dispute. */
   public boolean isUpgraded() {
     return switch (stage) {
-      case Stage.Upgraded upgraded -> true;
+      case Stage.Upgraded _ -> true;
       case Stage.Disputed disputed -> disputed.upgraded();
       default -> false;
     };

@@ -109,7 +109,7 @@ public final class MailLinkEndpoint extends Endpoint {
     if (!acts) {
       return question(link);
     }
-    return await(consensus.submitUntilKnown(link.command())) instanceof Outcome.Applied(Accepted ok)
+    return await(consensus.submitUntilKnown(link.command())) instanceof Outcome.Applied(Accepted _)
         ? done(link)
         : tryAgain();
   }

@@ -87,8 +87,8 @@ public final class PushCheckEndpoint extends Endpoint {
     String sender = contact.address(PushSender.clientUrl(status));
     ObjectNode body =
         switch (await(client.send(device, push, keys, sender, now))) {
-          case Result.Taken taken -> Json.object().put("outcome", "accepted");
-          case Result.Ended ended -> Json.object().put("outcome", "expired");
+          case Result.Taken _ -> Json.object().put("outcome", "accepted");
+          case Result.Ended _ -> Json.object().put("outcome", "expired");
           case Result.Later later when later.isAnswer() -> failed(device, "busy", later.why());
           // The error may name the outbound proxy.
           case Result.Later later ->

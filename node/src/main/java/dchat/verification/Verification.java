@@ -135,8 +135,8 @@ public final class Verification {
   /** An opponent that is silent hasn't changed its mind. */
   private Verdict withStage(Verdict verdict) {
     return switch (setup.lifecycle().stage()) {
-      case Stage.Outvoted outvoted -> Verdict.OUTVOTED;
-      case Stage.Disputed disputed when verdict != Verdict.VERIFIED -> Verdict.DISPUTED;
+      case Stage.Outvoted _ -> Verdict.OUTVOTED;
+      case Stage.Disputed _ when verdict != Verdict.VERIFIED -> Verdict.DISPUTED;
       default -> verdict;
     };
   }

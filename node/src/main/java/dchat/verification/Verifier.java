@@ -177,7 +177,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
           waiter.verdict().complete(Verdict.UNVERIFIED);
         }
       }
-      case Installing ignored -> onInstalling();
+      case Installing _ -> onInstalling();
       case Damaged(var table, var reason) -> {
         if (damagedTable.isEmpty()) {
           getContext().getLog().error("The table {} is damaged: {}", table, reason);
@@ -266,7 +266,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     isDamaged = damagedTable.isPresent() || hashes.containsValue(Comparison.DAMAGED);
     // Tables that are given up contradict nobody.
     List<String> givenUp =
-        stage instanceof Stage.Outvoted(var tables, var index)
+        stage instanceof Stage.Outvoted(var tables, var _)
             ? tables.isEmpty() ? List.copyOf(hashes.keySet()) : tables
             : damagedTable.stream().toList();
     var report =
@@ -393,8 +393,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     Stage stage = lifecycle.stage();
     if (stage instanceof Stage.Outvoted(var tables, var index)) {
       differences.recall(new Difference(status.self(), tables, index, now, State.REPAIRING));
-    } else if (showsDispute
-        && stage instanceof Stage.Disputed(var tables, var index, var upgraded)) {
+    } else if (showsDispute && stage instanceof Stage.Disputed(var tables, var index, var _)) {
       differences.recall(new Difference(status.self(), tables, index, now, State.DISPUTED));
     }
     boolean isOutvoted = stage instanceof Stage.Outvoted;

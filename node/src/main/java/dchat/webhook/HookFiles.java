@@ -70,7 +70,7 @@ final class HookFiles {
         .submitUntilKnown(new AddHookFilePart(hook.tokenHash(), file, number, part))
         .thenCompose(
             outcome ->
-                outcome instanceof Outcome.Applied(ChatResult.Accepted accepted)
+                outcome instanceof Outcome.Applied(ChatResult.Accepted _)
                     ? storeFrom(number + 1, hook, file, bytes)
                     : notStored(hook, outcome.toString()));
   }

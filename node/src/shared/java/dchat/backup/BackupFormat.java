@@ -172,9 +172,9 @@ public final class BackupFormat {
   static UnusableBackup unreadable(Path file, IOException cause) {
     return new UnusableBackup(
         switch (cause) {
-          case EOFException e -> file + " is incomplete";
-          case NoSuchFileException e -> "there is no file " + file;
-          case AccessDeniedException e ->
+          case EOFException _ -> file + " is incomplete";
+          case NoSuchFileException _ -> "there is no file " + file;
+          case AccessDeniedException _ ->
               "can't read " + file + ": permission denied. " + BackupContent.OWNER_ADVICE;
           default -> "can't read " + file + ": " + cause.getMessage();
         });

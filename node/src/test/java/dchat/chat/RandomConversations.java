@@ -206,7 +206,7 @@ final class RandomConversations {
   private MoveMarker marker(SessionRef session) {
     Conversation where = a.conversation();
     // A node looks the partner up first, so it proposes no marker for an unknown one.
-    if (where instanceof Conversation.With(long partner, String name) && name.equals("nobody")) {
+    if (where instanceof Conversation.With(long _, String name) && name.equals("nobody")) {
       where = new Conversation.InRoom("general");
     }
     return new MoveMarker(session, where, a.index());

@@ -302,7 +302,7 @@ final class RandomLog {
               new RandomChoices.Linked(link.sender().orElseThrow().account(), index));
       case SsoCommand.SsoConfirm confirm ->
           choices.linked.add(new RandomChoices.Linked(confirm.account(), index));
-      case AttentionCommand.FireReminder fire -> choices.reminders.add(index);
+      case AttentionCommand.FireReminder _ -> choices.reminders.add(index);
       case InThread reply -> tookEffect(reply.withoutPlacement(), index);
       case Expecting post -> tookEffect(post.wrapped(), index);
       case AsMember member -> tookEffect(member.command().getClass());

@@ -64,7 +64,7 @@ public final class VerifierTap extends BehaviorInterceptor<Object, Object> {
       case Verifier.ReportSent sent -> listener.onOwnReport(sent.report());
       case Verifier.Reported logged -> listener.onLoggedReport(logged.report());
       case Verifier.Await await -> listener.onAwait(await.index(), await.verdict());
-      case Verifier.Installing ignored -> listener.onInstalling();
+      case Verifier.Installing _ -> listener.onInstalling();
       case Verifier.Damaged damaged -> listener.onDamaged(damaged.table());
       case Verifier.Trust trust -> listener.onTrust(trust.node(), trust.decision().resultNow());
       default -> {}

@@ -34,7 +34,7 @@ public record Expecting(long conversationId, byte[] message) implements LogComma
     String requestId =
         switch (post) {
           case ChatCommand.Chat chat -> chat.id();
-          case AsMember(SessionRef session, ChatCommand.Chat chat) -> chat.id();
+          case AsMember(SessionRef _, ChatCommand.Chat chat) -> chat.id();
           case MessageCommand.DirectMessage direct ->
               RequestIds.direct(direct.session().account(), direct.id());
           case FileCommand.PostFiles files ->

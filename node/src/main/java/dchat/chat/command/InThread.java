@@ -19,7 +19,7 @@ public record InThread(ThreadRef thread, byte[] message) implements LogCommand, 
 
   private static boolean posts(LogCommand command) {
     return command instanceof ChatCommand.Chat
-        || command instanceof AsMember(SessionRef session, ChatCommand.Chat message)
+        || command instanceof AsMember(SessionRef _, ChatCommand.Chat _)
         || command instanceof MessageCommand.DirectMessage
         || command instanceof FileCommand.PostFiles
         || command instanceof MessageCommand.Recover;

@@ -16,10 +16,9 @@ public sealed interface MessageCommand extends LogCommand {
     static DirectMessage of(
         String id, SessionRef session, Conversation where, String text, Optional<String> replyTo) {
       return switch (where) {
-        case Conversation.With(long to, String name) ->
-            new SendDirect(id, session, to, text, replyTo);
+        case Conversation.With(long to, String _) -> new SendDirect(id, session, to, text, replyTo);
         case Conversation.Group group -> new SendToGroup(id, session, group, text, replyTo);
-        case Conversation.InRoom room -> throw new IllegalArgumentException("a room");
+        case Conversation.InRoom _ -> throw new IllegalArgumentException("a room");
       };
     }
   }

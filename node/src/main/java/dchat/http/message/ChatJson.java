@@ -227,7 +227,7 @@ public final class ChatJson {
   }
 
   public static void writePersonal(JsonGenerator json, PersonalEvent event) throws IOException {
-    if (event instanceof PersonalEvent.Addressed(ChatEvent inRoom, var accounts, var toOthers)) {
+    if (event instanceof PersonalEvent.Addressed(ChatEvent inRoom, var _, var _)) {
       writeEvent(json, inRoom);
       return;
     }
@@ -262,15 +262,15 @@ public final class ChatJson {
 
   public static String typeOf(PersonalEvent event) {
     return switch (event) {
-      case PersonalEvent.MarkerMoved moved -> "read";
-      case PersonalEvent.PreferencesChanged changed -> "preferences";
-      case PersonalEvent.Reminded reminded -> "reminder";
-      case PersonalEvent.RoleChanged changed -> "role";
-      case PersonalEvent.SessionsChanged changed -> "session";
-      case PersonalEvent.PeopleChanged changed -> "people";
-      case PersonalEvent.ReportsChanged changed -> "reports";
-      case PersonalEvent.AccessChanged changed -> "access";
-      case PersonalEvent.MessagesErased erased -> "erased";
+      case PersonalEvent.MarkerMoved _ -> "read";
+      case PersonalEvent.PreferencesChanged _ -> "preferences";
+      case PersonalEvent.Reminded _ -> "reminder";
+      case PersonalEvent.RoleChanged _ -> "role";
+      case PersonalEvent.SessionsChanged _ -> "session";
+      case PersonalEvent.PeopleChanged _ -> "people";
+      case PersonalEvent.ReportsChanged _ -> "reports";
+      case PersonalEvent.AccessChanged _ -> "access";
+      case PersonalEvent.MessagesErased _ -> "erased";
       case PersonalEvent.Addressed addressed -> addressed.event().wireType();
       case PersonalEvent.HistoryChanged changed -> throw neverSent(changed);
       case PersonalEvent.Audited audited -> throw neverSent(audited);

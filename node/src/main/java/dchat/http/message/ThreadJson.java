@@ -17,7 +17,7 @@ final class ThreadJson {
   /** Writes the fields that a message or a deletion has because of a thread. */
   static void writeFields(JsonGenerator json, ChatEvent event) throws IOException {
     switch (event.details().threading()) {
-      case Threading.None none -> {}
+      case Threading.None _ -> {}
       case Threading.Root root -> {
         writeSummary(json, root.summary());
         writeFlag(json, "following", root.following());

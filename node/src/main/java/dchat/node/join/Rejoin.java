@@ -66,7 +66,7 @@ public final class Rejoin {
         loggedReason = "";
         log.info("{} was admitted and becomes a voter when it has caught up", settings.id());
       }
-      case Answer.Elsewhere(var leader) -> later("redirects in a loop");
+      case Answer.Elsewhere(var _) -> later("redirects in a loop");
       case Answer.NotNow(var reason) -> later(reason);
       case Answer.NotAllowed(var reason) -> later(reason);
       case Answer.Refused(var reason) -> later(reason);

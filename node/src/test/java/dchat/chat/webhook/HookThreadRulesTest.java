@@ -72,7 +72,7 @@ class HookThreadRulesTest {
   private String posted(LogCommand command) {
     people.accepted(command);
     return switch (node.chatEvents.getLast().details().threading()) {
-      case Threading.None none -> "plain";
+      case Threading.None _ -> "plain";
       case Threading.Root root -> "root, " + root.summary().state().orElseThrow();
       case Threading.Within reply ->
           "reply " + reply.summary().replies() + ", " + reply.summary().state().orElseThrow();

@@ -230,7 +230,7 @@ final class Faults {
         deciding.unlock();
       }
       switch (verdict) {
-        case KillRule.Proceed done -> {
+        case KillRule.Proceed _ -> {
           aftermath.report();
           return;
         }

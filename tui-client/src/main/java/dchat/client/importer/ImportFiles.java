@@ -129,8 +129,7 @@ final class ImportFiles {
         LocalFile copy = LocalFile.copy(file.name(), file.path(), content)) {
       stored = requests.upload(file.id(), copy);
     }
-    if (stored instanceof Outcome.Rejected(String code, String detail)
-        && REFUSALS.containsKey(code)) {
+    if (stored instanceof Outcome.Rejected(String code, String _) && REFUSALS.containsKey(code)) {
       refused.put(REFUSALS.get(code), file.size());
       return Optional.of(REFUSALS.get(code));
     }

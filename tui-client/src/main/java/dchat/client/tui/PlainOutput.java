@@ -89,9 +89,9 @@ final class PlainOutput {
                   id -> model.chat().room(id).messages().anyMatch(m -> erased.affects(m.index())))
               .forEach(reloading::add);
       case Msg.Replied(
-              Request.Page(ConversationId conversation, Part part, OptionalLong id),
+              Request.Page(ConversationId conversation, Part part, OptionalLong _),
               Outcome.Done<?>(MessagePage page),
-              var next)
+              var _)
           when !reloading.remove(conversation)
               && isUnlisted(model, conversation)
               && (part instanceof Part.Newest || part instanceof Part.Before) ->
@@ -100,12 +100,12 @@ final class PlainOutput {
               .forEach(line -> printWithSummary(model, line));
       case Msg.Streamed(StreamEvent.Happened(ChatEvent event)) -> print(event);
 
-      case Msg.Answered(String id, Outcome.Rejected(String code, String detail)) ->
+      case Msg.Answered(String _, Outcome.Rejected(String _, String detail)) ->
           out.println("!! rejected: " + detail);
-      case Msg.Replied(Request.Reach check, Outcome.Rejected<?> refusal, var next)
+      case Msg.Replied(Request.Reach _, Outcome.Rejected<?> refusal, var _)
           when model.outbox().pending().stream().anyMatch(p -> p.review() == Review.RUNNING) ->
           out.println("!! rejected: " + refusal.detail());
-      case Msg.Streamed(StreamEvent.OtherChat other) -> printedLines.clear();
+      case Msg.Streamed(StreamEvent.OtherChat _) -> printedLines.clear();
       default -> {}
     }
   }

@@ -55,7 +55,7 @@ public final class AnyNode {
             full.add(node, busy.pause());
           }
         }
-        case Answer.Redirect redirect -> reason = Failures.show(node) + " redirects";
+        case Answer.Redirect _ -> reason = Failures.show(node) + " redirects";
         case Answer.Electing() -> reason = Setbacks.NO_LEADER;
         case Answer.NotThere(String why) -> reason = Failures.show(node) + " " + why;
         case Answer.Unknown(String why) -> reason = Failures.show(node) + ": " + why;

@@ -148,7 +148,7 @@ final class Hedge {
   }
 
   private Answer noted(Answer copy) {
-    if (copy instanceof Answer.Certain(Outcome.Done<Reply> done)) {
+    if (copy instanceof Answer.Certain(Outcome.Done<Reply> _)) {
       stored.complete(copy);
     }
     return copy;

@@ -74,7 +74,7 @@ public record Choices(List<Choice> all, int at) {
 
   private static String key(Chat chat, Entry entry) {
     return switch (entry) {
-      case Entry.Chatting(ConversationId id, boolean isUnread) -> {
+      case Entry.Chatting(ConversationId id, boolean _) -> {
         OptionalLong permanent = id.isDirect() ? OptionalLong.empty() : chat.permanentId(id);
         yield permanent.isPresent() ? "room " + permanent.getAsLong() : id.label();
       }
@@ -88,7 +88,7 @@ public record Choices(List<Choice> all, int at) {
 
   private static OptionalInt rank(Chat chat, Entry entry, Filter filter) {
     return switch (entry) {
-      case Entry.Chatting(ConversationId id, boolean isUnread) when id.isDirect() ->
+      case Entry.Chatting(ConversationId id, boolean _) when id.isDirect() ->
           rankDirect(chat, (ConversationId.Direct) id, filter);
       case Entry.Chatting room ->
           filter.rank(List.of(room.id().label()), chat.room(room.id()).topic());

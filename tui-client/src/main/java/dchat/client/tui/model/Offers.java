@@ -20,12 +20,12 @@ final class Offers {
     List<Entry> sent = list.loaded().entries();
     return switch (list.source()) {
       case Source.Switcher(boolean joins) when joins -> conversations(model).toList();
-      case Source.Switcher all ->
+      case Source.Switcher _ ->
           Stream.of(conversations(model), threads(model, sent, false), people(model, sent))
               .flatMap(some -> some)
               .sorted(Comparator.comparing(entry -> !entry.isUnread()))
               .toList();
-      case Source.Forward any -> Stream.concat(conversations(model), people(model, sent)).toList();
+      case Source.Forward _ -> Stream.concat(conversations(model), people(model, sent)).toList();
       case Source.Threads(boolean onlyUnread) -> threads(model, sent, onlyUnread).toList();
       default -> sent;
     };

@@ -104,7 +104,7 @@ public record Pane(
   /** Returns the draft for the room, even while a prompt covers it. */
   public Draft draft() {
     return switch (mode) {
-      case Mode.Confirming(Question question, Draft kept) -> kept;
+      case Mode.Confirming(Question _, Draft kept) -> kept;
       case Mode.NewRoom(Draft kept) -> kept;
       default -> input.draft();
     };
@@ -112,9 +112,8 @@ public record Pane(
 
   public Pane draft(Draft next) {
     return switch (mode) {
-      case Mode.Confirming(Question question, Draft kept) ->
-          mode(new Mode.Confirming(question, next));
-      case Mode.NewRoom(Draft kept) -> mode(new Mode.NewRoom(next));
+      case Mode.Confirming(Question question, Draft _) -> mode(new Mode.Confirming(question, next));
+      case Mode.NewRoom(Draft _) -> mode(new Mode.NewRoom(next));
       default -> input(new Input(next, history(), Optional.empty()));
     };
   }

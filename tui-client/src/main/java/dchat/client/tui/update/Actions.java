@@ -92,7 +92,7 @@ final class Actions {
             (m, outcome) ->
                 switch (outcome) {
                   case Outcome.Done(T answer) -> then.apply(m, answer);
-                  case Outcome.Rejected(String code, String detail) -> error(m, detail);
+                  case Outcome.Rejected(String _, String detail) -> error(m, detail);
                   case Outcome.Unknown(String detail) ->
                       error(m, "it isn't known whether this took effect: " + detail);
                   case Outcome.Unavailable(String detail) ->

@@ -198,7 +198,7 @@ final class Audiences {
     return switch (command) {
       case Command.Say say -> say.text();
       case Command.Change change -> change.body().getOrDefault("text", "");
-      case Command.AddRoom add -> "";
+      case Command.AddRoom _ -> "";
     };
   }
 }

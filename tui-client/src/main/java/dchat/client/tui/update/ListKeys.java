@@ -84,7 +84,7 @@ record ListKeys(Timeline timeline, Picker picker, Supplier<String> newId) {
 
   static Step go(Model model, Entry entry, Picker picker) {
     return switch (entry) {
-      case Entry.Chatting(ConversationId id, boolean isUnread) ->
+      case Entry.Chatting(ConversationId id, boolean _) ->
           Step.of(Statuses.opened(Rooms.enter(model.chat(model.chat().withRoom(id)), id), id));
       case Entry.Called(Activity.Item item) -> jump(model, item, picker);
       case Entry.Followed thread -> ThreadPanes.open(model, thread.target(), picker);

@@ -222,14 +222,14 @@ final class Lists {
     String me = model.me().orElse("");
     Reading reading = new Reading(model, then);
     return switch (source) {
-      case Source.Switcher any -> read(model, new Source.Threads(false), cursor, then);
-      case Source.Forward any -> Step.of(model);
+      case Source.Switcher _ -> read(model, new Source.Threads(false), cursor, then);
+      case Source.Forward _ -> Step.of(model);
       case Source.Activity(boolean onlyUnread) ->
           reading.of(
               new Request.Api<>(AttentionCalls.activity(onlyUnread, index(cursor))),
               reply -> Loaded.of(Activity.of(reply.body(), me)));
       // Guests follow nothing, but the list has their drafts and mentions.
-      case Source.Threads any when !model.hasOwnRooms() ->
+      case Source.Threads _ when !model.hasOwnRooms() ->
           then.apply(model, new Outcome.Done<>(Loaded.NONE));
       case Source.Threads(boolean onlyUnread) ->
           reading.of(

@@ -88,7 +88,7 @@ final class OwnRooms {
                       Step.of(m.error("can't leave " + id.label() + ": " + failed.detail()));
                   case Outcome.Done(RoomCalls.RoomInfo room) when !room.isPrivate() ->
                       leavePublic(Moves.isAwaited(m, request) ? Rooms.exit(m, id) : m, id);
-                  case Outcome.Done(RoomCalls.RoomInfo room) ->
+                  case Outcome.Done(RoomCalls.RoomInfo _) ->
                       Moves.isAwaited(m, request)
                           ? Moderation.leave(m, id)
                           : Step.of(m.error(id.label() + " is private; /leave there asks first"));

@@ -61,9 +61,8 @@ final class People {
         yield PageWatch.stale(
             model.chat(chat.presence(chat.presence().names(names).mentionable(next))));
       }
-      case Outcome.Rejected<?> refusal -> model;
-      case Outcome.Failed<?> failed ->
-          model.attention(old -> old.people(new PeopleRead(number, true)));
+      case Outcome.Rejected<?> _ -> model;
+      case Outcome.Failed<?> _ -> model.attention(old -> old.people(new PeopleRead(number, true)));
     };
   }
 

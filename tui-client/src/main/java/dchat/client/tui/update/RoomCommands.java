@@ -181,7 +181,7 @@ final class RoomCommands {
             new Request.Api<>(RoomCalls.setArchived(room.name(), false)),
             (m, outcome) ->
                 switch (outcome) {
-                  case Outcome.Done<Reply> done ->
+                  case Outcome.Done<Reply> _ ->
                       RoomLookup.find(m, room, (known, id) -> Step.of(Rooms.enter(known, id)));
                   case Outcome.Unknown<Reply> unknown ->
                       Step.of(

@@ -53,8 +53,8 @@ final class RoomLookup {
                         ? then.apply(known, id)
                         : Step.of(unknown.apply(m, true));
                   }
-                  case Outcome.Done<Room> late -> Step.of(Moves.tooLate(m));
-                  case Outcome.Rejected<Room> refusal ->
+                  case Outcome.Done<Room> _ -> Step.of(Moves.tooLate(m));
+                  case Outcome.Rejected<Room> _ ->
                       Step.of(unknown.apply(m, Moves.isAwaited(m, request)));
                   case Outcome.Failed<Room> failed ->
                       Step.of(m.error("can't look for " + room.label() + ": " + failed.detail()));
@@ -87,7 +87,7 @@ final class RoomLookup {
                 case Outcome.Done(Room found)
                     when present.equals(id) && isCurrent(m, found, later) ->
                     checked(m, found);
-                case Outcome.Rejected<Room> refusal when present.equals(id) ->
+                case Outcome.Rejected<Room> _ when present.equals(id) ->
                     Rooms.settle(m, m.chat(RoomChanges.missing(m.chat(), id)), Optional.empty());
                 default ->
                     m.attention(old -> old.unknown(Settings.with(old.unknown(), present, true)));

@@ -136,7 +136,7 @@ final class SecondFactor {
           sender.send(
               new AccountRequest.SignInWithCode(signIn, attempt),
               (m, done) -> signedIn(m, done, signIn, attempt.code()));
-      case Challenge.Confirm confirm ->
+      case Challenge.Confirm _ ->
           sender.asMember(
               session -> new AccountRequest.ConfirmSetup(session, attempt),
               SecondFactor::showCodes);
@@ -182,7 +182,7 @@ final class SecondFactor {
               (model, outcome) ->
                   switch (outcome) {
                     case Outcome.Done(T answer) -> done.apply(model, answer);
-                    case Outcome.Rejected<T> refused when next.isPresent() ->
+                    case Outcome.Rejected<T> _ when next.isPresent() ->
                         SecondFactor.send(model, challenge, next.get(), Optional.empty());
                     case Outcome.Failed<T> failed -> Step.of(failed(model, failed));
                   }));

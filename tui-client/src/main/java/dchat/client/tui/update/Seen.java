@@ -38,8 +38,8 @@ final class Seen {
   static boolean isLeaving(Model model) {
     return model.ui().gaze().isLeaving()
         || switch (model.pane().mode()) {
-          case Mode.Typing any -> Slash.command(model.pane().editor().text()).isPresent();
-          case Mode.Picking any -> false;
+          case Mode.Typing _ -> Slash.command(model.pane().editor().text()).isPresent();
+          case Mode.Picking _ -> false;
           default -> true;
         };
   }

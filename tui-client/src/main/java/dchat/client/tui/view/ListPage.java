@@ -114,10 +114,10 @@ public final class ListPage {
               : "ACTIVITY" + range + filter + ", " + model.listing().mentions() + " unread";
       case Source.Threads(boolean onlyUnread) ->
           (onlyUnread ? "UNREAD THREADS" : "THREADS") + range + filter;
-      case Source.Forward any -> "FORWARD TO" + range + filter;
+      case Source.Forward _ -> "FORWARD TO" + range + filter;
       case Source.Saved() -> "SAVED" + range + filter;
       case Source.Directory() -> "ROOMS" + range + filter;
-      case Source.Search(String words, var isPins) ->
+      case Source.Search(String words, var _) ->
           "SEARCH " + words + (filter.isEmpty() ? "" : "," + range + filter);
     };
   }
@@ -157,15 +157,14 @@ public final class ListPage {
       return "nothing matches";
     }
     return switch (list.source()) {
-      case Source.Activity any ->
+      case Source.Activity _ ->
           "nothing here; mentions of you and replies to you appear in this list";
-      case Source.Threads any ->
+      case Source.Threads _ ->
           model.hasOwnRooms()
               ? "nothing here; you follow the threads that you start, write in or are mentioned in"
               : "nothing here; sign in to follow threads: /login";
       case Source.Saved() -> "nothing is saved; ^X chooses a message, and b saves it";
-      case Source.Search any ->
-          "nothing found; a message must contain all words\n" + SEARCH_FILTERS;
+      case Source.Search _ -> "nothing found; a message must contain all words\n" + SEARCH_FILTERS;
       default -> "nothing here";
     };
   }
@@ -183,15 +182,15 @@ public final class ListPage {
     Stream<String> own =
         switch (source) {
           case Source.Switcher(boolean joins) when joins -> Stream.of("Enter joins");
-          case Source.Forward any -> Stream.of("# rooms", "@ people", "Enter forwards");
-          case Source.Switcher all -> Stream.of("# rooms", "@ people", "Enter opens");
+          case Source.Forward _ -> Stream.of("# rooms", "@ people", "Enter forwards");
+          case Source.Switcher _ -> Stream.of("# rooms", "@ people", "Enter opens");
           case Source.Activity(boolean onlyUnread) -> Stream.of("Enter opens", tab(onlyUnread));
           case Source.Threads(boolean onlyUnread) ->
               Stream.of("Enter opens", tab(onlyUnread), "Delete unfollows");
           case Source.Saved() -> Stream.of("Enter opens", "Tab sets a reminder", "Delete removes");
           case Source.Directory() -> Stream.of("Enter opens", "Tab joins or leaves a public room");
           case Source.Search search when search.isPins() -> Stream.of("Enter opens");
-          case Source.Search any -> Stream.of("Enter opens", "Alt-/ returns here");
+          case Source.Search _ -> Stream.of("Enter opens", "Alt-/ returns here");
         };
     return Stream.concat(own, Stream.of("Esc closes"))
         .map(key -> isNarrow ? key.split(" ")[0] : key)

@@ -25,16 +25,16 @@ final class TwoFactorPage {
   private TwoFactorPage() {}
 
   static boolean isShown(Mode mode) {
-    return mode instanceof Mode.Asking(Form form, var typed)
+    return mode instanceof Mode.Asking(Form form, var _)
         && (form instanceof Form.SaveCodes
             || form instanceof Form.Code code && code.challenge().setup().isPresent());
   }
 
   /** Draws the page of a mode that has one. */
   static void draw(Canvas canvas, Mode mode, Layout layout) {
-    if (mode instanceof Mode.Asking(Form.SaveCodes page, var typed)) {
+    if (mode instanceof Mode.Asking(Form.SaveCodes page, var _)) {
       drawRows(canvas, codes(page, layout.columns() - 2), layout, layout.columns());
-    } else if (mode instanceof Mode.Asking(Form.Code form, var typed)) {
+    } else if (mode instanceof Mode.Asking(Form.Code form, var _)) {
       drawSetup(canvas, form.challenge().setup().orElseThrow(), form.problem(), layout);
     }
   }

@@ -93,7 +93,7 @@ final class SimulatedShare extends FileSystemProvider {
         return switch (result) {
           case Path other -> share.wrap(other);
           case File file -> share.withSpace(file);
-          case FileSystem any -> share.system;
+          case FileSystem _ -> share.system;
           case null, default -> result;
         };
       } catch (InvocationTargetException e) {

@@ -210,12 +210,10 @@ final class Account {
   private void answer(Cmd command) {
     switch (command) {
       case Cmd.Query<?> query
-          when query.request()
-              instanceof Request.Page(ConversationId id, Part part, var conversationId) ->
+          when query.request() instanceof Request.Page(ConversationId id, Part part, var _) ->
           c.reply(query, page(id, part));
       case Cmd.Query<?> query
-          when query.request()
-              instanceof Request.Marker(Place place, long upTo, var conversationId) -> {
+          when query.request() instanceof Request.Marker(Place place, long upTo, var _) -> {
         ConversationId id = place.conversation();
         c.reply(query, new Reply(Json.object(), false));
         move(id, Math.max(upTo, marker(id)), false);

@@ -53,14 +53,14 @@ final class BellCheck {
     TestClient c = simulation.c;
     boolean rings = c.commands.contains(new Cmd.Bell());
     switch (msg) {
-      case Msg.Recalled restart -> {
+      case Msg.Recalled _ -> {
         rang = Instant.EPOCH;
         notified.clear();
         delayed.clear();
       }
-      case Msg.Pressed key -> forgetSeen(before);
-      case Msg.Pasted text -> forgetSeen(before);
-      case Msg.Focused focus -> forgetSeen(before);
+      case Msg.Pressed _ -> forgetSeen(before);
+      case Msg.Pasted _ -> forgetSeen(before);
+      case Msg.Focused _ -> forgetSeen(before);
       case Msg.Tick(Instant now) -> {
         forgetSeen(before);
         List<ChatEvent> due =
@@ -71,10 +71,10 @@ final class BellCheck {
             due.stream().filter(one -> !isSilenced(before.now(now), one)).toList());
         simulation.count(Situation.BELL_AFTER_LAST_KEY, rings);
       }
-      case Msg.Streamed(StreamEvent.Live live) -> backlogEnd = OptionalLong.empty();
+      case Msg.Streamed(StreamEvent.Live _) -> backlogEnd = OptionalLong.empty();
       case Msg.Streamed(StreamEvent.Heartbeat beat) ->
           backlogEnd = OptionalLong.of(backlogEnd.orElse(beat.appliedIndex()));
-      case Msg.Streamed(StreamEvent.Reminded due) -> {
+      case Msg.Streamed(StreamEvent.Reminded _) -> {
         assertThat(c.requests(Request.Message.class)).as("6: a reminder is announced").hasSize(1);
         reminders.addAll(c.requests(Request.Message.class));
       }
@@ -87,7 +87,7 @@ final class BellCheck {
                     && before.ui().settings().ringing() != Settings.Ringing.NONE);
         simulation.count(Situation.BELL_FOR_REMINDER, rings);
       }
-      case Msg.Replied counts when !c.requested(Cmd.Notify.class).isEmpty() -> {
+      case Msg.Replied _ when !c.requested(Cmd.Notify.class).isEmpty() -> {
         // Only a real node's counts reveal that the reader was added to a private room.
         assertThat(c.requested(Cmd.Notify.class))
             .as("6: counts notify only of being added to a room")

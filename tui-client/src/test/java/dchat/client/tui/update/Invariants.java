@@ -160,7 +160,7 @@ final class Invariants {
         .as("a rejected command is sent only after a retry")
         .isEmpty();
     for (Msg response : responses) {
-      if (response instanceof Msg.Answered(String id, var outcome) && !isCommitted(id)) {
+      if (response instanceof Msg.Answered(String id, var _) && !isCommitted(id)) {
         assertThat(outbox.find(id).map(other -> other.command().conversation()))
             .as("only one command is in flight in each conversation")
             .isNotEqualTo(Optional.of(command.conversation()));

@@ -128,7 +128,7 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
 
   /** The first command of each conversation is sent as soon as it can be. */
   private void checkPrompt(Msg msg) {
-    boolean reconnects = msg instanceof Msg.Streamed(StreamEvent.Live live);
+    boolean reconnects = msg instanceof Msg.Streamed(StreamEvent.Live _);
     if (!after.link().isConnected()) {
       assertThat(simulation.c.sent()).as("7: nothing is sent without a connection").isEmpty();
     } else if (reconnects || msg instanceof Msg.Tick || msg instanceof Msg.Answered) {

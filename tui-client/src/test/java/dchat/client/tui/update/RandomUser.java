@@ -143,7 +143,7 @@ final class RandomUser {
       default -> c.showRecoveryCodes();
     }
     simulation.idle();
-    if (c.model.pane().mode() instanceof Mode.Asking(Form.SaveCodes page, var typed)) {
+    if (c.model.pane().mode() instanceof Mode.Asking(Form.SaveCodes _, var _)) {
       c.model = c.model.mode(new Mode.Typing());
     }
     simulation.send(new Msg.Resized(size.columns(), size.rows()));

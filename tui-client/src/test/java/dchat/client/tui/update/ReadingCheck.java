@@ -128,7 +128,7 @@ final class ReadingCheck {
       checkCounted(before.chat(), event);
       event.root().ifPresent(root -> checkRoot(before.chat(), root, event));
     }
-    if (msg instanceof Msg.Streamed(StreamEvent.Live live) && c.model.hasOwnRooms()) {
+    if (msg instanceof Msg.Streamed(StreamEvent.Live _) && c.model.hasOwnRooms()) {
       Attention.Refresh counts = c.model.chat().attention().refresh();
       assertThat(counts.stale() || counts.isAsking())
           .as("2: a reconnect leads to new counts")

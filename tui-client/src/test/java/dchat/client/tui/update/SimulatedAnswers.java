@@ -94,7 +94,7 @@ record SimulatedAnswers(SimulatedNode node) {
           case Part.After(long after) -> after + 1;
           case Part.Around(long around) -> around + 1;
           case Part.Newest() -> Long.MAX_VALUE;
-          case Part.Flagged flagged -> 0;
+          case Part.Flagged _ -> 0;
         };
     int at = (int) all.stream().filter(post -> post.index < next).count();
     int from = part instanceof Part.After ? at : Math.max(0, at - PAGE);

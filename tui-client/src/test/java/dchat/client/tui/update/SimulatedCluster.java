@@ -116,11 +116,11 @@ final class SimulatedCluster implements SimulationCluster {
           case Request.Message(MessageLink link) -> answers.message(link.index());
           case Request.Quoted(MessageLink link) -> answers.message(link.index());
           case Request.People _ -> new Outcome.Done<>(answers.people());
-          case Request.Reach reach -> new Outcome.Done<>(Audience.NOBODY);
-          case Request.Away away -> new Outcome.Done<>(Audience.NOBODY);
-          case Request.OwnEmail email -> new Outcome.Rejected<>("not-found", "no mail");
-          case Request.Saved saved -> new Outcome.Done<>(List.of());
-          case Request.Search search -> new Outcome.Done<>(new SearchResults(List.of()));
+          case Request.Reach _ -> new Outcome.Done<>(Audience.NOBODY);
+          case Request.Away _ -> new Outcome.Done<>(Audience.NOBODY);
+          case Request.OwnEmail _ -> new Outcome.Rejected<>("not-found", "no mail");
+          case Request.Saved _ -> new Outcome.Done<>(List.of());
+          case Request.Search _ -> new Outcome.Done<>(new SearchResults(List.of()));
           default -> throw new IllegalArgumentException("not simulated: " + request);
         };
     return (Outcome<T>) outcome;

@@ -137,7 +137,7 @@ final class Simulation {
   static boolean isCovered(Model model) {
     return model.ui().size().rows() <= 3
         || PAGES.contains(model.pane().mode().getClass())
-        || model.pane().mode() instanceof Mode.Asking(Form.SaveCodes page, var typed);
+        || model.pane().mode() instanceof Mode.Asking(Form.SaveCodes _, var _);
   }
 
   /** Returns the last log index that the user has witnessed. They may leave after any key. */
@@ -258,14 +258,14 @@ final class Simulation {
     switch (msg) {
       case Msg.Uploaded done -> uploading.remove(done.id());
       case Msg.NotUploaded failed -> uploading.remove(failed.id());
-      case Msg.Pressed key -> touch(before);
-      case Msg.Pasted text -> touch(before);
+      case Msg.Pressed _ -> touch(before);
+      case Msg.Pasted _ -> touch(before);
       case Msg.Focused(boolean here, boolean isReliable) when here -> {
         hasFocus = isReliable;
         touch(before);
       }
-      case Msg.Focused lost -> leave();
-      case Msg.Recalled start -> leave();
+      case Msg.Focused _ -> leave();
+      case Msg.Recalled _ -> leave();
       case Msg.Tick(Instant now) -> cluster.setClock(now);
       case Msg.Replied replied
           when replied.outcome().answer().orElse(null) instanceof Reply reply ->
@@ -298,7 +298,7 @@ final class Simulation {
     switch (command) {
       case Cmd.Send(Command sent) -> submit(sent);
       // The nodes store no files here, so only the caption is posted.
-      case Cmd.Upload(String id, String typed) ->
+      case Cmd.Upload(String id, String _) ->
           responses.add(
               random.nextInt(4) > 0
                   ? new Msg.Uploaded(id, List.of())
@@ -311,7 +311,7 @@ final class Simulation {
         visited = rooms;
         resume();
       }
-      case Cmd.Use use -> startOver();
+      case Cmd.Use _ -> startOver();
       default -> {}
     }
   }
@@ -353,7 +353,7 @@ final class Simulation {
     switch (query.request()) {
       // Their answers are only shown.
       case Request.Action<T>(Call<T> call) -> cluster.ask(0, new Request.Api<>(call));
-      case Request.Names names -> {}
+      case Request.Names _ -> {}
       case Request.People _ when !readsPeople() -> {}
       default -> responses.add(query.replied(ask(query.request())));
     }

@@ -206,15 +206,14 @@ final class ThreadNode {
       return;
     }
     switch (query.request()) {
-      case Request.Page(ConversationId id, Part part, var conversationId) when delaysPages -> {
+      case Request.Page(ConversationId id, Part part, var _) when delaysPages -> {
         MessagePage page = page(id, part);
         delayedPages.add(() -> c.reply(query, page));
       }
-      case Request.Page(ConversationId id, Part part, var conversationId) ->
-          c.reply(query, page(id, part));
-      case Request.Replies(ConversationId id, String root, Part part) ->
+      case Request.Page(ConversationId id, Part part, var _) -> c.reply(query, page(id, part));
+      case Request.Replies(ConversationId _, String root, Part part) ->
           c.replyWith(query, replies(root, part));
-      case Request.Marker(Place place, long upTo, var conversationId) -> {
+      case Request.Marker(Place place, long upTo, var _) -> {
         markers.merge(place.thread().orElse(place.key()), upTo, Math::max);
         c.reply(query, new Reply(Json.object(), false)).stream(
             new StreamEvent.PreferencesChanged(0));
