@@ -125,8 +125,8 @@ final class SimulatedLife {
                         verdict ->
                             checks.require(
                                 switch (stage()) {
-                                  case Stage.Outvoted outvoted -> verdict == Verdict.OUTVOTED;
-                                  case Stage.Disputed disputed ->
+                                  case Stage.Outvoted _ -> verdict == Verdict.OUTVOTED;
+                                  case Stage.Disputed _ ->
                                       verdict == Verdict.DISPUTED || verdict == Verdict.VERIFIED;
                                   default ->
                                       verdict == Verdict.VERIFIED || verdict == Verdict.UNVERIFIED;

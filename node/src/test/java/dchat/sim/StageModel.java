@@ -93,7 +93,7 @@ final class StageModel implements VerifierTap.Listener {
     Reading read = round.orElseThrow();
     isDamaged = damagedTable.isPresent() || read.hashes().containsValue(UNREADABLE);
     Collection<String> givenUp = damagedTable.stream().toList();
-    if (stage instanceof Stage.Outvoted(var tables, var index)) {
+    if (stage instanceof Stage.Outvoted(var tables, _)) {
       givenUp = tables.isEmpty() ? read.hashes().keySet() : tables;
     }
     Map<String, String> hashes = new TreeMap<>(givenUp.isEmpty() ? read.hashes() : Map.of());

@@ -94,7 +94,7 @@ final class JournalRepair {
       case JournalScan.Damaged(var reason) -> onDamaged(reason);
       case JournalScan.Replayed(var highest) when highest > journal.lastSequenceNr() ->
           onDamaged("record " + highest + " was never written");
-      case JournalScan.Replayed intact -> {
+      case JournalScan.Replayed _ -> {
         waitsForCompaction = 0;
         if (rewritten) {
           LOG.info("{} has rewritten its journal, which is intact again", self);
