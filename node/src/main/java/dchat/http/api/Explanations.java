@@ -65,7 +65,7 @@ record Explanations(Services services, Executor blocking) {
               "files",
               post.conversation().room().orElseThrow());
       case ChatCommand.Chat chat -> chat;
-      case AsMember(var session, ChatCommand.Chat chat) -> chat;
+      case AsMember(_, ChatCommand.Chat chat) -> chat;
       default -> throw new IllegalArgumentException("slow mode concerns only messages");
     };
   }
