@@ -309,6 +309,18 @@ class ActivityTest extends HttpTest {
   }
 
   @Test
+  void a_direct_conversation_without_messages_keeps_its_star() {
+    String counts = "/v1/unread?scope=joined";
+    done(bob.put("/v1/dms/ann/star", ""));
+    assertThat(bob.get(counts).json().path("dms").findValuesAsText("starred"))
+        .containsExactly("true");
+    assertThat(ann.get(counts).json().path("dms")).isEmpty();
+
+    done(bob.delete("/v1/dms/ann/star"));
+    assertThat(bob.get(counts).json().path("dms")).isEmpty();
+  }
+
+  @Test
   void saved_messages_are_private_and_go_with_the_right_to_read() {
     chat.createPrivateRoom("ann", "board");
     done(ann.put("/v1/rooms/board/members/bob", ""));

@@ -68,9 +68,11 @@ public final class UnreadCounts {
   private static final String COUNT =
       "(SELECT count(*) FROM (%s LIMIT :most) AS unread)".formatted(news(AFTER + BOUND));
 
-  private static final String ALL = select(COUNT, "NULL", "0", "");
+  private static final String ALL =
+      select(COUNT, "NULL", "0", " AND (c.id >= 0 OR c.last_index > 0)");
 
-  private static final String DIRECT = select(COUNT, "NULL", "0", " AND c.id < 0");
+  private static final String DIRECT =
+      select(COUNT, "NULL", "0", " AND c.id < 0 AND c.last_index > 0");
 
   private static final String OWN =
       select(
@@ -86,7 +88,9 @@ public final class UnreadCounts {
             ELSE coalesce(%s, 0) END
           """
               .formatted(BEGINS_WITH_IMPORT, FIRST_UNREAD, LAST_MESSAGE),
-          " AND (y.mentions > 0 OR " + JOINED + ")");
+          " AND (c.id >= 0 OR c.last_index > 0 OR s.starred = 1) AND (y.mentions > 0 OR "
+              + JOINED
+              + ")");
 
   private UnreadCounts() {}
 
@@ -117,7 +121,7 @@ public final class UnreadCounts {
       LEFT JOIN chat_membership m ON m.conversation = c.id AND m.account = :me
       LEFT JOIN chat_subscription s ON s.conversation = c.id AND s.account = :me
       LEFT JOIN (%s) y ON y.conversation = c.id
-    WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index > 0) AND %s)
+    WHERE c.state = 'active' AND %s)
     SELECT c.*, %s AS read_until,
       CASE WHEN c.id < 0 THEN (SELECT max(log_index) FROM chat_event
         WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL) END AS last_message
@@ -145,7 +149,8 @@ public final class UnreadCounts {
   /**
    * Leaves out rooms that the account hasn't joined, unless it is mentioned there. A room has at
    * most one unread message, and its marker is right before the first unread one, even if the
-   * account has never read there. Replies that are only in a thread don't count.
+   * account has never read there. Replies that are only in a thread don't count. A direct
+   * conversation without messages is listed if it has a star.
    */
   public static Unread ofJoined(Handle handle, long account) {
     return read(handle, account, OWN);
