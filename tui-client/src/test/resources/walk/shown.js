@@ -5,6 +5,7 @@
   /** The elements that may differ, with the reasons. */
   const MAY_DIFFER = {
     'It depends on what was done in this tab.': '.deeds, .unreached, .outgoing, .secret, .problem, .empty',
+    'It announces an event that the tab has seen.': '.trouble.note',
     'It depends on when the reader came.': '.day, .for-you',
     'A thread that the reader does not follow stays new until they come back to its room.': '.replies .badge.new',
     'Linked messages are read only near the screen.': '.what > :is(.linked, p:not([class]))',
