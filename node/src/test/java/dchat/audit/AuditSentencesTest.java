@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AuditSentencesTest {
   private static final Pattern RECORDS =
       Pattern.compile("\\bAct\\.(of|on)\\(|new (AuditLog\\.)?Act\\(");
-  private static final Pattern NOTE = Pattern.compile("proposals\\s*\\.note\\([^;\"]*\"([^\"]+)\"");
+  private static final Pattern NOTE = Pattern.compile("auditNote\\([^;\"]*\"([^\"]+)\"");
   private static final Pattern CODE = Pattern.compile("\"([a-z]+(?:-[a-z]+)*)\"");
 
   /** Strings in the rules that look like the code of an action, but are none. */

@@ -138,7 +138,7 @@ public abstract class Endpoint {
   }
 
   /** Adds something to the audit log that an administrator did outside of the chat. */
-  protected final void audit(String address, String action, String target) {
+  protected final void auditNote(String address, String action, String target) {
     consensus.submitAndForget(
         new ModerationCommand.Note(Origin.administrator(address), action, target));
   }

@@ -74,7 +74,7 @@ public final class BackupEndpoint extends Endpoint {
             onVirtualThread(() -> refusal(await(verdict), local)).toCompletableFuture(),
             held,
             request.exchange()::atEnd);
-    audit(request.addressName(), "backup", consensus.status().self().value());
+    auditNote(request.addressName(), "backup", consensus.status().self().value());
     String verified =
         known.map(found -> Boolean.toString(found == Verdict.VERIFIED)).orElse("pending");
     return response.addHeader(RawHeader.create(VERIFIED, verified));

@@ -144,7 +144,7 @@ public final class MembershipEndpoints extends Endpoint {
   private ObjectNode changed(RaftActor.Done done, String client) {
     // An observer repeats its request until it has caught up.
     if (!done.what().equals(RaftActor.Done.ALREADY_MEMBER)) {
-      audit(client, "members", done.what());
+      auditNote(client, "members", done.what());
     }
     var view = await(consensus.cluster().view(ClusterEndpoints.VIEW_TIMEOUT));
     return describe(

@@ -67,7 +67,7 @@ public final class TrustEndpoint extends Endpoint {
     }
     others.values().forEach(Endpoint::await);
     tellTrusted(trusted);
-    audit(request.addressName(), "members", "trusted the tables of " + id);
+    auditNote(request.addressName(), "members", "trusted the tables of " + id);
     return Json.response(describe(id, others));
   }
 
