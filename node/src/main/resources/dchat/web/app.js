@@ -134,6 +134,7 @@ function dispatch(message, handlers) {
     indicate();
     connection.widen();
     if (before.pane.chat !== model.pane.chat) world.markers.send();
+    if (before.pane.chat !== model.pane.chat || (model.started && !before.started)) keep('current', { chat: model.pane.chat, who: whoOf(model.me) });
     if (model.preferencesAt > before.preferencesAt) refresh(api.saved());
     if (before.playing && !model.playing) playback.stop();
     if (isTimeToOffer(before, model)) model = { ...model, offersNotifications: true };

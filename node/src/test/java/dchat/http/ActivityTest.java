@@ -309,7 +309,7 @@ class ActivityTest extends HttpTest {
   }
 
   @Test
-  void a_direct_conversation_without_messages_keeps_its_star() {
+  void a_direct_conversation_without_messages_keeps_its_star_and_its_level() {
     String counts = "/v1/unread?scope=joined";
     done(bob.put("/v1/dms/ann/star", ""));
     assertThat(bob.get(counts).json().path("dms").findValuesAsText("starred"))
@@ -318,6 +318,10 @@ class ActivityTest extends HttpTest {
 
     done(bob.delete("/v1/dms/ann/star"));
     assertThat(bob.get(counts).json().path("dms")).isEmpty();
+
+    done(bob.put("/v1/dms/ann/notifications", "{\"level\":\"muted\"}"));
+    assertThat(bob.get(counts).json().path("dms").findValuesAsText("level"))
+        .containsExactly("muted");
   }
 
   @Test

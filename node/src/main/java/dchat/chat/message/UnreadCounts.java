@@ -88,7 +88,8 @@ public final class UnreadCounts {
             ELSE coalesce(%s, 0) END
           """
               .formatted(BEGINS_WITH_IMPORT, FIRST_UNREAD, LAST_MESSAGE),
-          " AND (c.id >= 0 OR c.last_index > 0 OR s.starred = 1) AND (y.mentions > 0 OR "
+          " AND (c.id >= 0 OR c.last_index > 0 OR s.starred = 1 OR s.level <> 'all') AND"
+              + " (y.mentions > 0 OR "
               + JOINED
               + ")");
 
@@ -150,7 +151,7 @@ public final class UnreadCounts {
    * Leaves out rooms that the account hasn't joined, unless it is mentioned there. A room has at
    * most one unread message, and its marker is right before the first unread one, even if the
    * account has never read there. Replies that are only in a thread don't count. A direct
-   * conversation without messages is listed if it has a star.
+   * conversation without messages is listed if it has a star or is muted.
    */
   public static Unread ofJoined(Handle handle, long account) {
     return read(handle, account, OWN);

@@ -2,7 +2,7 @@
 /** Does what update.js asks for: everything that touches the network or the browser. */
 
 import { PEOPLE } from '../accounts/directory.js';
-import { isShort, whoOf } from '../state/model.js';
+import { isShort } from '../state/model.js';
 import { notifier } from '../notifications/notify.js';
 import { isAttended } from '../page/attention.js';
 import { newId } from '../composer/outbox.js';
@@ -86,7 +86,6 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, load, 
     ...threadEffects({ nodes, model, dispatch, load }),
 
     async open({ chat }) {
-      keep('current', { chat: model().pane.chat, who: whoOf(model().me) });
       if (model().copiedAt) return;
       const thread = openThread(model());
       if (thread) commands.replies({ latest: thread.root && thread.atEnd && !thread.live });

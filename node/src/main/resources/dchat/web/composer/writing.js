@@ -134,8 +134,8 @@ export function lost(before, key, gone) {
 }
 
 /** Whether a node wouldn't list this direct conversation. @param {import('../state/model.js').Chat} chat */
-const isUnlisted = ({ kind, lines, older, live, lastIndex, starred, unlistedAt = -1 }) =>
-  !starred && (lastIndex <= unlistedAt || (kind === 'direct' && live && !older && !lines.length && !lastIndex));
+const isUnlisted = ({ kind, lines, older, live, lastIndex, starred, level = 'all', unlistedAt = -1 }) =>
+  !starred && level === 'all' && (lastIndex <= unlistedAt || (kind === 'direct' && live && !older && !lines.length && !lastIndex));
 
 /** A pane has left a conversation, which may be gone or archived. @param {Model} model @param {Key} key @returns {Model} */
 export function withoutLeft(model, key) {
