@@ -206,6 +206,12 @@ test('a conversation with an erased person stays in the list, under the new name
   assert.match(obstacle(after(page.model, { type: 'unread', cursor: 9, rooms: [], dms }), '@account-17'), /deleted/);
 });
 
+test('a new account with the name of a deleted partner can be written to', () => {
+  const dms = [{ user: 'dan', lastIndex: 3, gone: true }];
+  const model = after(opened({ me: MEMBER }), { type: 'unread', cursor: 9, rooms: [], dms });
+  assert.equal(obstacle(model, '@dan'), '');
+});
+
 test('an open conversation with an erased person leaves the list with its reader', async (context) => {
   const model = after(withChat(opened({ me: MEMBER }), '@dan', { lastIndex: 3 }), { type: 'open', chat: '@dan' });
   const page = pageWith(context, model, { messages: [], dms: [{ user: 'account-17', lastIndex: 3 }], cursor: 9 });

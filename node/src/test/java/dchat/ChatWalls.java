@@ -80,7 +80,17 @@ final class ChatWalls {
           Map.entry("paging", Set.of("attention", "message", "thread")),
           Map.entry("webhook", Set.of("file", "message", "thread")),
           // Overrides steps of the rules of these features.
-          Map.entry("legacy", Set.of("attention", "conversation", "message", "file", "retention")));
+          Map.entry(
+              "legacy",
+              Set.of(
+                  "attention",
+                  "conversation",
+                  "message",
+                  "file",
+                  "retention",
+                  "paging",
+                  "thread",
+                  "webhook")));
 
   /** The only ways to a write from outside of the replicated chat. */
   private static final Set<String> ENTRANCES =

@@ -8,7 +8,7 @@
     'It announces an event that the tab has seen.': '.trouble.note',
     'It depends on when the reader came.': '.day, .for-you',
     'A thread that the reader does not follow stays new until they come back to its room.': '.replies .badge.new',
-    'Linked messages are read only near the screen.': '.what > :is(.linked, p:not([class]))',
+    'Linked messages and text files are read only near the screen.': '.what > :is(.linked, p:not([class])), .excerpt',
     'Presence is polled.': '.people-list > :is(h3, ul)',
   };
 

@@ -6,6 +6,7 @@ import dchat.chat.command.NamedThread;
 import dchat.chat.command.WebhookCommand.PostByHook.Arrival;
 import dchat.chat.message.PostingRules;
 import dchat.chat.paging.PageRules;
+import dchat.chat.paging.PageTables;
 import dchat.chat.thread.FollowerRules;
 import dchat.chat.webhook.Hook;
 import dchat.chat.webhook.HookCopies;
@@ -66,9 +67,7 @@ public class Rules090 extends Rules0120 {
   @Override
   protected void replacedBy(RuleSet next, Statements sql) throws SQLException {
     if (!(next instanceof Rules090)) {
-      sql.execute(
-          "UPDATE chat_paging SET second_group = '' WHERE second_group NOT IN (SELECT name FROM"
-              + " chat_group)");
+      new PageTables(sql).forgetDeletedSecondGroups();
     }
   }
 

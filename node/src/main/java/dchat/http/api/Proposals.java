@@ -280,6 +280,19 @@ public final class Proposals {
     return accepted.get();
   }
 
+  /** Proposes the first parts of a large command one by one, until one fails. They count as one. */
+  public void submitAhead(Request request, List<? extends LogCommand> parts) {
+    count(request, parts.getFirst());
+    await(
+        Portions.write(
+            parts,
+            1,
+            one ->
+                consensus
+                    .submitAnywhere(one.getFirst())
+                    .thenApply(Outcome.Applied.class::isInstance)));
+  }
+
   /** Counts a command that the caller proposes itself. */
   public void count(Request request, LogCommand command) {
     count(request, List.of(command));

@@ -94,6 +94,8 @@ export const obstacle = (model, chat, thread) => model.me?.ended || model.chats[
 export function readOnly(model, key, thread) {
   const chat = chatOf(model, key);
   if (chat.kind === 'room') return chat.mayPost === false && !thread ? 'Only some people can post here. You can reply in threads.' : '';
+  // Any name but that of an erased account may have passed to a new one, which only a node knows.
+  if (/^@account-\d+$/.test(key) && model.deletedPartners.includes(chat.name)) return 'You can’t write to a deleted account.';
   return chat.people.every((name) => isDeactivated(model, name)) ? 'You can’t write to a deactivated account.' : '';
 }
 

@@ -21,11 +21,10 @@ import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
-import dchat.service.Outcome;
-import dchat.service.Portions;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.stream.Gatherers;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -116,18 +115,14 @@ public final class PageEndpoints extends Endpoint {
     var take =
         new PagingCommand.TakePages(Origin.member(member.session(), request.addressName()), ids);
     if (ids.size() > PORTION) {
-      // The limits count all portions as one more command.
-      proposals.count(request, take);
       // The whole command then has little left to do, and reports what has gone wrong.
       List<Long> earlier = ids.subList(0, (ids.size() - 1) / PORTION * PORTION);
-      await(
-          Portions.write(
-              earlier,
-              PORTION,
-              some ->
-                  consensus
-                      .submitAnywhere(new PagingCommand.TakePages(take.origin(), some))
-                      .thenApply(Outcome.Applied.class::isInstance)));
+      proposals.submitAhead(
+          request,
+          earlier.stream()
+              .gather(Gatherers.windowFixed(PORTION))
+              .map(some -> new PagingCommand.TakePages(take.origin(), some))
+              .toList());
     }
     return proposals.submitAndQuery(
         request,
