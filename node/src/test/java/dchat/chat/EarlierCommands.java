@@ -5,6 +5,7 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.Once;
+import dchat.chat.command.Policy;
 import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.SsoCommand.SsoConfirm;
 import dchat.chat.command.SsoCommand.SsoDoubt;
@@ -53,7 +54,7 @@ public final class EarlierCommands {
     if (found.rules() <= LogCommand.RULES_OF_0_8_0) {
       values.keySet().removeIf(key -> key.startsWith("limited."));
     }
-    return new FoundPolicy(values, rulesBefore(found.rules()));
+    return new FoundPolicy(Policy.knownTo0120(values), rulesBefore(found.rules()));
   }
 
   private static int rulesBefore(int rules) {
