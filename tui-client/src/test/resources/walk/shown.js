@@ -53,6 +53,9 @@
   /** Nodes don't tell a new page whether a room that it has lost was private. */
   const withoutSignIfGone = (line) => (line.includes('[gone]') ? line.replace(/^#/, '') : line);
 
+  /** The owner's pages say who was here when they were loaded. */
+  const withoutPresence = (line) => line.replace(/here now|last here today|idle/, '');
+
   const isFiltered = (part) => all('[type=search], .filters select', part).some((field) => field.value);
 
   /** A new page lacks what was entered in a form and not saved. */
@@ -74,7 +77,7 @@
     }
     for (const part of all('aside, .admin .sheet'))
       if (!isIn(NOT_COMPARED, part) && !isFiltered(part) && !isEdited(part))
-        parts[part.localName === 'aside' ? 'panel' : 'admin'] = linesOf(part);
+        parts[part.localName === 'aside' ? 'panel' : 'admin'] = linesOf(part).map(withoutPresence);
     return JSON.stringify(parts);
   };
 }

@@ -137,7 +137,7 @@ export function lost(before, key, gone) {
 
 /** Whether a node wouldn't list this direct conversation. @param {import('../state/model.js').Chat} chat */
 const isUnlisted = ({ kind, lines, older, live, lastIndex, starred, level = 'all', unlistedAt = -1 }) =>
-  !starred && level === 'all' && (lastIndex <= unlistedAt || (kind === 'direct' && live && !older && !lines.length && !lastIndex));
+  lastIndex <= unlistedAt || (kind === 'direct' && live && !older && !lines.length && !lastIndex && !starred && level === 'all');
 
 /** A pane has left a conversation, which may be gone or archived. @param {Model} model @param {Key} key @returns {Model} */
 export function withoutLeft(model, key) {
