@@ -78,6 +78,9 @@
     for (const part of all('aside, .admin .sheet'))
       if (!isIn(NOT_COMPARED, part) && !isFiltered(part) && !isEdited(part))
         parts[part.localName === 'aside' ? 'panel' : 'admin'] = linesOf(part).map(withoutPresence);
-    return JSON.stringify(parts);
+    if (!document.querySelector('.admin')) return JSON.stringify(parts);
+    // The owner's pages hide the conversation, and their URL has neither its thread nor an open panel.
+    const list = parts.list.map((line) => line.replace(' [on]', ''));
+    return JSON.stringify({ title: parts.title, list, admin: parts.admin });
   };
 }
