@@ -322,6 +322,11 @@ class ActivityTest extends HttpTest {
     done(bob.put("/v1/dms/ann/notifications", "{\"level\":\"muted\"}"));
     assertThat(bob.get(counts).json().path("dms").findValuesAsText("level"))
         .containsExactly("muted");
+
+    done(ann.delete("/v1/accounts/carl"));
+    assertThat(bob.get(counts).json().path("dms")).hasSize(1);
+    done(ann.delete("/v1/accounts/bob"));
+    assertThat(ann.get(counts).json().path("dms")).isEmpty();
   }
 
   @Test

@@ -148,21 +148,34 @@ public record DirectTables(Statements sql) {
   }
 
   /** Takes conversations off the lists whose last event was erased, up to this index. */
-  public void unlistErased(long upTo) throws SQLException {
+  public void unlistErased(long upTo, boolean keepsChoices) throws SQLException {
     sql.update(
         "UPDATE chat_conversation SET last_index = 0 WHERE last_index > 0 AND last_index <= ?"
             + " AND NOT EXISTS (SELECT 1 FROM chat_event WHERE log_index = last_index)",
         upTo);
-    eraseEmpty();
+    eraseEmpty(keepsChoices);
   }
 
-  /** Erases conversations that are in no list, and have no event and no read marker. */
-  public void eraseEmpty() throws SQLException {
+  /**
+   * Erases conversations that are in no list, and have no event and no read marker.
+   *
+   * @param keepsChoices whether a star or a level keeps one whose participants all still exist
+   */
+  public void eraseEmpty(boolean keepsChoices) throws SQLException {
+    String isNotChosen =
+        """
+         AND (NOT EXISTS (SELECT 1 FROM chat_membership m JOIN chat_subscription s
+            ON s.account = m.account AND s.conversation = m.conversation
+            WHERE m.conversation = c.id AND (s.starred = 1 OR s.level <> 'all'))
+          OR EXISTS (SELECT 1 FROM chat_membership m JOIN chat_account a ON a.id = m.account
+            WHERE m.conversation = c.id AND a.deleted_at IS NOT NULL))
+        """;
     List<Long> empty =
         sql.list(
             "SELECT id FROM chat_conversation c WHERE id < 0 AND last_index = 0 AND NOT EXISTS"
                 + " (SELECT 1 FROM chat_event WHERE conversation = c.id) AND NOT EXISTS (SELECT 1"
-                + " FROM chat_membership WHERE conversation = c.id AND marker_index > 0)",
+                + " FROM chat_membership WHERE conversation = c.id AND marker_index > 0)"
+                + (keepsChoices ? isNotChosen : ""),
             row -> row.getLong(1));
     for (long id : empty) {
       sql.update("DELETE FROM chat_membership WHERE conversation = ?", id);

@@ -20,7 +20,7 @@ class Erasure040 extends ErasureRules {
    */
   static class People extends PersonErasureTables {
     People(Statements sql, EventErasureTables events) {
-      super(sql, events);
+      super(sql, events, false);
     }
 
     @Override
@@ -37,7 +37,7 @@ class Erasure040 extends ErasureRules {
   /** A direct conversation leaves the lists with its last event, even if earlier ones stay. */
   static class Expiry extends ExpiryTables {
     Expiry(Statements sql, EventErasureTables events) {
-      super(sql, events);
+      super(sql, events, false);
     }
 
     @Override
@@ -51,7 +51,7 @@ class Erasure040 extends ErasureRules {
   private static ErasureTables tables(Statements sql) {
     var events = new EventErasureTables(sql);
     return new ErasureTables(
-        new People(sql, events), ErasureTables.of(sql).rooms(), new Expiry(sql, events));
+        new People(sql, events), ErasureTables.of(sql, false).rooms(), new Expiry(sql, events));
   }
 
   @Override

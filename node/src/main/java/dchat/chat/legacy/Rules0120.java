@@ -45,6 +45,11 @@ public class Rules0120 extends RuleSet {
   }
 
   @Override
+  public boolean keepsChoicesForEmptyDirects() {
+    return false;
+  }
+
+  @Override
   public boolean auditsValues() {
     return false;
   }

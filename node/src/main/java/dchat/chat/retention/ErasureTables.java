@@ -11,12 +11,16 @@ public record ErasureTables(
   /** The same for the oldest messages. Finding them reads all rooms, so larger steps cost less. */
   static final int EXPIRY_PART = 250;
 
-  /** Returns today's steps. */
-  public static ErasureTables of(Statements sql) {
+  /**
+   * Returns today's steps.
+   *
+   * @param keepsChoices see {@code DirectTables.eraseEmpty}
+   */
+  public static ErasureTables of(Statements sql, boolean keepsChoices) {
     var events = new EventErasureTables(sql);
     return new ErasureTables(
-        new PersonErasureTables(sql, events),
+        new PersonErasureTables(sql, events, keepsChoices),
         new RoomErasureTables(sql, events),
-        new ExpiryTables(sql, events));
+        new ExpiryTables(sql, events, keepsChoices));
   }
 }

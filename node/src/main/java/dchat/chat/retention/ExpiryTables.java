@@ -67,8 +67,10 @@ public class ExpiryTables {
 
   private final Statements sql;
   private final ThreadErasureTables threads;
+  private final boolean keepsChoices;
 
-  public ExpiryTables(Statements sql, EventErasureTables events) {
+  public ExpiryTables(Statements sql, EventErasureTables events, boolean keepsChoices) {
+    this.keepsChoices = keepsChoices;
     this.sql = sql;
     threads = new ThreadErasureTables(sql, events);
   }
@@ -240,7 +242,7 @@ public class ExpiryTables {
   private Erased tidy(Timeline timeline, Erased erased) throws SQLException {
     if (timeline.equals(Timeline.DIRECT) && erased.last() > 0) {
       relistDirects(erased.last());
-      new DirectTables(sql).unlistErased(erased.last());
+      new DirectTables(sql).unlistErased(erased.last(), keepsChoices);
     }
     return erased;
   }

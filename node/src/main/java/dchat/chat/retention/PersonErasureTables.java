@@ -23,8 +23,10 @@ public class PersonErasureTables {
 
   private final Statements sql;
   private final ThreadErasureTables threads;
+  private final boolean keepsChoices;
 
-  public PersonErasureTables(Statements sql, EventErasureTables events) {
+  public PersonErasureTables(Statements sql, EventErasureTables events, boolean keepsChoices) {
+    this.keepsChoices = keepsChoices;
     this.sql = sql;
     threads = new ThreadErasureTables(sql, events);
   }
@@ -94,7 +96,7 @@ public class PersonErasureTables {
             upTo);
     threads.erase(index, "log_index" + ThreadErasureTables.among(events));
     if (!isGuest) {
-      new DirectTables(sql).eraseEmpty();
+      new DirectTables(sql).eraseEmpty(keepsChoices);
     }
     return upTo;
   }
