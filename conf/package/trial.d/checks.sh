@@ -145,7 +145,7 @@ check_backups() {
       fail "server$i makes no nightly backups"
   done
   cp "$WORK/messages" "$WORK/messages-in-backup"
-  manual install/package "$1" 'sudo systemctl start dchat-backup'
+  manual install/package-tasks "$1" 'sudo systemctl start dchat-backup'
   backup_files -newer "$WORK/messages-in-backup" -printf '%f\n' | grep -m 1 . > "$WORK/last-backup" || fail 'no new backup'
   echo "ok: backups are scheduled on each server, and server$1 has made $(< "$WORK/last-backup")"
 }

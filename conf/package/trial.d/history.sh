@@ -47,7 +47,7 @@ add_sign_on_and_backups() {
   local i
   step 'Add single sign-on, an outgoing webhook and backups'
   for i in 3 2 1; do
-    manual install/package "$i" 'sudo dchat setup --backups /mnt/backups/dchat'
+    manual install/package-tasks "$i" 'sudo dchat setup --backups /mnt/backups/dchat'
     add_settings "$i"
   done
   manual admin/single-sign-on 1 'dchat policy set sso.name=Example sso.admit-domains=example.org'
@@ -201,7 +201,7 @@ fail_backups() {
   step 'Back up while the node restarts, and without a folder'
   on 8 'sudo systemctl restart dchat; sudo systemctl start dchat-backup'
   manual operate/backup 8 'dchat backup --check /var/backups/dchat' /var /mnt
-  manual install/package 8 'sudo dchat setup --backups off'
+  manual install/package-tasks 8 'sudo dchat setup --backups off'
   fails 8 'sudo systemctl start dchat-backup' 'failed'
   await inside 8 'journalctl --unit=dchat-backup | grep "no backup folder"'
   on 8 'sudo systemctl start dchat-nightly-backup'
@@ -210,18 +210,18 @@ fail_backups() {
 uninstall() {
   step 'Remove a server, purge its package, and make a backup from what is left'
   delete_records 8
-  manual install/package 6 'sudo dchat cluster remove server3' server3 server8
+  manual install/package-tasks 6 'sudo dchat cluster remove server3' server3 server8
   check_members 7 6
-  manual install/package 8 'sudo apt purge dchat'
+  manual install/package-tasks 8 'sudo apt purge dchat'
   printed 'kept its data in /var/lib/dchat'
   on 8 'test ! -e /etc/dchat; test ! -e /usr/lib/dchat; stat --format=%U /var/lib/dchat/server8 | grep -x dchat'
   install_package 8 new
-  manual install/package 8 \
+  manual install/package-tasks 8 \
     'sudo systemd-run -u dchat-old --uid dchat dchat node --id server3 --data /var/lib/dchat/server3 --cluster-name chat' \
     server3 server8 'name chat' "name $(as ann 6 /v1/cluster | jq -r .cluster)"
   cut_power 6 7
-  manual install/package 8 'sudo dchat backup --local --retry-for 5m chat.backup'
-  manual install/package 8 'sudo systemctl stop dchat-old'
+  manual install/package-tasks 8 'sudo dchat backup --local --retry-for 5m chat.backup'
+  manual install/package-tasks 8 'sudo systemctl stop dchat-old'
   on 8 'dchat backup --check chat.backup'
   cut_power 8
 }
@@ -332,7 +332,7 @@ dchat.accounts.oidc {
 }
 dchat.http.hooks.allowed-targets = ["http://ci.example.org"]
 END'
-  manual install/package "$1" 'sudo systemctl restart dchat'
+  manual install/package-tasks "$1" 'sudo systemctl restart dchat'
   await fetch "$1" "$CHAT/ready"
 }
 
