@@ -445,3 +445,11 @@ test('an open room that another device leaves is read again, because the stream 
   const [model, commands] = update(reading, { type: 'unread', ...counts({ joined: false }, { cursor: 1005 }) });
   assert.deepEqual([model.chats['#ops'].lines, commands], [[], [{ do: 'open', chat: '#ops' }]]);
 });
+
+test('an empty direct conversation loses its star and its level when another device removes them', () => {
+  const chosen = { user: 'bob', conversationId: -7, unread: 0, lastIndex: 0, starred: true, level: 'muted' };
+  const model = signedIn({}, { dms: [chosen] });
+  assert.deepEqual([model.chats['@bob'].starred, model.chats['@bob'].level], [true, 'muted']);
+  const [later, commands] = update(model, { type: 'unread', ...counts({}) });
+  assert.deepEqual([later.chats['@bob'].starred, later.chats['@bob'].level, commands], [undefined, undefined, []]);
+});
