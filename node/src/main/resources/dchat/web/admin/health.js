@@ -104,7 +104,7 @@ function member(node, now) {
     h('span', { class: 'doing' }, stateWords(node, now)),
     diskBytes && [
       h('meter', { max: diskBytes, value: diskBytes - diskFreeBytes, 'aria-label': `Used disk of ${id}` }),
-      h('small', null, `${size(diskFreeBytes)} of ${size(diskBytes)} free`),
+      h('small', null, `${size(diskBytes - diskFreeBytes)} used, ${size(diskFreeBytes)} free`),
     ],
     certificateExpires &&
       h(
