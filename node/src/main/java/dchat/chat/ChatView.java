@@ -58,6 +58,11 @@ public record ChatView(
     return Optional.ofNullable(roomsById.get(id));
   }
 
+  /** Returns whether the room exists and isn't archived. */
+  public boolean isOpen(long room) {
+    return room(room).filter(found -> !found.isArchived()).isPresent();
+  }
+
   /**
    * Returns a room with its settings, which queries leave out. If the reader may no longer see the
    * room, returns it as the query found it.

@@ -159,7 +159,7 @@ final class PagingCheck implements Check {
     ChatView chat = services.chat().get();
     return chat.moderation().hooks().values().stream()
         .filter(hook -> hook.alarm().expects() || !hook.alarm().pages().isEmpty())
-        .filter(hook -> chat.room(hook.room()).filter(room -> !room.isArchived()).isEmpty())
+        .filter(hook -> !chat.isOpen(hook.room()))
         .findAny()
         .map(
             hook ->

@@ -114,8 +114,6 @@ public final class SilenceTimer implements Runnable {
             && isInGrace(now)
             && grantedMillis < MAX_GRACE.toMillis();
     return alarm.needsStartAt(now)
-        || alarm.isOverdueAt(now)
-            && !isExcused
-            && view.room(hook.room()).filter(room -> !room.isArchived()).isPresent();
+        || alarm.isOverdueAt(now) && !isExcused && view.isOpen(hook.room());
   }
 }

@@ -283,14 +283,11 @@ public final class Proposals {
   /** Proposes the first parts of a large command one by one, until one fails. They count as one. */
   public void submitAhead(Request request, List<? extends LogCommand> parts) {
     count(request, parts.getFirst());
-    await(
-        Portions.write(
-            parts,
-            1,
-            one ->
-                consensus
-                    .submitAnywhere(one.getFirst())
-                    .thenApply(Outcome.Applied.class::isInstance)));
+    for (LogCommand part : parts) {
+      if (!(await(consensus.submitAnywhere(part)) instanceof Outcome.Applied)) {
+        return;
+      }
+    }
   }
 
   /** Counts a command that the caller proposes itself. */
