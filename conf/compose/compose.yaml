@@ -9,9 +9,7 @@ name: dchat
 
 x-node: &node
   image: dchat:0.13.0
-  build:
-    context: ../..
-    dockerfile: conf/container/Dockerfile
+  pull_policy: never
   # Also after the machine has restarted.
   restart: unless-stopped
   # Longer than dchat.node.stop-within.
@@ -39,6 +37,10 @@ x-node: &node
 services:
   node0:
     <<: *node
+    # For all three. Parallel builds of one tag can fail.
+    build:
+      context: ../..
+      dockerfile: conf/container/Dockerfile
     command: [node, --config, /etc/trial/node0.conf]
     ports:
       - 127.0.0.1:9000:9000

@@ -33,6 +33,7 @@ class ComposeTest {
       Set.of(
           "image",
           "build",
+          "pull_policy",
           "restart",
           "stop_grace_period",
           "read_only",
