@@ -54,8 +54,6 @@ public final class Overload {
   private int lead;
   private int sinceRefusal = CALM;
   private int refusingFor;
-  private Streams streams = Streams.UNKNOWN;
-  private double budgetUsage;
   private volatile boolean hasRefused;
   private volatile State state = State.IDLE;
 
@@ -64,13 +62,8 @@ public final class Overload {
     hasRefused = true;
   }
 
-  /** Notes what is in use, for the next sample. */
-  public synchronized void use(Streams present, double usage) {
-    streams = present;
-    budgetUsage = usage;
-  }
-
-  public synchronized void sample(Duration queueDelay, Duration admissionDelay) {
+  public synchronized void sample(
+      Duration queueDelay, Duration admissionDelay, Streams streams, double budgetUsage) {
     boolean isLate =
         queueDelay.compareTo(LATE_TASK) > 0 || admissionDelay.compareTo(LATE_CONNECTION) > 0;
     lead = Math.clamp(lead + (isLate ? 1 : -1), 0, LEAD);

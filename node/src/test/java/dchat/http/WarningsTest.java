@@ -7,6 +7,7 @@ import dchat.chat.command.HealthCommand.Matter;
 import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.process.Await;
 import dchat.raft.cluster.Warning;
+import dchat.service.Overload.Streams;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,7 @@ class WarningsTest extends HttpTest {
         "health reports the overload",
         Duration.ofSeconds(30),
         () -> {
-          node.services.overload().sample(Duration.ofSeconds(1), Duration.ZERO);
+          node.services.overload().sample(Duration.ofSeconds(1), Duration.ZERO, Streams.UNKNOWN, 0);
           node.watch.look();
           return node.health().matters().stream()
               .anyMatch(matter -> matter.text().matches("node0 is overloaded.*more CPU.*"));

@@ -14,7 +14,7 @@ class OverloadTest {
 
   private boolean warnsAfter(int samples, Duration queue, Duration admission) {
     for (int i = 0; i < samples; i++) {
-      overload.sample(queue, admission);
+      overload.sample(queue, admission, Overload.Streams.UNKNOWN, 0);
     }
     return overload.warning(new NodeId("node1")).isPresent();
   }
