@@ -170,10 +170,7 @@ final class ConnectionGate {
   /** Answers the requests of a connection that has just been accepted. */
   Flow<HttpRequest, HttpResponse, NotUsed> serve(
       ClientConnection connection, Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
-    var requests =
-        new Requests(
-            connection, handler, !open.contains(connection), open.size() > capacity.connections());
-    return Flow.of(HttpRequest.class).mapAsync(1, requests::answer);
+    return Flow.of(HttpRequest.class).mapAsync(1, new Requests(connection, handler)::answer);
   }
 
   /** The requests of one connection. */
@@ -184,14 +181,11 @@ final class ConnectionGate {
     private final boolean isSpare;
 
     Requests(
-        ClientConnection connection,
-        Function<HttpRequest, CompletionStage<HttpResponse>> handler,
-        boolean isOverAddressLimit,
-        boolean isSpare) {
+        ClientConnection connection, Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
       this.connection = connection;
       this.handler = handler;
-      this.isOverAddressLimit = isOverAddressLimit;
-      this.isSpare = isSpare;
+      isOverAddressLimit = !open.contains(connection);
+      isSpare = open.size() > capacity.connections();
     }
 
     CompletionStage<HttpResponse> answer(HttpRequest request) {
