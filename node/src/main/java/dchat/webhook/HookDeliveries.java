@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -47,16 +48,23 @@ public final class HookDeliveries extends Endpoint {
   /** The body of the answer is taken: Grafana and others take all but "ok" for a failure. */
   private static final String THREAD_HEADER = "X-DChat-Thread";
 
-  private final LargeBodies bodies;
+  /** Alerts of a large outage may be longer than any command. */
+  private static final int MAX_BYTES = 1 << 20;
+
+  private static final int SMALL_BYTES = 16 << 10;
+
+  /**
+   * Large bodies wait for one thread, because converting one can take a second and about ten times
+   * its size, which the heap's reserve covers.
+   */
+  private final Executor forLarge;
+
   private final HookFiles files;
   private final HookQueries queries;
 
   public HookDeliveries(ActorSystem<?> system, Context context) {
     super(context);
-    bodies =
-        new LargeBodies(
-            blocking,
-            system.dispatchers().lookup(DispatcherSelector.fromConfig("dchat-large-bodies")));
+    forLarge = system.dispatchers().lookup(DispatcherSelector.fromConfig("dchat-large-bodies"));
     files = new HookFiles(services);
     queries = new HookQueries(services.history());
   }
@@ -78,11 +86,17 @@ public final class HookDeliveries extends Endpoint {
         .inMemory(
             () -> services.moderation().hook(name).filter(hook -> hook.tokenHash().equals(hash)),
             () -> Rejections.of(Reason.UNKNOWN_HOOK, name))
-        .thenCompose(
-            hook ->
-                bodies
-                    .read(request, body -> publish(request, url, hook, body))
-                    .whenComplete((response, failure) -> reportIfTooLarge(request, hook, failure)));
+        .thenCompose(hook -> receive(request, url, hook));
+  }
+
+  private CompletionStage<HttpResponse> receive(Request request, Uri url, Hook hook) {
+    CompletionStage<byte[]> body = request.body(MAX_BYTES);
+    return body.thenCompose(
+            bytes ->
+                body.thenComposeAsync(
+                    _ -> publish(request, url, hook, bytes),
+                    bytes.length > SMALL_BYTES ? forLarge : blocking))
+        .whenComplete((response, failure) -> reportIfTooLarge(request, hook, failure));
   }
 
   private void reportIfTooLarge(Request request, Hook hook, Throwable failure) {
