@@ -296,7 +296,8 @@ public final class PushSender {
   }
 
   private Push push(Recipient to, String conversation) {
-    if (!to.isSignedIn()) {
+    // Only a page reaches a device without a session.
+    if (to.isCalled() && services.sessionOf(to.device()).isEmpty()) {
       return PushMessage.withoutSession(to.news());
     }
     Optional<News> page = to.isCalled() ? queries.latestOf(to.news().page()) : Optional.empty();
