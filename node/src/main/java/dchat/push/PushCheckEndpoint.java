@@ -38,14 +38,12 @@ public final class PushCheckEndpoint extends Endpoint {
   private final RateLimiter limiter = new RateLimiter(TESTS, System::nanoTime);
   private final PushHistory history;
   private final PushClient client;
-  private final SenderContact contact;
 
   /** Uses the same allowed services, proxy and contact as {@link PushSender}. */
   public PushCheckEndpoint(ActorSystem<?> system, Context context) {
     super(context);
     history = new PushHistory(services.history());
-    client = new PushClient(system, settings, services.pushes());
-    contact = new SenderContact(settings);
+    client = new PushClient(system, settings, services);
   }
 
   @Override
@@ -61,8 +59,7 @@ public final class PushCheckEndpoint extends Endpoint {
     if (!services.policy().sendsPush()) {
       return Json.response(Json.object().put("outcome", "off"));
     }
-    Optional<SenderKeys> keys =
-        query(history::sender).map(found -> new SenderKeys(found.publicKey(), found.privateKey()));
+    Optional<PushHistory.Sender> keys = query(history::sender);
     Optional<Device> device =
         query(() -> history.devicesOf(member.account().id())).stream()
             .filter(one -> one.session() == member.session().session())
@@ -79,14 +76,13 @@ public final class PushCheckEndpoint extends Endpoint {
     return Json.response(send(device.get(), keys.get()));
   }
 
-  private ObjectNode send(Device device, SenderKeys keys) {
+  private ObjectNode send(Device device, PushHistory.Sender keys) {
     RaftStatus status = consensus.status();
     String id = Request.newId();
     long now = services.clock().millis();
     var push = new Push(Json.bytes(Json.object().put("test", id)), KEPT, "test", now, false);
-    String sender = contact.address(PushSender.clientUrl(status));
     ObjectNode body =
-        switch (await(client.send(device, push, keys, sender, now))) {
+        switch (await(client.send(device, push, keys, now))) {
           case Result.Taken _ -> Json.object().put("outcome", "accepted");
           case Result.Ended _ -> Json.object().put("outcome", "expired");
           case Result.Later later when later.isAnswer() -> failed(device, "busy", later.why());

@@ -1,12 +1,16 @@
 package dchat.push;
 
 import dchat.chat.push.PushHistory.Device;
+import dchat.chat.push.PushHistory.Sender;
 import dchat.http.api.AllowedTargets;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.TargetClient;
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.RaftStatus;
 import dchat.service.PushOutcomes;
 import dchat.service.PushOutcomes.Attempt;
 import dchat.service.PushOutcomes.Kind;
+import dchat.service.Services;
 import dchat.storage.RootCause;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -80,12 +84,16 @@ final class PushClient {
   private final ActorSystem<?> system;
   private final TargetClient client;
   private final AllowedTargets allowed;
+  private final Services services;
   private final PushOutcomes outcomes;
+  private final SenderContact contact;
   private final SenderTokens tokens = new SenderTokens();
 
-  PushClient(ActorSystem<?> system, HttpSettings settings, PushOutcomes outcomes) {
+  PushClient(ActorSystem<?> system, HttpSettings settings, Services services) {
     this.system = system;
-    this.outcomes = outcomes;
+    this.services = services;
+    outcomes = services.pushes();
+    contact = new SenderContact(settings);
     allowed = settings.pushServices();
     // A name server that hangs must not occupy the threads that run queries.
     var lookups = Thread.ofPlatform().name("dchat-push-lookup").daemon().factory();
@@ -104,18 +112,17 @@ final class PushClient {
     return host.replaceFirst("^.*\\.([^.]+\\.[a-z][^.]*)$", "$1") + ":" + AllowedTargets.port(url);
   }
 
-  /**
-   * Sends a notification, and records the result. Never fails.
-   *
-   * @param contact see {@link SenderKeys#authorization}
-   */
-  CompletionStage<Result> send(
-      Device device, Push push, SenderKeys keys, String contact, long now) {
+  /** Sends a notification, and records the result. Never fails. */
+  CompletionStage<Result> send(Device device, Push push, Sender sender, long now) {
+    var keys = new SenderKeys(sender.publicKey(), sender.privateKey());
+    RaftStatus status = services.consensus().status();
+    String address =
+        contact.address(status.membership().find(status.self()).flatMap(Member::clientUrl));
     HttpRequest request;
     URI url;
     try {
       url = URI.create(device.address());
-      request = request(device, push, tokens.authorization(keys, url, contact, now));
+      request = request(device, push, tokens.authorization(keys, url, address, now));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       outcomes.count(Kind.REFUSED);
       return CompletableFuture.completedFuture(new Result.Refused(RootCause.describe(e), 0));

@@ -13,7 +13,6 @@ import dchat.push.Notices.Place;
 import dchat.push.PushClient.Push;
 import dchat.push.PushClient.Result;
 import dchat.push.Recipients.Recipient;
-import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.Outcome;
 import dchat.service.Services;
@@ -75,7 +74,6 @@ public final class PushSender {
   private final Notices notices = new Notices();
   private final Queue<String> ended = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
-  private final SenderContact contact;
   private final SessionWarnings warnings;
 
   /** Whether a connection has become free since the last look. */
@@ -98,9 +96,8 @@ public final class PushSender {
     history = new PushHistory(services.history());
     queries = new NewsQueries(services.history());
     recipients = new Recipients(services, queries);
-    client = new PushClient(system, settings, services.pushes());
-    contact = new SenderContact(settings);
-    warnings = new SessionWarnings(services, client, contact);
+    client = new PushClient(system, settings, services);
+    warnings = new SessionWarnings(services, client);
   }
 
   /**
@@ -270,8 +267,7 @@ public final class PushSender {
 
   private void send(Notice notice) {
     long now = services.clock().millis();
-    Optional<SenderKeys> keys =
-        history.sender().map(found -> new SenderKeys(found.publicKey(), found.privateKey()));
+    Optional<PushHistory.Sender> keys = history.sender();
     Optional<Recipient> recipient = latest(notice);
     Optional<Device> device = recipient.map(Recipient::device);
     Optional<Push> message = recipient.map(found -> push(found, notice.place().conversation()));
@@ -285,12 +281,7 @@ public final class PushSender {
       return;
     }
     client
-        .send(
-            device.get(),
-            message.get(),
-            keys.get(),
-            contact.address(clientUrl(services.consensus().status())),
-            now)
+        .send(device.get(), message.get(), keys.get(), now)
         .thenAccept(result -> finish(notice, device.get(), result))
         .thenRun(this::sendNext);
   }
@@ -343,10 +334,6 @@ public final class PushSender {
   /** The rest of the address is secret. */
   static String host(Device device) {
     return URI.create(device.address()).getHost();
-  }
-
-  static Optional<String> clientUrl(RaftStatus status) {
-    return status.membership().find(status.self()).flatMap(Member::clientUrl);
   }
 
   private void record() {

@@ -33,7 +33,6 @@ final class SessionWarnings {
   private final Services services;
   private final PushHistory history;
   private final PushClient client;
-  private final SenderContact contact;
   private final Semaphore connections = new Semaphore(MAX_AT_ONCE);
 
   /** The time of each session's last warning, for as long as it could be repeated. */
@@ -42,10 +41,9 @@ final class SessionWarnings {
   private volatile long lookedAtMillis;
   private volatile long pauseMillis;
 
-  SessionWarnings(Services services, PushClient client, SenderContact contact) {
+  SessionWarnings(Services services, PushClient client) {
     this.services = services;
     this.client = client;
-    this.contact = contact;
     history = new PushHistory(services.history());
   }
 
@@ -101,8 +99,7 @@ final class SessionWarnings {
         .send(
             device,
             new Push(content, Duration.ofMillis(limit.atMillis() - now), "session", now, false),
-            new SenderKeys(sender.publicKey(), sender.privateKey()),
-            contact.address(PushSender.clientUrl(services.consensus().status())),
+            sender,
             now)
         .thenAccept(
             result -> {
