@@ -136,10 +136,9 @@ public record MembershipTables(Statements sql) {
       " ON CONFLICT (conversation, account) DO UPDATE SET marker = excluded.marker, marker_index ="
           + " excluded.marker_index";
 
-  public void forgetMarkers(long account, boolean keepsChoices) throws SQLException {
+  public void forgetMarkers(long account) throws SQLException {
     clearMarkers("account = ?", account);
     sql.update("DELETE FROM chat_detached_marker WHERE account = ?", account);
-    new DirectTables(sql).eraseEmpty(keepsChoices);
   }
 
   /** Forgets the markers of those who can't see a private room. Their events would name it. */
