@@ -142,7 +142,7 @@ class BusyClientThreadsTest {
                     new Random(),
                     status::set,
                     RaftMeter.NONE,
-                    LogSpace.UNSHARED)),
+                    new UnsharedLogSpace())),
             RemoteTransport.ACTOR_NAME,
             DispatcherSelector.fromConfig("dchat.raft.dispatcher"));
     Await.until("status", TIMEOUT, () -> status.get() != null);

@@ -103,7 +103,7 @@ final class PartitionedCluster {
                     new Random(id.hashCode() + node.starts),
                     status -> statuses.put(id, status),
                     RaftMeter.NONE,
-                    LogSpace.UNSHARED)));
+                    new UnsharedLogSpace())));
   }
 
   void kill(NodeId id) {

@@ -2,11 +2,11 @@ package dchat.sim;
 
 import dchat.raft.AgreedClock;
 import dchat.raft.ContradictionException;
-import dchat.raft.LogSpace;
 import dchat.raft.PeerMessage;
 import dchat.raft.PeerTransport;
 import dchat.raft.RaftActor;
 import dchat.raft.RaftMeter;
+import dchat.raft.UnsharedLogSpace;
 import dchat.raft.cluster.JoinPosition;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
@@ -255,7 +255,7 @@ final class SimulatedNode {
         cluster.simulation().varyingRandom(id + " start " + starts),
         now -> onStatus(incarnation, now),
         RaftMeter.NONE,
-        LogSpace.UNSHARED);
+        new UnsharedLogSpace());
   }
 
   /** Kills the process; with {@code powerCut} the machine. */
