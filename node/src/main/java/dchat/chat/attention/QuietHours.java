@@ -3,7 +3,6 @@ package dchat.chat.attention;
 import dchat.chat.conversation.Visibility;
 import java.time.Instant;
 import java.time.ZonedDateTime;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,15 +56,11 @@ public record QuietHours(String timeZone, String hours, List<Breakthrough> rooms
     return TimeZones.stored(timeZone).map(at::atZone);
   }
 
-  /** Returns whether a conversation is silent. In doubt it isn't, so that no alert is lost. */
-  public boolean silences(long conversation, Instant at) {
-    return silences(conversation, at, new HashMap<>());
-  }
-
   /**
-   * The same for one of many accounts, most of which have the same few hours.
+   * Returns whether a conversation is silent. In doubt it isn't, so that no alert is lost.
    *
-   * @param parsed the hours that were parsed so far, by their text; this method adds to them
+   * @param parsed the hours that were parsed so far, by their text, because most accounts have the
+   *     same few; this method adds to them
    */
   public boolean silences(long conversation, Instant at, Map<String, WeeklyHours> parsed) {
     return rooms.stream().noneMatch(room -> room.id() == conversation)

@@ -150,7 +150,7 @@ class QuietHoursTest {
   void the_nights_of_weekdays_include_saturday_morning_but_not_monday_morning(
       Instant time, boolean isQuiet) {
     var quiet = new QuietHours("UTC", "mon-fri 22:00-07:00", List.of());
-    assertThat(quiet.silences(1, time)).isEqualTo(isQuiet);
+    assertThat(quiet.silences(1, time, new HashMap<>())).isEqualTo(isQuiet);
   }
 
   @Test
@@ -183,7 +183,8 @@ class QuietHoursTest {
   @Test
   void a_zone_that_only_another_node_knows_silences_nothing() {
     assertThat(
-            new QuietHours("Mars/Olympus", "daily all day", List.of()).silences(1, Instant.EPOCH))
+            new QuietHours("Mars/Olympus", "daily all day", List.of())
+                .silences(1, Instant.EPOCH, new HashMap<>()))
         .isFalse();
   }
 }
