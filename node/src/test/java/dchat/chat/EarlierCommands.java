@@ -24,7 +24,8 @@ public final class EarlierCommands {
     return switch (command) {
       case AccountCommand.RegisterFrom(var account, var invitation, var address, var name)
           when name.isPresent() ->
-          Optional.of(new AccountCommand.RegisterFrom(account, invitation, address));
+          Optional.of(
+              new AccountCommand.RegisterFrom(account, invitation, address, Optional.empty()));
       case AccountCommand.RegisterFrom register -> Optional.of(register.account());
       case AccountCommand.SignIn signIn -> Optional.of(signIn.logIn());
       case SignInWithCode withCode -> Optional.of(withCode.signIn());

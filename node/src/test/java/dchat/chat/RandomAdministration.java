@@ -190,7 +190,7 @@ final class RandomAdministration {
         all.example(InviteLimited.class),
         all.example(AcceptInvitation.class),
         () -> setHidden(true),
-        () -> new RegisterFrom(register(), Optional.of(invitation()), ADDRESS),
+        () -> new RegisterFrom(register(), Optional.of(invitation()), ADDRESS, Optional.empty()),
         () -> setHidden(false),
         () -> new EraseAccount(People.ADMINISTRATOR, inviter().account(), a.flag()),
         all.example(CleanUp.class),

@@ -47,7 +47,11 @@ class RoomsAndAccountsOf040Test {
 
   private String register(String name) {
     return people.answer(
-        new RegisterFrom(new Register(people.id(), name, "phc"), Optional.of("once"), "10.0.0.3"));
+        new RegisterFrom(
+            new Register(people.id(), name, "phc"),
+            Optional.of("once"),
+            "10.0.0.3",
+            Optional.empty()));
   }
 
   @Test

@@ -43,12 +43,6 @@ public sealed interface AccountCommand extends LogCommand {
       @JsonInclude(NON_EMPTY) Optional<String> displayName)
       implements AccountCommand, ByNode {
 
-    /** Creates an account without a display name. */
-    public RegisterFrom(
-        AccountCommand.Register account, Optional<String> invitation, String address) {
-      this(account, invitation, address, Optional.empty());
-    }
-
     /**
      * @throws IllegalArgumentException if the display name isn't valid
      */

@@ -59,7 +59,10 @@ class InvitationsAndResetsTest {
   private String register(String name, String code) {
     return people.answer(
         new RegisterFrom(
-            new AccountCommand.Register(people.id(), name, "phc"), Optional.of(code), "10.0.0.3"));
+            new AccountCommand.Register(people.id(), name, "phc"),
+            Optional.of(code),
+            "10.0.0.3",
+            Optional.empty()));
   }
 
   private String reset(String code) {

@@ -152,7 +152,7 @@ class LimitRulesTest {
 
   private LogCommand register(String name) {
     return new RegisterFrom(
-        new Register(people.id(), name, "phc"), Optional.of("code"), "10.0.0.3");
+        new Register(people.id(), name, "phc"), Optional.of("code"), "10.0.0.3", Optional.empty());
   }
 
   private LogCommand signOn(String name) {
