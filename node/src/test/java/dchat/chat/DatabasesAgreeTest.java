@@ -137,12 +137,12 @@ class DatabasesAgreeTest {
           personal.page(
               OptionalLong.empty(),
               new Conversation.InRoom(room),
-              new PageRequest(400, PageRequest.Direction.BEFORE, 10)));
+              new PageRequest(400, PageRequest.Direction.BEFORE, 10, "")));
       answers.add(
           personal.page(
               OptionalLong.empty(),
               new Conversation.InRoom(room),
-              new PageRequest(100, PageRequest.Direction.AFTER, 10)));
+              new PageRequest(100, PageRequest.Direction.AFTER, 10, "")));
     }
     List<Long> accounts = node.chat.accounts().beginningWith("").map(Account::id).limit(6).toList();
     for (long account : accounts) {
@@ -194,7 +194,7 @@ class DatabasesAgreeTest {
             personal.page(
                 OptionalLong.of(account),
                 new Conversation.With(partner, ""),
-                new PageRequest(0, PageRequest.Direction.AFTER, 20)));
+                new PageRequest(0, PageRequest.Direction.AFTER, 20, "")));
       }
     }
     return answers;

@@ -139,11 +139,6 @@ public final class ConversationHistory {
    * @param mark selects only messages with this mark; empty for all
    */
   public record PageRequest(long index, Direction direction, int limit, String mark) {
-    /** Selects among all messages. */
-    public PageRequest(long index, Direction direction, int limit) {
-      this(index, direction, limit, "");
-    }
-
     /** Whether to read the newest messages before the index, or the oldest after it. */
     public enum Direction {
       BEFORE,

@@ -98,7 +98,7 @@ class GovernedRoomsTest {
             .page(
                 OptionalLong.of(people.account(name)),
                 new Conversation.InRoom("plans"),
-                new PageRequest(0, PageRequest.Direction.AFTER, 100))
+                new PageRequest(0, PageRequest.Direction.AFTER, 100, ""))
             .orElseThrow()
             .items()
             .stream()
@@ -363,7 +363,7 @@ class GovernedRoomsTest {
     people.accepted(new RestoreRoomAs(people.by("ann"), plans, "plans-2"));
 
     assertThat(readBy("cat")).containsExactly("by bob", "by a guest");
-    var newest = new ConversationHistory.PageRequest(Long.MAX_VALUE, Direction.BEFORE, 10);
+    var newest = new ConversationHistory.PageRequest(Long.MAX_VALUE, Direction.BEFORE, 10, "");
     var history = new ConversationHistory(node.queries);
     assertThat(
             history

@@ -59,8 +59,8 @@ class LargeRoomTest {
         LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
       }
       var personal = new ConversationHistory(node.queries);
-      var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 50);
-      var middle = new PageRequest(MESSAGES / 2, PageRequest.Direction.BEFORE, 50);
+      var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 50, "");
+      var middle = new PageRequest(MESSAGES / 2, PageRequest.Direction.BEFORE, 50, "");
 
       time(
           "newest page",

@@ -75,7 +75,7 @@ class ManyRoomsTest {
       System.out.printf(
           "%d messages applied in %d ms%n", MESSAGES, (System.nanoTime() - begun) / 1_000_000);
       var history = new ConversationHistory(node.queries);
-      var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 50);
+      var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 50, "");
 
       long owner = people.account("member0");
       long other = people.account("member1");

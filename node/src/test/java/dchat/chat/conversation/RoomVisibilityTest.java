@@ -206,7 +206,7 @@ class RoomVisibilityTest {
 
   /** Returns the room's messages with all details, or empty if the reader can't see the room. */
   private Optional<String> page(String reader) {
-    var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 100);
+    var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 100, "");
     return new ConversationHistory(node.queries)
         .page(OptionalLong.of(people.account(reader)), OPS, newest)
         .map(page -> page.items().toString());

@@ -68,7 +68,7 @@ class OwnerWarningRulesTest {
   private List<ChatEvent> messages(String name) {
     var history = new ConversationHistory(node.queries);
     long me = people.account(name);
-    var all = new PageRequest(0, PageRequest.Direction.AFTER, 50);
+    var all = new PageRequest(0, PageRequest.Direction.AFTER, 50, "");
     return history.partner(me, "dchat").stream()
         .flatMap(
             with -> history.page(OptionalLong.of(me), with, all).orElseThrow().items().stream())

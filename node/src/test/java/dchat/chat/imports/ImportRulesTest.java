@@ -93,7 +93,7 @@ class ImportRulesTest {
         .page(
             OptionalLong.of(people.account(name)),
             new Conversation.InRoom(room),
-            new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 100))
+            new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 100, ""))
         .map(page -> page.items());
   }
 

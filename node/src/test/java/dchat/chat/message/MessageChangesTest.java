@@ -263,7 +263,7 @@ class MessageChangesTest {
             .page(
                 OptionalLong.of(bob.account()),
                 new Conversation.With(ann.account(), "ann"),
-                new PageRequest(0, PageRequest.Direction.AFTER, 10))
+                new PageRequest(0, PageRequest.Direction.AFTER, 10, ""))
             .orElseThrow()
             .items();
     assertThat(read).extracting(dm -> dm.text().orElseThrow()).containsExactly("pssst", "what?");

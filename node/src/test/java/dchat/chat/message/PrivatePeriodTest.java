@@ -109,7 +109,7 @@ class PrivatePeriodTest {
   }
 
   private List<ChatEvent> page(String name) {
-    var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 100);
+    var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 100, "");
     return new ConversationHistory(node.queries)
         .page(reader(name), OPS, newest)
         .orElseThrow()

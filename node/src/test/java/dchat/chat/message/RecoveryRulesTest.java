@@ -111,7 +111,7 @@ class RecoveryRulesTest {
     people.accepted(ofRita("past", true, earlier));
     people.accepted(ofRita("future", true, people.now + 60_000));
 
-    var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 10);
+    var newest = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 10, "");
     var history = new ConversationHistory(node.queries);
     assertThat(history.page(OptionalLong.empty(), GENERAL, newest).orElseThrow().items())
         .extracting(ChatEvent::atMillis)

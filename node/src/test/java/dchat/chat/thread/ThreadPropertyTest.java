@@ -46,7 +46,7 @@ class ThreadPropertyTest {
   private static final List<String> PEOPLE = List.of("ann", "bob", "carl", "dora");
   private static final List<String> PAIR = PEOPLE.subList(0, 2);
   private static final PageRequest NEWEST =
-      new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 200);
+      new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 200, "");
 
   private final List<ThreadModel> threads = new ArrayList<>();
   private final Map<Long, String> rootAuthors = new HashMap<>();
