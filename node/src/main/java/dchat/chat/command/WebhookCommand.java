@@ -213,22 +213,18 @@ public sealed interface WebhookCommand extends LogCommand {
       }
     }
 
-    /** Creates a message for the room. */
-    public PostByHook(
-        String tokenHash,
-        String id,
-        Optional<String> user,
-        String text,
-        Delivery delivery,
-        Optional<Arrival> arrival,
-        Optional<String> file) {
-      this(tokenHash, id, user, text, delivery, arrival, file, Optional.empty());
-    }
-
     /** Creates the command of earlier versions. */
     public PostByHook(
         String tokenHash, String id, Optional<String> user, String text, Delivery delivery) {
-      this(tokenHash, id, user, text, delivery, Optional.empty(), Optional.empty());
+      this(
+          tokenHash,
+          id,
+          user,
+          text,
+          delivery,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
     }
 
     /**

@@ -435,7 +435,8 @@ class CommandCodecTest {
             "db1 is down",
             PostByHook.Delivery.of("12ef"),
             Optional.of(new PostByHook.Arrival("34", "56")),
-            Optional.of("f1")),
+            Optional.of("f1"),
+            Optional.empty()),
         new PostByHook(
             "ab".repeat(32),
             "m1",

@@ -60,6 +60,7 @@ class HookCopiesTest {
         text,
         Delivery.of(text + key),
         Optional.of(new Arrival(url, group)),
+        Optional.empty(),
         Optional.empty());
   }
 
