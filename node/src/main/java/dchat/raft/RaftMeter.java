@@ -27,23 +27,4 @@ public interface RaftMeter {
 
   /** A command was refused. */
   void rejected(Rejection why);
-
-  /** Ignores everything. */
-  RaftMeter NONE =
-      new RaftMeter() {
-        @Override
-        public void journalWritten(int entries, long nanos) {}
-
-        @Override
-        public void appended(long nanos) {}
-
-        @Override
-        public void committed(long nanos) {}
-
-        @Override
-        public void applied(int entries, long nanos) {}
-
-        @Override
-        public void rejected(Rejection why) {}
-      };
 }

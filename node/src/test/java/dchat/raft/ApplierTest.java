@@ -47,7 +47,7 @@ class ApplierTest {
                     ConfigFactory.parseString("recovery-backoff = 50ms")
                         .withFallback(ConfigFactory.load().getConfig("dchat.raft"))),
                 System::nanoTime,
-                RaftMeter.NONE,
+                new IgnoringMeter(),
                 raft.ref()));
     raft.expectMessageClass(Applier.StateOpened.class);
   }

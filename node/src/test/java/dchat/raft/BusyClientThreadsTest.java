@@ -141,7 +141,7 @@ class BusyClientThreadsTest {
                     new AgreedClock(InstantSource.system(), System::nanoTime),
                     new Random(),
                     status::set,
-                    RaftMeter.NONE,
+                    new IgnoringMeter(),
                     new UnsharedLogSpace())),
             RemoteTransport.ACTOR_NAME,
             DispatcherSelector.fromConfig("dchat.raft.dispatcher"));

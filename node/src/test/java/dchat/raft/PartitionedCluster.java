@@ -102,7 +102,7 @@ final class PartitionedCluster {
                     new AgreedClock(() -> Instant.ofEpochMilli(1_000), clock),
                     new Random(id.hashCode() + node.starts),
                     status -> statuses.put(id, status),
-                    RaftMeter.NONE,
+                    new IgnoringMeter(),
                     new UnsharedLogSpace())));
   }
 

@@ -2,10 +2,10 @@ package dchat.sim;
 
 import dchat.raft.AgreedClock;
 import dchat.raft.ContradictionException;
+import dchat.raft.IgnoringMeter;
 import dchat.raft.PeerMessage;
 import dchat.raft.PeerTransport;
 import dchat.raft.RaftActor;
-import dchat.raft.RaftMeter;
 import dchat.raft.UnsharedLogSpace;
 import dchat.raft.cluster.JoinPosition;
 import dchat.raft.cluster.Member;
@@ -254,7 +254,7 @@ final class SimulatedNode {
         new AgreedClock(clock, clock),
         cluster.simulation().varyingRandom(id + " start " + starts),
         now -> onStatus(incarnation, now),
-        RaftMeter.NONE,
+        new IgnoringMeter(),
         new UnsharedLogSpace());
   }
 
