@@ -36,12 +36,7 @@ public sealed interface StreamEvent {
 
   /** Someone is typing in a conversation, or in the thread of a root's id. May get lost. */
   record Typing(String user, ConversationId conversation, Optional<String> thread)
-      implements StreamEvent {
-    /** In the conversation itself. */
-    public Typing(String user, ConversationId conversation) {
-      this(user, conversation, Optional.empty());
-    }
-  }
+      implements StreamEvent {}
 
   /**
    * The signed-in user has read that conversation up to {@code marker}, on any device.
@@ -80,11 +75,7 @@ public sealed interface StreamEvent {
    *
    * @param authors whether an account was deleted or restored, which changes its messages
    */
-  record PeopleChanged(boolean authors) implements StreamEvent {
-    public PeopleChanged() {
-      this(false);
-    }
-  }
+  record PeopleChanged(boolean authors) implements StreamEvent {}
 
   /** A report that the reader may read was added or closed. */
   record ReportsChanged(boolean added) implements StreamEvent {}
@@ -122,12 +113,6 @@ public sealed interface StreamEvent {
       long appliedIndex,
       boolean isAtRisk)
       implements StreamEvent {
-    /** Creates the state of a cluster that isn't at risk. */
-    public Heartbeat(
-        String node, Optional<String> leader, long term, long commitIndex, long appliedIndex) {
-      this(node, leader, term, commitIndex, appliedIndex, false);
-    }
-
     /** Returns the state after the node has applied this index. */
     public Heartbeat atLeast(long index) {
       return new Heartbeat(

@@ -115,7 +115,7 @@ class ScopeTest {
   @Test
   void https_is_not_advised_for_a_url_that_has_worked() throws IOException {
     open(frame("people", "{\"index\":9}"));
-    eventually(PATIENCE, () -> assertThat(events).contains(new StreamEvent.PeopleChanged()));
+    eventually(PATIENCE, () -> assertThat(events).contains(new StreamEvent.PeopleChanged(false)));
     node.removeContext("/v1/events");
     node.createContext("/v1/events", HttpExchange::close);
     stream.reconnect();

@@ -98,7 +98,8 @@ class JsonTest {
     assertThat(talk(message, "ann")).contains("@Bob,carl");
     assertThat(talk(message, "carl")).contains("@ann,Bob");
     assertThat(EventDecoder.typing(tree("{\"user\":\"carl\"," + group), "Bob"))
-        .isEqualTo(new StreamEvent.Typing("carl", ConversationId.direct("ann,carl")));
+        .isEqualTo(
+            new StreamEvent.Typing("carl", ConversationId.direct("ann,carl"), Optional.empty()));
   }
 
   @Test

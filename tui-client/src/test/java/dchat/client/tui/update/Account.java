@@ -156,7 +156,7 @@ final class Account {
     c.stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9000")));
     List<Room> all = rooms.stream().map(name -> new Room(name, TestClient.START)).toList();
     c.stream(new StreamEvent.Snapshot(index, all, lines, counts));
-    c.stream(new StreamEvent.Heartbeat("node0", Optional.of("node1"), 7, index, index));
+    c.stream(new StreamEvent.Heartbeat("node0", Optional.of("node1"), 7, index, index, false));
     return settle();
   }
 

@@ -26,7 +26,7 @@ class CatchingUpTest {
   @BeforeEach
   void connect() {
     client.stream(new StreamEvent.Live(stale.from()));
-    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node0"), 7, 81, 0));
+    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node0"), 7, 81, 0, false));
   }
 
   @Test
@@ -56,7 +56,7 @@ class CatchingUpTest {
 
   @Test
   void a_new_leader_that_lacks_nothing_is_not_stale() {
-    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node1"), 7, 81, 81));
+    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node1"), 7, 81, 81, false));
     client.send(new Msg.Polled(new Survey(List.of(reply(1, behind(81, 0))))));
 
     assertThat(client.statusLine()).contains("LIVE");
@@ -65,17 +65,17 @@ class CatchingUpTest {
   @Test
   void the_status_recovers_without_waiting_for_the_next_poll() {
     client.send(new Msg.Polled(new Survey(List.of(stale))));
-    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node0"), 7, 81, 80));
+    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node0"), 7, 81, 80, false));
     assertThat(client.statusLine()).contains("STALE +1");
 
-    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node0"), 7, 83, 82));
+    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node0"), 7, 83, 82, false));
 
     assertThat(client.statusLine()).contains("LIVE");
   }
 
   @Test
   void an_older_heartbeat_does_not_hide_what_a_poll_has_found() {
-    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node0"), 7, 81, 81));
+    client.stream(new StreamEvent.Heartbeat("node1", Optional.of("node0"), 7, 81, 81, false));
     client.send(new Msg.HomePolled(new Survey(List.of(reply(1, behind(81, 40))))));
 
     assertThat(client.statusLine()).contains("STALE +40");

@@ -32,7 +32,7 @@ class LimitedAccountsTest {
   }
 
   private static TestClient limiting(String name, TestClient c) {
-    return c.stream(new StreamEvent.PeopleChanged())
+    return c.stream(new StreamEvent.PeopleChanged(false))
         .people(new DisplayNames(Map.of(), Set.of(), Map.of(name, List.of(7L))));
   }
 
@@ -63,7 +63,7 @@ class LimitedAccountsTest {
 
   @Test
   void the_list_of_people_is_read_again_after_a_failure() {
-    TestClient c = TestClient.live(80, 24).stream(new StreamEvent.PeopleChanged());
+    TestClient c = TestClient.live(80, 24).stream(new StreamEvent.PeopleChanged(false));
     c.answerLast(Request.People.class, new Outcome.Unavailable<>("no node")).commands.clear();
     c.send(new Msg.Tick(c.model.now().plusSeconds(1)));
     assertThat(c.requests()).contains(new Request.People());
@@ -175,7 +175,7 @@ class LimitedAccountsTest {
     var names =
         new DisplayNames(
             Map.of(), Set.of(), Map.of("gus", List.of(7L)), Map.of("gus", Map.of(7L, "bob")));
-    assertThat(startedWith(OPS).stream(new StreamEvent.PeopleChanged()).people(names).screen())
+    assertThat(startedWith(OPS).stream(new StreamEvent.PeopleChanged(false)).people(names).screen())
         .contains("external: gus; bob added gus");
   }
 }

@@ -58,7 +58,7 @@ class PagingTest {
   private final TestClient c = ann.c;
 
   private void groups(Group... all) {
-    c.stream(new StreamEvent.PeopleChanged());
+    c.stream(new StreamEvent.PeopleChanged(false));
     c.people(DisplayNames.NONE, new Mentionable(Map.of(), Optional.of(List.of(all))));
   }
 
@@ -488,7 +488,7 @@ class PagingTest {
   @Test
   void the_groups_stay_known_when_reading_them_fails() {
     groups(ONCALL);
-    c.stream(new StreamEvent.PeopleChanged()).people(DisplayNames.NONE);
+    c.stream(new StreamEvent.PeopleChanged(false)).people(DisplayNames.NONE);
     assertThat(c.model.chat().presence().mentionable().pagingGroups()).containsExactly(ONCALL);
   }
 

@@ -456,7 +456,8 @@ final class RandomUser {
           new Msg.Streamed(
               new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "", false));
       case 2 -> FoundNames.welcome("ann").replied(new Outcome.Done<>(List.of("ann")));
-      case 3 -> new Msg.Streamed(new StreamEvent.Heartbeat("node", Optional.empty(), 2, 0, 0));
+      case 3 ->
+          new Msg.Streamed(new StreamEvent.Heartbeat("node", Optional.empty(), 2, 0, 0, false));
       case 4 -> new Msg.Streamed(new StreamEvent.Connecting(URI.create("http://127.0.0.1:9000")));
       case 5 -> c.poll(Optional.empty(), random.nextInt(4));
       default -> signedIn();

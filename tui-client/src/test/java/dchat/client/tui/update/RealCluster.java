@@ -100,7 +100,8 @@ final class RealCluster implements SimulationCluster, AutoCloseable {
       case "read" -> Optional.of(EventDecoder.read(data));
       case "preferences" -> Optional.of(new StreamEvent.PreferencesChanged(index));
       case "end" ->
-          Optional.of(new StreamEvent.Heartbeat("node", Optional.of("node"), 1, index, index));
+          Optional.of(
+              new StreamEvent.Heartbeat("node", Optional.of("node"), 1, index, index, false));
       default -> EventJson.event(data, reader).map(StreamEvent.Happened::new);
     };
   }

@@ -391,7 +391,8 @@ record SimulatedAnswers(SimulatedNode node) {
     }
     events.add(
         new Numbered(
-            index, new StreamEvent.Heartbeat("node", Optional.of("leader"), 1, index, index)));
+            index,
+            new StreamEvent.Heartbeat("node", Optional.of("leader"), 1, index, index, false)));
     return events;
   }
 

@@ -171,7 +171,7 @@ public final class TestClient {
   }
 
   public TestClient heartbeat(Optional<String> leader) {
-    return stream(new StreamEvent.Heartbeat("node0", leader, 7, index, index));
+    return stream(new StreamEvent.Heartbeat("node0", leader, 7, index, index, false));
   }
 
   public TestClient send(Msg msg) {

@@ -100,7 +100,7 @@ final class ThreadNode {
             List.of(new Room("general", TestClient.START), new Room("ops", TestClient.START)),
             messages.stream().skip(Math.max(0, messages.size() - 10)).map(this::event).toList(),
             Optional.of(Unread.of(unread())).filter(any -> isMember())));
-    c.stream(new StreamEvent.Heartbeat("node0", Optional.of("node1"), 7, index, index));
+    c.stream(new StreamEvent.Heartbeat("node0", Optional.of("node1"), 7, index, index, false));
     return settle();
   }
 

@@ -40,16 +40,16 @@ class TypingTest {
 
   @Test
   void the_status_line_shows_who_is_typing_until_the_message_arrives_or_for_five_seconds() {
-    chat.stream(new StreamEvent.Typing("bob", ConversationId.GENERAL));
-    chat.stream(new StreamEvent.Typing("cleo", ConversationId.room("lounge")));
-    chat.stream(new StreamEvent.Typing("ann", ConversationId.GENERAL));
+    chat.stream(new StreamEvent.Typing("bob", ConversationId.GENERAL, Optional.empty()));
+    chat.stream(new StreamEvent.Typing("cleo", ConversationId.room("lounge"), Optional.empty()));
+    chat.stream(new StreamEvent.Typing("ann", ConversationId.GENERAL, Optional.empty()));
     assertThat(chat.screen()).contains("bob is typing").doesNotContain("cleo", "ann and");
 
     chat.said("bob", "general", "hi");
     assertThat(chat.screen()).doesNotContain("typing");
 
-    chat.stream(new StreamEvent.Typing("bob", ConversationId.GENERAL));
-    chat.stream(new StreamEvent.Typing("dan", ConversationId.GENERAL));
+    chat.stream(new StreamEvent.Typing("bob", ConversationId.GENERAL, Optional.empty()));
+    chat.stream(new StreamEvent.Typing("dan", ConversationId.GENERAL, Optional.empty()));
     assertThat(chat.screen()).contains("bob and dan are typing");
     chat.pass(Duration.ofSeconds(5));
     assertThat(chat.screen()).doesNotContain("typing");

@@ -112,7 +112,7 @@ class UpdateTest {
   @Test
   void a_node_is_kept_although_it_misses_a_poll() {
     c.stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9002")));
-    c.stream(new StreamEvent.Heartbeat("node2", Optional.of("node2"), 7, 0, 0));
+    c.stream(new StreamEvent.Heartbeat("node2", Optional.of("node2"), 7, 0, 0, false));
     c.pass(Duration.ofSeconds(3)).polled(Optional.of("node1"), 3);
     assertThat(c.commands).noneMatch(Cmd.Reconnect.class::isInstance);
   }
@@ -157,7 +157,8 @@ class UpdateTest {
   private void resume(long appliedIndex) {
     c.stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9000")));
     c.stream(
-        new StreamEvent.Heartbeat("node0", Optional.of("node0"), 7, appliedIndex, appliedIndex));
+        new StreamEvent.Heartbeat(
+            "node0", Optional.of("node0"), 7, appliedIndex, appliedIndex, false));
   }
 
   @Test
