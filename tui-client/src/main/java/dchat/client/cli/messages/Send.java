@@ -224,17 +224,7 @@ public final class Send implements Callable<Integer> {
     }
     return stored.size() < attached.size()
         ? last
-        : client.send(
-            new Say(
-                line.id(),
-                line.user(),
-                line.conversation(),
-                line.text(),
-                Optional.empty(),
-                stored,
-                line.thread()),
-            patience,
-            new ProgressNotes(spec));
+        : client.send(line.with(stored), patience, new ProgressNotes(spec));
   }
 
   private boolean isPiped() {

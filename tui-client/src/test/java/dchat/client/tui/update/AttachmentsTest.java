@@ -79,8 +79,7 @@ class AttachmentsTest {
     assertThat(c.commands)
         .contains(
             new Cmd.Send(
-                new Command.Say(
-                    id, "ann", ConversationId.GENERAL, "", Optional.empty(), List.of(LOG))));
+                new Command.Say(id, "ann", ConversationId.GENERAL, "").with(List.of(LOG))));
     c.answered(id, committed(801));
     assertThat(c.screen())
         .containsPattern("you +meanwhile\\R[ │]+14:00 +\\[a.log, 2 KiB]")
