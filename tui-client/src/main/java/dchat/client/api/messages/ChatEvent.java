@@ -143,19 +143,6 @@ public record ChatEvent(
     this(index, type, user, text, conversation, id, at, standing, details, OptionalLong.empty());
   }
 
-  /** Creates an event without details. */
-  public ChatEvent(
-      long index,
-      Type type,
-      String user,
-      String text,
-      ConversationId conversation,
-      String id,
-      Instant at,
-      Standing standing) {
-    this(index, type, user, text, conversation, id, at, standing, MessageDetails.NONE);
-  }
-
   /** Creates an event of a guest. */
   public ChatEvent(
       long index,
@@ -165,7 +152,7 @@ public record ChatEvent(
       ConversationId conversation,
       String id,
       Instant at) {
-    this(index, type, user, text, conversation, id, at, Standing.GUEST);
+    this(index, type, user, text, conversation, id, at, Standing.GUEST, MessageDetails.NONE);
   }
 
   /** Returns what the user has done, such as "created the room". */

@@ -141,7 +141,8 @@ final class Account {
                 ConversationId.room(room),
                 "room " + index,
                 c.model.now(),
-                ChatEvent.Standing.MEMBER)));
+                ChatEvent.Standing.MEMBER,
+                MessageDetails.NONE)));
     return this;
   }
 

@@ -329,7 +329,8 @@ class PickerTest {
             ConversationId.GENERAL,
             id,
             c.model.now(),
-            ChatEvent.Standing.MEMBER));
+            ChatEvent.Standing.MEMBER,
+            MessageDetails.NONE));
   }
 
   private void change(ChatEvent.Type type, String user, String message, String text) {

@@ -231,7 +231,15 @@ public final class TestClient {
     return stream(
         new StreamEvent.Happened(
             new ChatEvent(
-                index, type, user, text, ConversationId.parse(room), id, model.now(), standing)));
+                index,
+                type,
+                user,
+                text,
+                ConversationId.parse(room),
+                id,
+                model.now(),
+                standing,
+                MessageDetails.NONE)));
   }
 
   public TestClient answered(String id, Outcome<Reply> outcome) {
