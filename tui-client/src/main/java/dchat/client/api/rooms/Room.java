@@ -32,37 +32,8 @@ public record Room(
     formerNames = List.copyOf(formerNames);
   }
 
-  /** Creates a public room. */
-  public Room(
-      String name,
-      Instant createdAt,
-      String topic,
-      List<String> formerNames,
-      boolean archived,
-      Optional<Boolean> mayPost,
-      OptionalLong conversationId) {
-    this(name, createdAt, topic, formerNames, archived, mayPost, conversationId, false);
-  }
-
-  /** Creates a room without a permanent id. */
-  public Room(
-      String name,
-      Instant createdAt,
-      String topic,
-      List<String> formerNames,
-      boolean archived,
-      Optional<Boolean> mayPost) {
-    this(name, createdAt, topic, formerNames, archived, mayPost, OptionalLong.empty());
-  }
-
-  /** Creates a room in which everybody may post. */
-  public Room(
-      String name, Instant createdAt, String topic, List<String> formerNames, boolean archived) {
-    this(name, createdAt, topic, formerNames, archived, Optional.empty());
-  }
-
   public Room(String name, Instant createdAt) {
-    this(name, createdAt, "", List.of(), false);
+    this(name, createdAt, "", List.of(), false, Optional.empty(), OptionalLong.empty(), false);
   }
 
   public ConversationId id() {

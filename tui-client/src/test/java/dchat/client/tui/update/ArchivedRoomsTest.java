@@ -33,7 +33,16 @@ class ArchivedRoomsTest {
           .signedIn(new Session("ann", "token", Optional.of("chat")));
 
   private static Outcome<Room> found(String name, boolean archived) {
-    return new Outcome.Done<>(new Room(name, TestClient.START, "what broke", List.of(), archived));
+    return new Outcome.Done<>(
+        new Room(
+            name,
+            TestClient.START,
+            "what broke",
+            List.of(),
+            archived,
+            Optional.empty(),
+            OptionalLong.empty(),
+            false));
   }
 
   private void archive(String room, boolean archived) {
@@ -161,7 +170,8 @@ class ArchivedRoomsTest {
                 List.of(),
                 false,
                 Optional.empty(),
-                OptionalLong.of(5)))
+                OptionalLong.of(5),
+                false))
         .enter("/join ops")
         .type("half");
     archive("ops", true);
@@ -175,7 +185,8 @@ class ArchivedRoomsTest {
                     List.of("ops"),
                     true,
                     Optional.empty(),
-                    OptionalLong.of(5))));
+                    OptionalLong.of(5),
+                    false)));
     c.pass(Duration.ofSeconds(5));
     assertThat(c.current()).isEqualTo("sre");
     assertThat(c.requests(Request.OneRoom.class)).hasSize(1);

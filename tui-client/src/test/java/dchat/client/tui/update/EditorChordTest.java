@@ -68,7 +68,8 @@ class EditorChordTest {
   @Test
   void the_text_follows_a_renamed_room() {
     OptionalLong id = OptionalLong.of(7);
-    c.snapshotOf(new Room("ops", TestClient.START, "", List.of(), false, Optional.empty(), id));
+    c.snapshotOf(
+        new Room("ops", TestClient.START, "", List.of(), false, Optional.empty(), id, false));
     LentDraft lent = chord(c.enter("/room ops").type("one")).getFirst();
     c.roomChanged("oncall", "ops", Map.of()).send(new Msg.Edited(lent, "two"));
     assertThat(c.current()).isEqualTo("oncall");

@@ -23,7 +23,15 @@ import org.junit.jupiter.api.Test;
 /** What limited accounts and their colleagues see. */
 class LimitedAccountsTest {
   private static final Room OPS =
-      new Room("ops", TestClient.START, "", List.of(), false, Optional.empty(), OptionalLong.of(7));
+      new Room(
+          "ops",
+          TestClient.START,
+          "",
+          List.of(),
+          false,
+          Optional.empty(),
+          OptionalLong.of(7),
+          false);
 
   private static TestClient startedWith(Room... rooms) {
     TestClient c = new TestClient(Optional.of("ann"), 80, 24, "").restart();

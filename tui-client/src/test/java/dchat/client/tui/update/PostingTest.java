@@ -12,6 +12,7 @@ import dchat.client.tui.model.DisplayNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,15 @@ class PostingTest {
     c.roomChanged("news", "", Map.of("postingChanged", true));
     c.found(
         new Outcome.Done<>(
-            new Room("news", TestClient.START, "", List.of(), false, Optional.of(may))));
+            new Room(
+                "news",
+                TestClient.START,
+                "",
+                List.of(),
+                false,
+                Optional.of(may),
+                OptionalLong.empty(),
+                false)));
   }
 
   @Test

@@ -31,7 +31,15 @@ class RenamedRoomsTest {
           .signedIn(new Session("ann", "token", Optional.of("chat")));
 
   private static Room room(String name, int second, String... formerNames) {
-    return new Room(name, TestClient.START.plusSeconds(second), "", List.of(formerNames), false);
+    return new Room(
+        name,
+        TestClient.START.plusSeconds(second),
+        "",
+        List.of(formerNames),
+        false,
+        Optional.empty(),
+        OptionalLong.empty(),
+        false);
   }
 
   private List<String> waitingIn() {

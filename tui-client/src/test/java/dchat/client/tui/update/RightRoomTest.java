@@ -37,7 +37,7 @@ class RightRoomTest {
 
   private static Room room(String name, long id) {
     return new Room(
-        name, TestClient.START, "", List.of(), false, Optional.empty(), OptionalLong.of(id));
+        name, TestClient.START, "", List.of(), false, Optional.empty(), OptionalLong.of(id), false);
   }
 
   private List<String> addresses() {
