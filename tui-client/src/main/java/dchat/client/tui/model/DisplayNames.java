@@ -32,17 +32,9 @@ public record DisplayNames(
     addedBy = Map.copyOf(addedBy);
   }
 
-  /** Creates names without a record of who added whom. */
-  public DisplayNames(
-      Map<String, DisplayName> byAccount,
-      Set<String> deactivated,
-      Map<String, List<Long>> limited) {
-    this(byAccount, deactivated, limited, Map.of());
-  }
-
   /** Creates the names of a chat whose accounts are all active. */
   public DisplayNames(Map<String, DisplayName> byAccount) {
-    this(byAccount, Set.of(), Map.of());
+    this(byAccount, Set.of(), Map.of(), Map.of());
   }
 
   /** Returns the active limited accounts in a conversation, apart from the reader's. */

@@ -41,7 +41,7 @@ class LimitedAccountsTest {
 
   private static TestClient limiting(String name, TestClient c) {
     return c.stream(new StreamEvent.PeopleChanged(false))
-        .people(new DisplayNames(Map.of(), Set.of(), Map.of(name, List.of(7L))));
+        .people(new DisplayNames(Map.of(), Set.of(), Map.of(name, List.of(7L)), Map.of()));
   }
 
   @Test

@@ -53,7 +53,7 @@ class PostingTest {
   @Test
   void a_deactivated_partner_gets_no_message_and_is_not_suggested() {
     c.enter("/dm bob").type("hi @b");
-    c.people(new DisplayNames(Map.of(), Set.of("bob"), Map.of()));
+    c.people(new DisplayNames(Map.of(), Set.of("bob"), Map.of(), Map.of()));
     c.press(Key.Name.TAB).press(Key.Name.ENTER);
 
     assertThat(c.screen())

@@ -58,7 +58,7 @@ record SimulatedAnswers(SimulatedNode node) {
             .filter(name -> node.standings.get(name) == SimulatedNode.Standing.DEACTIVATED)
             .collect(Collectors.toSet());
     return new Request.People.Answer(
-        new DisplayNames(Map.of(), deactivated, Map.of()),
+        new DisplayNames(Map.of(), deactivated, Map.of(), Map.of()),
         new Mentionable(Map.of(), Optional.of(List.of())));
   }
 

@@ -106,7 +106,8 @@ class SwitcherTest {
     assertThat(switchTo("muller")).isEqualTo("@jonas.mueller");
     assertThat(switchTo("kenji.t")).isEqualTo("@kenji.tanaka");
     c.people(
-        new DisplayNames(Map.of("zoe", new DisplayName("Zoe", false)), Set.of("zoe"), Map.of()));
+        new DisplayNames(
+            Map.of("zoe", new DisplayName("Zoe", false)), Set.of("zoe"), Map.of(), Map.of()));
     assertThat(c.guestSaid("zorro", "ops", "hi").press(SWITCH).type("@zo").screen())
         .contains("nothing matches");
   }
