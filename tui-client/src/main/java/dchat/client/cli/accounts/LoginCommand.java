@@ -8,13 +8,13 @@ import dchat.client.api.accounts.DeviceCodes;
 import dchat.client.api.accounts.TwoFactor;
 import dchat.client.api.common.Outcome;
 import dchat.client.api.common.Session;
+import dchat.client.cli.common.Agreement;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;
 import dchat.client.cli.common.TimeoutOption;
 import dchat.client.local.PrivateFile;
 import dchat.client.local.SessionFolder;
-import dchat.client.local.Shell;
 import dchat.client.text.CodeText;
 import dchat.client.text.PipedText;
 import dchat.client.text.TwoFactorText;
@@ -130,7 +130,7 @@ public final class LoginCommand implements Callable<Integer> {
     Outcome<SignedIn> outcome = accounts.signIn(name, password, "", takeover, newKey());
     String prompt = TwoFactorText.CODE_PROMPT;
     // A script would write the secret into its log.
-    boolean setsUp = outcome.isRejected(TwoFactor.REQUIRED) && isTyped();
+    boolean setsUp = outcome.isRejected(TwoFactor.REQUIRED) && Agreement.canAsk();
     if (setsUp) {
       Outcome<TwoFactor.Setup> setup = accounts.twoFactor().beginRequired(name, password);
       if (setup.answer().isEmpty()) {
@@ -148,7 +148,7 @@ public final class LoginCommand implements Callable<Integer> {
       outcome = accounts.signIn(name, password, code.get(), takeover, newKey());
       if (!(outcome instanceof Outcome.Failed<?> failed
           && TwoFactor.wantsAnotherCode(failed)
-          && isTyped())) {
+          && Agreement.canAsk())) {
         break;
       }
       Answers.complain(spec, failed.detail());
@@ -198,7 +198,7 @@ public final class LoginCommand implements Callable<Integer> {
 
   /** Reads a line without showing it. Returns empty for an empty one. */
   private Optional<String> secret(String prompt) throws IOException {
-    if (isTyped()) {
+    if (Agreement.canAsk()) {
       return Optional.ofNullable(System.console().readPassword("%s: ", prompt))
           .map(String::new)
           .filter(line -> !line.isEmpty());
@@ -207,9 +207,5 @@ public final class LoginCommand implements Callable<Integer> {
       piped = Optional.of(new BufferedReader(PipedText.reader(System.in)));
     }
     return Optional.ofNullable(piped.get().readLine()).filter(line -> !line.isEmpty());
-  }
-
-  private static boolean isTyped() {
-    return System.console() != null && Shell.isTyped();
   }
 }
