@@ -3,6 +3,7 @@ package dchat.client.demo;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.common.ClientSettings;
 import dchat.client.api.common.ClusterStatus;
+import dchat.client.local.PrivateFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** The nodes of a demo: real processes on this machine, started and stopped with it. */
@@ -273,9 +273,9 @@ public final class DemoCluster implements AutoCloseable {
         Thread.currentThread().interrupt();
       }
     }
-    keyFolder.ifPresent(DemoCluster::delete);
+    keyFolder.ifPresent(PrivateFile::deleteFolder);
     if (temporary && !kept && nodes.stream().noneMatch(DemoNode::hasDiedByItself)) {
-      delete(data);
+      PrivateFile.deleteFolder(data);
     }
   }
 
@@ -289,14 +289,6 @@ public final class DemoCluster implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  private static void delete(Path folder) {
-    try (Stream<Path> files = Files.walk(folder)) {
-      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    } catch (IOException e) {
-      // Ignore this, because the system cleans up temporary files.
     }
   }
 }

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Writes files that only their owner can read, and that are complete at every moment. */
 public final class PrivateFile {
@@ -50,6 +52,15 @@ public final class PrivateFile {
         file,
         Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
         mode(file, "rw-------"));
+  }
+
+  /** Deletes a temporary folder with its content, as far as possible. */
+  public static void deleteFolder(Path folder) {
+    try (Stream<Path> files = Files.walk(folder)) {
+      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+    } catch (IOException _) {
+      // It is gone already, or the system cleans it up. Neither must cost the caller its result.
+    }
   }
 
   /** Describes an error of the file system. Many of Java's messages contain only the path. */

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +51,7 @@ final class ExternalEditor {
       try {
         return edit(editor, draft, folder.resolve("message.md"));
       } finally {
-        delete(folder);
+        PrivateFile.deleteFolder(folder);
       }
     } catch (IOException e) {
       return new Msg.NotEdited("can't use a temporary file: " + PrivateFile.describe(e));
@@ -103,13 +102,5 @@ final class ExternalEditor {
         .completeOnTimeout(null, STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
         .join();
     processes.forEach(ProcessHandle::destroyForcibly);
-  }
-
-  private static void delete(Path folder) {
-    try (Stream<Path> files = Files.walk(folder)) {
-      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    } catch (IOException e) {
-      // The folder is gone already, which must not cost the edited text.
-    }
   }
 }
