@@ -21,6 +21,8 @@ class BrowserWalkIT {
     Walk.run(seed, 150, data, profile -> {});
   }
 
+  @Tag("extended")
+  @Tag("browser")
   @Test
   void after_rare_events_an_open_page_shows_what_a_new_one_shows(@TempDir Path data)
       throws Exception {
