@@ -67,8 +67,9 @@ public final class OldStateMachine implements AutoCloseable {
   }
 
   /**
-   * The classes and migrations of the old version. The libraries are today's, because a process can
-   * load SQLite's native code only once.
+   * The classes and migrations of the old version, and its library for one-time codes, whose
+   * results the rules depend on. The other libraries are today's, because a process can load
+   * SQLite's native code only once.
    */
   public static final class Classes extends URLClassLoader {
 
@@ -126,7 +127,7 @@ public final class OldStateMachine implements AutoCloseable {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      if (!name.startsWith("dchat.")) {
+      if (!name.startsWith("dchat.") && !name.startsWith("com.eatthepath.otp.")) {
         return super.loadClass(name, resolve);
       }
       synchronized (getClassLoadingLock(name)) {
