@@ -1,5 +1,6 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.common.Outcome;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Cmd;
@@ -47,17 +48,12 @@ public final class FoundNames {
         new Request.Names(name),
         (model, outcome) ->
             Step.of(
-                model.me().equals(Optional.of(name))
-                    ? onOwn(
-                        model,
-                        name,
-                        outcome.answer().map(all -> all.stream().anyMatch(name::equalsIgnoreCase)),
-                        isNew)
-                    : model));
+                model.me().equals(Optional.of(name)) ? onOwn(model, name, outcome, isNew) : model));
   }
 
-  private static Model onOwn(
-      Model model, String name, Optional<Boolean> registered, boolean isNew) {
+  private static Model onOwn(Model model, String name, Outcome<List<String>> found, boolean isNew) {
+    Optional<Boolean> registered =
+        found.answer().map(all -> all.stream().anyMatch(name::equalsIgnoreCase));
     boolean isFree = registered.equals(Optional.of(false));
     if (isFree && model.identity().locked().equals(Optional.of(Identity.Why.ENDED))) {
       boolean asks = model.pane().mode() instanceof Mode.Asking(Form.SignIn signIn, Secret typed);
@@ -78,8 +74,8 @@ public final class FoundNames {
                   + " is registered. If that is you, enter the password; if not, Esc and /name"
                   + " another");
     }
-    // A chat without guests tells strangers no names.
-    if (required && isNew && registered.isEmpty()) {
+    // A chat without guests refuses the lookup, possibly before it refuses the stream.
+    if (isNew && (found.isRejected("sign-in-required") || required && registered.isEmpty())) {
       return model
           .identity(new Identity.Locked(Identity.Why.REQUIRED, true))
           .note(

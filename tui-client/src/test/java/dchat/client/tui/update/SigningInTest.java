@@ -428,6 +428,22 @@ class SigningInTest {
   }
 
   @Test
+  void it_also_asks_if_the_name_is_refused_before_the_stream() {
+    c.send(FoundNames.welcome("ann").replied(new Outcome.Rejected<>("sign-in-required", "")));
+    c.stream(
+        new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first.", false));
+    assertThat(c.screen()).contains("password of ann>").doesNotContain("a guest");
+    assertThat(c.lastNote()).endsWith("if you are new, Esc and /register ann CODE");
+  }
+
+  @Test
+  void a_late_refusal_of_the_name_does_not_sign_a_member_out() {
+    c.signedIn(SESSION);
+    c.send(FoundNames.welcome("ann").replied(new Outcome.Rejected<>("sign-in-required", "")));
+    assertThat(c.model.identity().signedIn()).contains(SESSION);
+  }
+
+  @Test
   void under_another_name_the_client_asks_again_whether_guests_may_read() {
     c.stream(
         new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", "Sign in first.", false));
