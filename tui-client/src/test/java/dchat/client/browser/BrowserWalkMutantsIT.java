@@ -29,7 +29,7 @@ class BrowserWalkMutantsIT {
         "return $1;$0",
         WalkJudge.FORGETS),
     TAKES_SECOND_CLICKS(
-        "addEventListener\\(\"mousedown\",\\s*[\\w$]+,\\s*true\\);\\s*addEventListener\\(\"click\"",
+        "addEventListener\\(\"mousedown\",\\s*[\\w$]+,\\s*!0\\);\\s*addEventListener\\(\"click\"",
         "void(\"click\"",
         "one gesture does one thing"),
     LEAVES_BUTTONS_OPEN(
@@ -37,8 +37,8 @@ class BrowserWalkMutantsIT {
     LEAVES_BUTTONS_UNDER_THE_HEADER(
         "marginTop=\\s*`\\$\\{Math\\.max\\(0,", "$0 0*", "the buttons of a message can be hit"),
     LEAVES_THE_FOCUS_BEHIND(
-        "if\\(\\w+\\)(?=document\\.querySelector\\(\\w+\\)\\?\\.focus\\()",
-        "if(false)",
+        "&&\\s*(?=document\\.querySelector\\([\\w$]+\\)\\?\\.focus\\()",
+        "&&false&&",
         "what covers the chat has the focus"),
     CLOSES_CHANGED_DIALOGS(
         "&&\\s*!this\\.hasSomethingToLose\\(\\)", "", "a click outside keeps a changed dialog"),
@@ -57,13 +57,16 @@ class BrowserWalkMutantsIT {
       this.fault = fault;
     }
 
+    long placesIn(String bundle) {
+      return Pattern.compile(pattern).matcher(bundle).results().count();
+    }
+
     void install(BrowserContext profile) {
       profile.route(
           "**/bundle.js",
           route -> {
             APIResponse original = route.fetch();
-            long places = Pattern.compile(pattern).matcher(original.text()).results().count();
-            assertThat(places).as("the places where %s applies", this).isOne();
+            assertThat(placesIn(original.text())).as("the places where %s applies", this).isOne();
             String changed = original.text().replaceFirst(pattern, replacement);
             route.fulfill(new Route.FulfillOptions().setResponse(original).setBody(changed));
           });
