@@ -97,6 +97,10 @@ final class TlsConversation implements AutoCloseable {
       queue.cancel();
     }
 
+    private void discardRest() {
+      queue.pull().thenAccept(element -> element.ifPresent(_ -> discardRest()));
+    }
+
     private CompletableFuture<Optional<ByteString>> pull() {
       if (next == null) {
         next = queue.pull().toCompletableFuture();
@@ -337,6 +341,8 @@ final class TlsConversation implements AutoCloseable {
     } catch (SSLException e) {
       client.failure = e;
       client.end = End.ERROR;
+      // The stage reads the client's FIN only after it has sent the rest of its handshake.
+      client.discardRest();
     }
     undecrypted = ByteString.fromByteBuffer(from);
   }
