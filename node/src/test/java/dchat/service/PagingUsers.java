@@ -30,6 +30,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,9 @@ final class PagingUsers implements PagingRun.Cast {
   private final Map<Long, String> messageIds = new HashMap<>();
   private final Map<Long, Long> newestMessages = new HashMap<>();
   private final List<Long> threadsOfPeople = new ArrayList<>();
+
+  /** Those whose newest message, or a repeat of it, hasn't reached every URL and never will. */
+  private final Set<Source> missed = new HashSet<>();
 
   PagingUsers(PagingRun run) {
     this.run = run;
@@ -177,7 +181,10 @@ final class PagingUsers implements PagingRun.Cast {
     }
   }
 
-  /** A copy is recognized only for five minutes after its message, so none is sent later. */
+  /**
+   * Sends no copy that the manual allows to be posted again: one that comes five minutes after its
+   * message, or one of a repeat that the URLs haven't received equally often (see HookCopiesTest).
+   */
   private void deliver(Sending sending, String host) {
     Notification sent = sending.notification;
     run.note(
@@ -196,7 +203,9 @@ final class PagingUsers implements PagingRun.Cast {
       assertThat(entry.text()).as("what a copy posts").isEmpty();
     } else {
       sending.source.promise().arrived(sent, entry);
-      if (entry.at() - sending.source.promise().postedAt() > 4 * PagingRun.MINUTE) {
+      entry.posted().ifPresent(any -> missed.remove(sending.source));
+      if (missed.contains(sending.source)
+          || entry.at() - sending.source.promise().postedAt() > 4 * PagingRun.MINUTE) {
         urls.forEach(url -> url.remove(sending));
       }
     }
@@ -206,7 +215,10 @@ final class PagingUsers implements PagingRun.Cast {
 
   @Override
   public void leapt(long millis) {
-    urls.forEach(url -> url.removeIf(sending -> sending.hasArrived));
+    for (Deque<Sending> url : urls) {
+      url.stream().filter(sending -> sending.hasArrived).forEach(lost -> missed.add(lost.source));
+      url.removeIf(sending -> sending.hasArrived);
+    }
   }
 
   // --- people

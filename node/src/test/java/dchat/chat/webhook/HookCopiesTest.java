@@ -70,8 +70,14 @@ class HookCopiesTest {
 
   /** Sends requests such as {@code a:down} and returns what they have posted. */
   private List<String> posted(String arrivals) {
+    return posted(arrivals, "");
+  }
+
+  private List<String> posted(String arrivals, String group) {
     startAfresh();
-    Stream.of(arrivals.split(" ")).forEach(one -> send(one.split(":")[0], one.split(":")[1], ""));
+    for (String one : arrivals.split(" ")) {
+      people.accepted(command(one.split(":")[0], one.split(":")[1], "", group));
+    }
     return room();
   }
 
@@ -105,6 +111,18 @@ class HookCopiesTest {
     people.now += 10_000;
     send("c", "down", "");
     assertThat(room()).containsExactly("down", "up", "down");
+  }
+
+  /**
+   * Either URL b has missed a repeat, or URL a the second message. Only in the latter case is the
+   * last request news, but a lost alert is worse than a repeated one.
+   */
+  @Test
+  void an_alert_is_posted_again_if_missed_requests_leave_it_in_doubt() {
+    assertThat(posted("a:one b:one a:one b:one b:two a:one", Arrival.ALERTS))
+        .containsExactly("one", "two", "one");
+    assertThat(posted("a:one b:one b:one b:two a:one", Arrival.ALERTS))
+        .containsExactly("one", "two");
   }
 
   @Test
