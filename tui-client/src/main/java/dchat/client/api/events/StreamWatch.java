@@ -7,6 +7,7 @@ import dchat.client.api.transport.Home;
 import dchat.client.api.transport.Routes;
 import dchat.client.api.transport.StateRequest;
 import dchat.client.api.transport.Transport;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -115,10 +116,8 @@ final class StreamWatch implements AutoCloseable {
    * During an election, all clients ask at once, so they use the connections that they have. The
    * node's own URL comes last: a load balancer, or another address of its name, may lead elsewhere.
    */
-  private Optional<URI> ready(List<URI> nodes) {
-    var states = new StateRequest(transport);
-    Optional<URI> ready =
-        nodes.stream().filter(one -> states.whyNotReady(one).isEmpty()).findFirst();
+  private Optional<URI> ready(List<URI> nodes) throws InterruptedException {
+    Optional<URI> ready = firstReady(nodes);
     if (isReady) {
       // Only its requests fail, and any node that is as busy would be no better.
       searches.postpone(Pauses.SEARCHES.longest());
@@ -132,6 +131,24 @@ final class StreamWatch implements AutoCloseable {
       }
     }
     return ready;
+  }
+
+  /** If no node answers at all, this is no election, so the next searches can wait longer. */
+  private Optional<URI> firstReady(List<URI> nodes) throws InterruptedException {
+    int silent = 0;
+    for (URI one : nodes) {
+      try {
+        if (new StateRequest(transport).askIfReady(one).statusCode() == 200) {
+          return Optional.of(one);
+        }
+      } catch (IOException e) {
+        silent++;
+      }
+    }
+    if (silent == nodes.size()) {
+      searches.skipStep();
+    }
+    return Optional.empty();
   }
 
   /** What has silenced the stream, such as a change of network, has hit the other connections. */

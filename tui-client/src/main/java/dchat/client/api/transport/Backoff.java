@@ -29,10 +29,14 @@ public final class Backoff {
 
   public synchronized Duration next() {
     Duration pause = next;
-    Duration doubled = next.multipliedBy(2);
-    next = doubled.compareTo(longest) < 0 ? doubled : longest;
+    skipStep();
     return Duration.ofNanos(
         (long) (pause.toNanos() * (0.5 + ThreadLocalRandom.current().nextDouble() / 2)));
+  }
+
+  /** Doubles the next pause. */
+  public synchronized void skipStep() {
+    next = Durations.shorter(next.multipliedBy(2), longest);
   }
 
   /** Begins the next pause without blocking. */

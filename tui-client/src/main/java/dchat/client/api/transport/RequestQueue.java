@@ -97,6 +97,10 @@ final class RequestQueue {
       Pauses pauses = lane.isForMessages ? Pauses.MESSAGES : Pauses.OTHER_REQUESTS;
       Backoff backoff = last == null ? new Backoff(pauses) : last.backoff;
       backoff.postpone(answer instanceof Answer.Busy busy ? busy.pause() : Duration.ZERO);
+      if (lane.isForMessages && answer instanceof Answer.NotThere) {
+        // The short pauses are meant for an election. Here, each attempt may cost a handshake.
+        backoff.skipStep();
+      }
       failures.put(key, new Failure(answer, backoff));
     } else {
       failures.remove(key);

@@ -180,11 +180,14 @@ public final class StateRequest {
     }
   }
 
+  public HttpResponse<String> askIfReady(URI node) throws IOException, InterruptedException {
+    HttpRequest request = get(node, "/ready", transport.settings.attemptTimeout()).build();
+    return Failures.requireConnected(transport.http().send(request, TextBody.of(request)));
+  }
+
   public Optional<String> whyNotReady(URI node) {
     try {
-      HttpRequest request = get(node, "/ready", transport.settings.attemptTimeout()).build();
-      var response =
-          Failures.requireConnected(transport.http().send(request, TextBody.of(request)));
+      HttpResponse<String> response = askIfReady(node);
       int status = response.statusCode();
       return status == 200
           ? Optional.empty()
