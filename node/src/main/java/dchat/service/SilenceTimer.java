@@ -109,11 +109,12 @@ public final class SilenceTimer implements Runnable {
 
   private boolean isDue(Hook hook, ChatView view, long now) {
     Alarm alarm = hook.alarm();
+    // A start waits for the grace too: if the view is outdated, the same command raises the alarm.
+    boolean needsStart = alarm.needsStartAt(now);
     boolean isExcused =
-        alarm.sinceMillis() < backAtMillis - OUTAGE.toMillis()
+        (needsStart || alarm.sinceMillis() < backAtMillis - OUTAGE.toMillis())
             && isInGrace(now)
             && grantedMillis < MAX_GRACE.toMillis();
-    return alarm.needsStartAt(now)
-        || alarm.isOverdueAt(now) && !isExcused && view.isOpen(hook.room());
+    return !isExcused && (needsStart || alarm.isOverdueAt(now) && view.isOpen(hook.room()));
   }
 }

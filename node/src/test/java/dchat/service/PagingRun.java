@@ -394,6 +394,11 @@ final class PagingRun implements AutoCloseable {
     return leader.disturbedAt;
   }
 
+  /** Returns when that last happened to any node. */
+  long anyDisturbedAt() {
+    return nodes.stream().mapToLong(node -> node.disturbedAt).max().orElseThrow();
+  }
+
   /** Entries always have the right time here. */
   boolean leaderHasRightTime() {
     return leader.clockError == 0;

@@ -22,6 +22,9 @@ final class SilentSenders implements PagingRun.Cast {
   private static final String GROUP = "oncall";
   private static final long GRACE = 3 * MINUTE;
 
+  /** Ten minutes for a series of outages. A tick can last 2 % longer than a second. */
+  private static final int MAX_TICKS_OF_GRACE = 580;
+
   /** A shorter leap is like a failover, and earns no grace. */
   private static final long OUTAGE = 20_000;
 
@@ -35,11 +38,13 @@ final class SilentSenders implements PagingRun.Cast {
     private long graceUntil;
     private Optional<Entry> alarm = Optional.empty();
     private boolean hadAlarm;
+    private boolean hasTimeGoneBack;
   }
 
   private final PagingRun run;
   private final List<Job> jobs = new ArrayList<>();
   private long onCall;
+  private int ticksOfGrace;
 
   SilentSenders(PagingRun run) {
     this.run = run;
@@ -84,6 +89,7 @@ final class SilentSenders implements PagingRun.Cast {
 
   @Override
   public void act() {
+    ticksOfGrace = run.elapsed() < run.anyDisturbedAt() + GRACE + 10 * TICK ? ticksOfGrace + 1 : 0;
     for (Job job : jobs) {
       if (run.elapsed() >= job.nextAt) {
         giveSign(job);
@@ -110,6 +116,7 @@ final class SilentSenders implements PagingRun.Cast {
     }
     job.since = entry.at();
     job.heardAt = run.elapsed();
+    job.hasTimeGoneBack = false;
     job.graceUntil = 0;
     job.nextAt = run.elapsed() + pause(job);
   }
@@ -119,9 +126,11 @@ final class SilentSenders implements PagingRun.Cast {
   public void leapt(long millis) {
     for (Job job : jobs) {
       if (millis >= OUTAGE) {
-        job.graceUntil = run.elapsed() + GRACE - 10 * TICK;
+        // If its last sign seems to lie after the outage, it gets its whole interval instead.
+        job.graceUntil = run.elapsed() + (job.hasTimeGoneBack ? job.interval : GRACE) - 10 * TICK;
         job.nextAt = run.elapsed() + run.random.nextLong(GRACE + MINUTE);
       } else if (millis < 0) {
+        job.hasTimeGoneBack |= millis < -MINUTE;
         job.graceUntil = 0;
       }
     }
@@ -140,7 +149,7 @@ final class SilentSenders implements PagingRun.Cast {
         .as("the time since the last sign of life")
         .isGreaterThanOrEqualTo(job.interval);
     // Raft would have given a stale proposal the time before the leap.
-    assertThat(run.elapsed() < job.graceUntil && !isStale)
+    assertThat(run.elapsed() < job.graceUntil && ticksOfGrace < MAX_TICKS_OF_GRACE && !isStale)
         .as("an alarm within the grace")
         .isFalse();
     assertThat(entry.called()).as("those whom an alarm calls").containsExactly(onCall);
