@@ -180,6 +180,7 @@ final class SilentSenders implements PagingRun.Cast {
     for (Job job : jobs) {
       run.situations.countIf(
           job.since > entry.at() + MINUTE, "the time goes back past a sign of life");
+      job.hasTimeGoneBack &= job.since <= entry.at() + MINUTE;
       job.since = Math.min(job.since, entry.at());
     }
   }
