@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the invariant: whatever the nodes do, a terminal's requests and new connections per minute
@@ -54,6 +55,13 @@ class SlowClusterTest {
   @Test
   void the_load_is_bounded_and_the_terminal_recovers() {
     SimulationTest.seeds("0-9").forEach(this::simulate);
+  }
+
+  /** These seeds are among the worst of several thousand. */
+  @ParameterizedTest
+  @ValueSource(longs = {504_407_673, 504_407_776, 504_407_806, 504_410_114})
+  void the_load_is_bounded_while_all_nodes_refuse_or_reset_connections(long seed) {
+    simulate(seed);
   }
 
   private void simulate(long seed) {

@@ -133,7 +133,7 @@ final class StreamWatch implements AutoCloseable {
     return ready;
   }
 
-  /** If no node answers at all, this is no election, so the next searches can wait longer. */
+  /** If no node answers at all, a new leader is unlikely soon, so later searches wait longer. */
   private Optional<URI> firstReady(List<URI> nodes) throws InterruptedException {
     int silent = 0;
     for (URI one : nodes) {

@@ -22,7 +22,8 @@ public final class Home {
   /** Makes second copies of messages rare while they don't help. */
   final Backoff hedges = new Backoff(Pauses.HEDGES);
 
-  private final RequestQueue queue = new RequestQueue();
+  private final RequestQueue queue =
+      new RequestQueue(node -> isAt(node) && this.leader.isPresent());
   private final Addresses addresses;
 
   /** Separate for messages and other requests, because a node may fail only one kind. */

@@ -35,6 +35,14 @@ final class RequestQueue {
   private final Map<Lane, Semaphore> lanes = new ConcurrentHashMap<>();
   private final Queue<Pending> pending = new ConcurrentLinkedQueue<>();
   private final Map<List<?>, Failure> failures = new ConcurrentHashMap<>();
+  private final Predicate<URI> isUrgent;
+
+  /**
+   * @param isUrgent whether messages are likely to get through once that node accepts connections
+   */
+  RequestQueue(Predicate<URI> isUrgent) {
+    this.isUrgent = isUrgent;
+  }
 
   /**
    * Queues an attempt. Cancelling the result doesn't abort one that has begun, because that would
@@ -97,8 +105,8 @@ final class RequestQueue {
       Pauses pauses = lane.isForMessages ? Pauses.MESSAGES : Pauses.OTHER_REQUESTS;
       Backoff backoff = last == null ? new Backoff(pauses) : last.backoff;
       backoff.postpone(answer instanceof Answer.Busy busy ? busy.pause() : Duration.ZERO);
-      if (lane.isForMessages && answer instanceof Answer.NotThere) {
-        // The short pauses are meant for an election. Here, each attempt may cost a handshake.
+      if (lane.isForMessages && answer instanceof Answer.NotThere && !isUrgent.test(lane.node)) {
+        // Each attempt may cost a handshake.
         backoff.skipStep();
       }
       failures.put(key, new Failure(answer, backoff));
