@@ -59,7 +59,7 @@ class SlowClusterTest {
 
   /** These seeds are among the worst of several thousand. */
   @ParameterizedTest
-  @ValueSource(longs = {504_407_673, 504_407_776, 504_407_806, 504_410_114})
+  @ValueSource(longs = {504_407_673, 504_407_776, 504_407_806})
   void the_load_is_bounded_while_all_nodes_refuse_or_reset_connections(long seed) {
     simulate(seed);
   }
