@@ -185,6 +185,21 @@ class SlowClusterTest {
   }
 
   @Test
+  void a_message_soon_follows_a_proxy_that_has_refused_connections() {
+    for (int seed = 0; seed < 6; seed++) {
+      restart(seed);
+      cluster.hasPrivateUrls = true;
+      openTerminal(BALANCER);
+      for (VirtualNode node : cluster.nodes) {
+        node.become(State.DRAINING);
+        node.life++;
+      }
+      cluster.time.after(2_000, () -> cluster.nodes.forEach(this::heal));
+      assertThat(millisToStore("hello")).as("seed %d", seed).isBetween(2_000L, 4_500L);
+    }
+  }
+
+  @Test
   void a_message_leaves_its_dead_connection_when_the_stream_is_back() {
     cluster.hasPrivateUrls = true;
     openTerminal(BALANCER);
