@@ -149,7 +149,7 @@ class PagingMutantTest {
                 "expectMillis, clockMillis, clockMillis,",
                 "expectMillis, isSilent ? REPORTED : clockMillis, clockMillis,"),
             NO_ALARM),
-        arguments(mutant("gives no grace", SILENCES, "&& !isExcused", ""), IN_GRACE),
+        arguments(mutant("gives no grace", SILENCES, "!isExcused &&", ""), IN_GRACE),
         arguments(
             mutant("misses that the majority was lost", SILENCES, "known == Leader.NONE", "false"),
             IN_GRACE),
