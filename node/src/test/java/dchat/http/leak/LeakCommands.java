@@ -179,8 +179,12 @@ abstract class LeakCommands {
   void passDay() {
     Duration lag = Duration.ofHours(2);
     run.happened("%d hours pass, with clean-ups".formatted(DAY.toHours()));
+    long before = node.index();
     node.cleanUp(DAY.minus(lag));
     model.expire(node.now());
     node.cleanUp(lag);
+    for (long id : node.roomsOfStoppedHooks(before)) {
+      model.places.stream().filter(room -> room.id == id).forEach(Place::countNotice);
+    }
   }
 }

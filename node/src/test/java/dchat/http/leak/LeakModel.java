@@ -75,10 +75,10 @@ final class LeakModel {
     boolean isPrivate;
     boolean wasPublic;
 
-    /** The rounds and notices of pages. They have no marker, but count as unread. */
-    int publicRounds;
+    /** What DChat posts about pages and webhooks. It has no marker, but counts as unread. */
+    int publicNotices;
 
-    int privateRounds;
+    int privateNotices;
     boolean isDeleted;
     long deletedAt;
 
@@ -102,6 +102,14 @@ final class LeakModel {
       members.add(person);
       insiders.add(person);
       joined.add(person);
+    }
+
+    void countNotice() {
+      if (isPrivate) {
+        privateNotices++;
+      } else {
+        publicNotices++;
+      }
     }
 
     void addLimited(String person) {

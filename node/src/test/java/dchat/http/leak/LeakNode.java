@@ -160,6 +160,15 @@ final class LeakNode implements AutoCloseable {
             .toList();
   }
 
+  /** Returns the room of each notice after that index which says that a webhook has stopped. */
+  List<Long> roomsOfStoppedHooks(long after) {
+    String query = "SELECT conversation FROM chat_event WHERE log_index > ? AND id LIKE ?";
+    return fixture
+        .queries
+        .reading()
+        .withHandle(handle -> handle.select(query, after, "hook-stop-%").mapTo(Long.class).list());
+  }
+
   /** Lets time pass, and erases all that is due, as the leader would. */
   void cleanUp(Duration passed) {
     advance(passed);

@@ -77,11 +77,7 @@ final class LeakPageCommands extends LeakCommands {
   private void countRound(long root) {
     Place room =
         model.messages.stream().filter(it -> it.index == root).findAny().orElseThrow().place;
-    if (room.isPrivate) {
-      room.privateRounds++;
-    } else {
-      room.publicRounds++;
-    }
+    room.countNotice();
   }
 
   private void postRounds() {

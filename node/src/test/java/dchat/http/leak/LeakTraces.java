@@ -132,8 +132,8 @@ record LeakTraces(LeakModel model, String reader) {
   }
 
   private boolean countsTooMany(Place room, JsonNode answer) {
-    int rounds = room.publicRounds + (room.members.contains(reader) ? room.privateRounds : 0);
-    long known = model.messagesOf(room).filter(it -> !isFromClosedTime(it)).count() + rounds;
+    int notices = room.publicNotices + (room.members.contains(reader) ? room.privateNotices : 0);
+    long known = model.messagesOf(room).filter(it -> !isFromClosedTime(it)).count() + notices;
     return answer.path("rooms").findParents("conversationId").stream()
         .anyMatch(
             it ->
